@@ -209,8 +209,8 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 	}
 
 	@Override
-	public KeyForm spell(T key, byte[] bytes) {
-		return keyWriter().spell(key, bytes);
+	public KeyForm formOf(T key, byte[] bytes) {
+		return keyWriter().formOf(key, bytes);
 	}
 
 	@Override

@@ -97,7 +97,7 @@ final class KeyWriter {
 		if (mode != Mode.QUIET) {
 			this.revealing.log().hiddenInKey(findHidden(key, visible));
 		}
-		return new WrittenKey(appendDigest(visible, spell(key, full.bytes()).shortest()), full.bytes(),
+		return new WrittenKey(appendDigest(visible, formOf(key, full.bytes()).shortest()), full.bytes(),
 				full.shortened(), true);
 	}
 
@@ -161,13 +161,13 @@ final class KeyWriter {
 	 * Finds the unset fields of a key.
 	 * @param bytes what this or an earlier release writes for it
 	 */
-	KeyForm spell(Object key, byte[] bytes) {
+	KeyForm formOf(Object key, byte[] bytes) {
 		int length = bytes.length;
 		while (length > 0 && Character.isWhitespace(bytes[length - 1])) {
 			length--;
 		}
 		if (length < bytes.length) {
-			return new KeyForm(bytes, spellVisible(key, Arrays.copyOf(bytes, length)));
+			return new KeyForm(bytes, findUnsetOfVisible(key, Arrays.copyOf(bytes, length)));
 		}
 		return this.unsetFields.stream()
 			.map((fields) -> fields.find(key, bytes))
@@ -176,7 +176,7 @@ final class KeyWriter {
 			.orElseGet(() -> KeyForm.exact(bytes));
 	}
 
-	private @Nullable List<Integer> spellVisible(Object key, byte[] visible) {
+	private @Nullable List<Integer> findUnsetOfVisible(Object key, byte[] visible) {
 		return this.visibleFields.stream()
 			.map((fields) -> fields.find(key, visible))
 			.filter(Objects::nonNull)

@@ -354,7 +354,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	private CompletableFuture<Boolean> containsEntry(Located entry) {
 		List<Map.Entry<KeyForm, KeyForm>> forms = new ArrayList<>();
 		EncodedKey encoded = entry.values().get(0);
-		// A command renews the key first, and only values of its own.
+		// A command migrates the key first, and only values of its own.
 		for (KeyForm ofKey : entry.key().forms()) {
 			encoded.forms().forEach((ofValue) -> forms.add(Map.entry(ofKey, ofValue)));
 		}

@@ -63,32 +63,32 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 
 	/**
 	 * Submits a command that is another one from
-	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL} on. Which of
-	 * them takes effect is decided where it does.
+	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION} on.
+	 * Which of them takes effect is decided where it does.
 	 * @param command the command below that level
-	 * @param renewed the command from there on, or null if it is the same
+	 * @param migrated the command from there on, or null if it is the same
 	 * @return the result, as for {@link #submit(Command)}
 	 */
-	CompletableFuture<Result> submit(Command command, @Nullable Command renewed);
+	CompletableFuture<Result> submit(Command command, @Nullable Command migrated);
 
 	/**
 	 * Submits a command whose caller blocks, also if it is interrupted, until the future
 	 * completes. Queries of other threads do not wait for it.
-	 * @param renewed as for {@link #submit(Command, Command)}
+	 * @param migrated as for {@link #submit(Command, Command)}
 	 * @return the result
 	 */
-	default CompletableFuture<Result> submitAwaited(Command command, @Nullable Command renewed) {
-		return submit(command, renewed);
+	default CompletableFuture<Result> submitAwaited(Command command, @Nullable Command migrated) {
+		return submit(command, migrated);
 	}
 
 	/**
 	 * Returns since when the cluster takes keys and values as the present codecs write
 	 * them. This node may hear of it a moment later.
 	 * @return the first version that was given at
-	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}, or 0 below
-	 * that level
+	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION}, or 0
+	 * below that level
 	 */
-	long keyRenewalVersion();
+	long keyMigrationVersion();
 
 	/**
 	 * Returns the feature level of the cluster, as this node has last heard of it.

@@ -135,9 +135,9 @@ final class TransactionBuffer {
 		if (keyedCommands.isEmpty() && this.guards.isEmpty()) {
 			return toReadOnly();
 		}
-		boolean renewed = keyedCommands.stream().anyMatch((keyed) -> keyed.renewed() != null);
+		boolean migrated = keyedCommands.stream().anyMatch((keyed) -> keyed.migrated() != null);
 		return new KeyedCommand(commit(keyedCommands.stream().map(KeyedCommand::command).toList()),
-				renewed ? commit(keyedCommands.stream().map(KeyedCommand::latest).toList()) : null);
+				migrated ? commit(keyedCommands.stream().map(KeyedCommand::latest).toList()) : null);
 	}
 
 	private Commit commit(List<Command> commands) {

@@ -184,7 +184,7 @@ class ReleasedEntriesTests {
 		assertThat(map.getAll(List.of(shortened, key.value()))).containsOnly(Map.entry(shortened, "short"),
 				Map.entry(key.value(), "full"));
 		assertThat(map.keySet().stream().map(map::get)).containsExactlyInAnyOrder("short", "full");
-		assertThat(Stream.concat(this.session.submitted().stream(), this.session.renewals().stream())).allSatisfy(
+		assertThat(Stream.concat(this.session.submitted().stream(), this.session.migrations().stream())).allSatisfy(
 				(command) -> assertThat(MessageCodec.COMMAND.encode(command)).asString().doesNotContain("secret"));
 	}
 
@@ -219,7 +219,7 @@ class ReleasedEntriesTests {
 		PrimitiveId id = Maps.cells(map).participant().id();
 		KeyedCommand late = KeyedCommand.of(id, located,
 				(bytes) -> new MapMessages.Update(id, bytes, new byte[1], 0, Condition.absent(), false));
-		this.session.submit(late.command(), late.renewed()).join();
+		this.session.submit(late.command(), late.migrated()).join();
 		assertThat(map.values()).containsExactly("first");
 	}
 

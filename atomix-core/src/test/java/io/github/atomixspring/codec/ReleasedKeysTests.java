@@ -69,7 +69,7 @@ class ReleasedKeysTests {
 		assertThat(written.shortened()).isEqualTo(released);
 		assertThat(Objects.requireNonNullElse(written.revealed(), written.bytes())).asString(StandardCharsets.UTF_8)
 			.isEqualTo(ReleasedKeys.read("62243e28/keys.txt", key));
-		assertThat(codec.spell(key.value(), written.bytes()).alsoMatching(released)).isNotNull();
+		assertThat(codec.formOf(key.value(), written.bytes()).alsoMatching(released)).isNotNull();
 	}
 
 	@Test

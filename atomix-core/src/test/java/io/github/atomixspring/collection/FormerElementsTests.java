@@ -38,7 +38,7 @@ class FormerElementsTests {
 
 	private static final Place B = Place.of("b");
 
-	private final FakeCluster cluster = new FakeCluster(FeatureLevel.RENEWAL - 1);
+	private final FakeCluster cluster = new FakeCluster(FeatureLevel.KEY_MIGRATION - 1);
 
 	private final FakeSession session = this.cluster.connect("new");
 
@@ -55,7 +55,7 @@ class FormerElementsTests {
 	}
 
 	private void raise() {
-		this.cluster.raise(FeatureLevel.RENEWAL);
+		this.cluster.raise(FeatureLevel.KEY_MIGRATION);
 	}
 
 	@Test

@@ -39,7 +39,7 @@ class FormerKeysTests {
 
 	private static final Place A = Place.of("a");
 
-	private final FakeCluster cluster = new FakeCluster(FeatureLevel.RENEWAL - 1);
+	private final FakeCluster cluster = new FakeCluster(FeatureLevel.KEY_MIGRATION - 1);
 
 	private final FakeSession session = this.cluster.connect("new");
 
@@ -60,7 +60,7 @@ class FormerKeysTests {
 	}
 
 	private void raise() {
-		this.cluster.raise(FeatureLevel.RENEWAL);
+		this.cluster.raise(FeatureLevel.KEY_MIGRATION);
 	}
 
 	@Test
@@ -150,7 +150,7 @@ class FormerKeysTests {
 	@Test
 	void nodeThatHasNotHeardOfTheLevelMakesNoSecondEntry() {
 		this.bytes.put("a!", 1);
-		this.otherSession.missRenewal();
+		this.otherSession.missMigration();
 		raise();
 		assertThat(this.map.merge(A, 1, Integer::sum)).isEqualTo(2);
 		assertThat(this.other.get(A)).isEqualTo(2);

@@ -188,11 +188,11 @@ final class RollingUpgrade {
 	}
 
 	private boolean holdsLevelBack() {
-		return this.oldLevel < FeatureLevel.RENEWAL;
+		return this.oldLevel < FeatureLevel.KEY_MIGRATION;
 	}
 
 	private void checkHeldBack() {
-		int level = FeatureLevel.RENEWAL - 1;
+		int level = FeatureLevel.KEY_MIGRATION - 1;
 		say(this.cluster.awaitLog("stays at the feature level " + level + ": the client '" + OldClient.NAME + "'"));
 		Awaitility.await("the feature level stays")
 			.pollInterval(Duration.ofSeconds(1))

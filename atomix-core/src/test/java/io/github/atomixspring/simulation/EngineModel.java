@@ -120,8 +120,8 @@ final class EngineModel extends AbstractEngine {
 	}
 
 	@Override
-	public long keyRenewalVersion() {
-		return (this.peer != null) ? this.peer.stateMachine.state.renewal() : 0;
+	public long keyMigrationVersion() {
+		return (this.peer != null) ? this.peer.stateMachine.state.keyMigrationVersion() : 0;
 	}
 
 	@Override

@@ -106,14 +106,14 @@ class SessionTransactionsTests {
 
 	@Test
 	void keysThatAnEarlierReleaseWroteAreThoseOfTheTransaction() {
-		FakeCluster former = new FakeCluster(FeatureLevel.RENEWAL - 1);
+		FakeCluster former = new FakeCluster(FeatureLevel.KEY_MIGRATION - 1);
 		FakeSession node = former.connect("n");
 		DistributedMap<Place, Integer> map = Maps.create(node, "m", MapOptions.of(Place.CODEC, Codecs.ints()), () -> {
 		});
 		DistributedMap<String, Integer> bytes = map(node, "m");
 		bytes.putAll(Map.of("a!", 1, "b!", 2));
 		TransactionService service = Transactions.create(Sessions.single(node));
-		for (int level : List.of(FeatureLevel.RENEWAL - 1, FeatureLevel.RENEWAL)) {
+		for (int level : List.of(FeatureLevel.KEY_MIGRATION - 1, FeatureLevel.KEY_MIGRATION)) {
 			former.raise(level);
 			assertThat(service.execute((tx) -> {
 				TransactionalMap<Place, Integer> entries = tx.map(map);

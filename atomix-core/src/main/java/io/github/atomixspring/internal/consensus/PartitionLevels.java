@@ -44,7 +44,7 @@ public final class PartitionLevels {
 	 * @return completes with a text that names them, or with null if there is none
 	 */
 	public CompletableFuture<@Nullable String> findOldClients() {
-		return (this.engine.level() + 1 == FeatureLevel.RENEWAL) ? this.gateway.legacyClients().findHoldouts()
+		return (this.engine.level() + 1 == FeatureLevel.KEY_MIGRATION) ? this.gateway.legacyClients().findHoldouts()
 				: CompletableFuture.completedFuture(null);
 	}
 
@@ -54,7 +54,7 @@ public final class PartitionLevels {
 	 * @return the level after the entry was applied; fails if that is not known
 	 */
 	public CompletableFuture<Integer> raise(int next) {
-		CompletableFuture<@Nullable String> oldClients = (next == FeatureLevel.RENEWAL)
+		CompletableFuture<@Nullable String> oldClients = (next == FeatureLevel.KEY_MIGRATION)
 				? this.gateway.legacyClients().prepareRaise() : CompletableFuture.completedFuture(null);
 		return oldClients.thenCompose(
 				(found) -> (found != null) ? CompletableFuture.failedFuture(new UnavailableException(found, null))

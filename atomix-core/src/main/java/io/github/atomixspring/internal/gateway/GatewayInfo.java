@@ -54,10 +54,10 @@ public interface GatewayInfo {
 	/**
 	 * Returns the version from which keys are stored in their current encoding.
 	 * @return the first version that was given at
-	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}, or 0 below
-	 * that level
+	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION}, or 0
+	 * below that level
 	 */
-	long keyRenewalVersion();
+	long keyMigrationVersion();
 
 	/**
 	 * Returns the {@link io.github.atomixspring.internal.protocol.FeatureLevel} of the

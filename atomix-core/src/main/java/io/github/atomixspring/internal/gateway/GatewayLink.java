@@ -245,7 +245,7 @@ class GatewayLink implements Link {
 		this.welcomed = true;
 		this.gateway.dispatcher()
 			.welcome(this, new ServerFrame.Welcome(VERSION, info.clusterId(), changedMembers(), info.partitions(),
-					info.keyRenewalVersion(), info.servingLease().history()));
+					info.keyMigrationVersion(), info.servingLease().history()));
 		if (!this.gateway.isServing()) {
 			// The tenure has ended in the meantime, and its redirect may have missed this
 			// link.
@@ -300,7 +300,8 @@ class GatewayLink implements Link {
 				(overtakes) ? Submission.Urgency.OVERTAKING : Submission.Urgency.LINGERING, (index, state) -> {
 					if (state.hasSession(alive.session())) {
 						ServerFrame.Alive frame = new ServerFrame.Alive(alive.number(), changedMembers(),
-								state.renewal(), lease(), state.eventNumber(alive.session()), overtakes, state.level());
+								state.keyMigrationVersion(), lease(), state.eventNumber(alive.session()), overtakes,
+								state.level());
 						this.gateway.dispatcher().send(0, () -> deliverAlive(frame));
 					}
 				}));

@@ -38,16 +38,16 @@ import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Protects clients of the first release from {@link FeatureLevel#RENEWAL}. From that
- * level on, other nodes store some keys and values in bytes that such a client does not
- * look for, so that it would miss entries without any error. The level therefore waits
- * while one of them has a session. A legacy client that connects afterward may only use
- * the primitives that hold no keys or values of the application. May be used by any
+ * Protects clients of the first release from {@link FeatureLevel#KEY_MIGRATION}. From
+ * that level on, other nodes store some keys and values in bytes that such a client does
+ * not look for, so that it would miss entries without any error. The level therefore
+ * waits while one of them has a session. A legacy client that connects afterward may only
+ * use the primitives that hold no keys or values of the application. May be used by any
  * thread.
  */
 public final class LegacyClients {
 
-	static final String REFUSAL = "The cluster has the feature level " + FeatureLevel.RENEWAL
+	static final String REFUSAL = "The cluster has the feature level " + FeatureLevel.KEY_MIGRATION
 			+ ", at which the release of this client would miss or misread keys and values: upgrade this client."
 			+ " Until then it can use locks, elections, numbers, id generators, semaphores, latches and barriers";
 
@@ -77,7 +77,7 @@ public final class LegacyClients {
 	}
 
 	void sessionBound(long session, boolean firstRelease) {
-		if (this.gateway.info().keyRenewalVersion() == 0) {
+		if (this.gateway.info().keyMigrationVersion() == 0) {
 			this.legacy.put(session, firstRelease);
 		}
 	}
@@ -87,7 +87,7 @@ public final class LegacyClients {
 	}
 
 	boolean areRestricted() {
-		return this.raising || this.gateway.info().keyRenewalVersion() != 0;
+		return this.raising || this.gateway.info().keyMigrationVersion() != 0;
 	}
 
 	/**
@@ -137,7 +137,7 @@ public final class LegacyClients {
 		this.raising = false;
 		return Optional.of((!old.isEmpty())
 				? "the client " + old + " runs a release that would miss keys at the feature level "
-						+ FeatureLevel.RENEWAL + ": upgrade or stop it"
+						+ FeatureLevel.KEY_MIGRATION + ": upgrade or stop it"
 				: "the client " + unknown + " has a session, but has not told this leader which release it runs");
 	}
 

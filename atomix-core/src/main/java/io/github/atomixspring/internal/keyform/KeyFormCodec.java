@@ -28,7 +28,7 @@ public interface KeyFormCodec<T> {
 	 * @param bytes what this codec writes for it, or wrote before
 	 * @return the form
 	 */
-	KeyForm spell(T key, byte[] bytes);
+	KeyForm formOf(T key, byte[] bytes);
 
 	/**
 	 * Writes a key that is going to be used, and warns of what it loses. Unlike

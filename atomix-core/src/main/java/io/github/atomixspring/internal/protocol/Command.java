@@ -39,7 +39,7 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 		NavigableMapMessages.Poll, NavigableMapMessages.ClearRange, TreeMessages.Update, TreeMessages.Remove,
 		GroupMessages.Join, GroupMessages.Leave, GroupMessages.Remove, GroupMessages.Attach, GroupMessages.Detach,
 		GroupMessages.Send, GroupMessages.Settle, GroupMessages.Forget, GroupMessages.Inquire, MultimapMessages.Put,
-		MultimapMessages.Remove, MultimapMessages.Replace, MultimapMessages.Clear, RenewalMessages.Renew,
+		MultimapMessages.Remove, MultimapMessages.Replace, MultimapMessages.Clear, KeyMigrationMessages.Migrate,
 		OutboxMessages.Forward, TaskMessages.Schedule, TaskMessages.Withdraw, TaskMessages.Fail, TaskMessages.Retry,
 		TaskMessages.Delete, TaskMessages.CatchUp, TaskMessages.Begin, TaskMessages.Postpone, TaskMessages.Resize,
 		TaskMessages.Leave, MapMessages.MarkAsCache, Command.MarkAsBestEffort {

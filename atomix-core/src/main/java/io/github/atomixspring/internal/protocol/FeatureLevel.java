@@ -60,7 +60,7 @@ public final class FeatureLevel {
 	 * earlier releases read no others. And keys are found in any
 	 * {@link io.github.atomixspring.internal.keyform.KeyForm}.
 	 */
-	public static final int RENEWAL = 3;
+	public static final int KEY_MIGRATION = 3;
 
 	/**
 	 * A cluster with a registry can begin a new history.

@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sequence the number, consecutive from 1
  * @param command the encoded {@link Command}
- * @param renewed the encoded command that takes its place from
- * {@link FeatureLevel#RENEWAL} on, or null if it is the same. Only where the command is
- * applied the level is known for sure. Means nothing below that level
+ * @param migrated the encoded command that takes its place from
+ * {@link FeatureLevel#KEY_MIGRATION} on, or null if it is the same. Only where the
+ * command is applied the level is known for sure. Means nothing below that level
  */
-public record Sequenced(long sequence, byte[] command, byte @Nullable [] renewed) {
+public record Sequenced(long sequence, byte[] command, byte @Nullable [] migrated) {
 	public Sequenced {
 		RequiredFields.check(command);
 	}
@@ -45,7 +45,7 @@ public record Sequenced(long sequence, byte[] command, byte @Nullable [] renewed
 	 * Returns how many bytes the encoded commands have.
 	 */
 	public int size() {
-		return this.command.length + ((this.renewed != null) ? this.renewed.length : 0);
+		return this.command.length + ((this.migrated != null) ? this.migrated.length : 0);
 	}
 
 }

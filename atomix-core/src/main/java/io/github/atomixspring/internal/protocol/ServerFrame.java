@@ -33,14 +33,14 @@ public sealed interface ServerFrame {
 	 * known
 	 * @param partitions the number of partitions of the cluster; 0 from an earlier
 	 * release stands for 1
-	 * @param renewal the first version that was given at {@link FeatureLevel#RENEWAL}, or
-	 * 0 below that level
+	 * @param keyMigrationVersion the first version that was given at
+	 * {@link FeatureLevel#KEY_MIGRATION}, or 0 below that level
 	 * @param history changes when a cluster with a registry may have lost something,
 	 * whereas its id changes with each takeover; 0 for fixed members
 	 */
 	@Kind(1)
-	record Welcome(int version, String clusterId, @Nullable List<String> members, int partitions, long renewal,
-			long history) implements ServerFrame {
+	record Welcome(int version, String clusterId, @Nullable List<String> members, int partitions,
+			long keyMigrationVersion, long history) implements ServerFrame {
 		public Welcome {
 			partitions = Math.max(1, partitions);
 			RequiredFields.check(clusterId);
@@ -219,8 +219,8 @@ public sealed interface ServerFrame {
 	 * @param number the number of the request
 	 * @param members the addresses of the members as {@code host:port} if they have
 	 * changed since they were sent over this link, else null
-	 * @param renewal the first version that was given at {@link FeatureLevel#RENEWAL}, or
-	 * 0 below that level
+	 * @param keyMigrationVersion the first version that was given at
+	 * {@link FeatureLevel#KEY_MIGRATION}, or 0 below that level
 	 * @param lease for how many milliseconds the session may be relied on at most, or 0
 	 * if only its timeout counts
 	 * @param lastEvent the number of the last event that was sent before it, or 0 if that
@@ -229,21 +229,21 @@ public sealed interface ServerFrame {
 	 * @param level the {@link FeatureLevel}, or 0 from an earlier release
 	 */
 	@Kind(10)
-	record Alive(long number, @Nullable List<String> members, long renewal, long lease, long lastEvent,
+	record Alive(long number, @Nullable List<String> members, long keyMigrationVersion, long lease, long lastEvent,
 			boolean overtook, int level) implements ServerFrame {
 		public Alive {
 			members = (members != null) ? List.copyOf(members) : null;
 		}
 
-		public Alive(long number, @Nullable List<String> members, long renewal, long lease) {
-			this(number, members, renewal, lease, 0, false, 0);
+		public Alive(long number, @Nullable List<String> members, long keyMigrationVersion, long lease) {
+			this(number, members, keyMigrationVersion, lease, 0, false, 0);
 		}
 
 		/**
 		 * Returns this frame as it is sent ahead of earlier ones.
 		 */
 		public Alive overtaking() {
-			return new Alive(this.number, this.members, this.renewal, this.lease, 0, true, this.level);
+			return new Alive(this.number, this.members, this.keyMigrationVersion, this.lease, 0, true, this.level);
 		}
 
 	}

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.keyform.KeyForm;
-import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
  * than those that an earlier release wrote, under which it may still be stored.
  *
  * @param present what is written from
- * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL} on
- * @param renewal both forms, or null if they are the same
+ * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION} on
+ * @param migration both forms, or null if they are the same
  * @param earlier what the {@link KeyLocator} looks for, or null if it is not needed
  */
-public record EncodedKey(KeyForm present, @Nullable Renewal renewal, @Nullable Earlier earlier) {
+public record EncodedKey(KeyForm present, @Nullable Migration migration, @Nullable Earlier earlier) {
 
 	/**
 	 * Returns a key that has always been written in one way.
@@ -52,7 +52,7 @@ public record EncodedKey(KeyForm present, @Nullable Renewal renewal, @Nullable E
 	 * Returns what is written below that level.
 	 */
 	byte[] former() {
-		return (this.renewal != null) ? this.renewal.former() : bytes();
+		return (this.migration != null) ? this.migration.former() : bytes();
 	}
 
 	/**
@@ -70,21 +70,21 @@ public record EncodedKey(KeyForm present, @Nullable Renewal renewal, @Nullable E
 	 * @return the present form, and then the former one if there is one
 	 */
 	public List<KeyForm> forms() {
-		return (this.renewal != null) ? List.of(this.present, this.renewal.formerForm()) : List.of(this.present);
+		return (this.migration != null) ? List.of(this.present, this.migration.formerForm()) : List.of(this.present);
 	}
 
 	/**
 	 * Returns whether this key may be stored under other bytes than the present ones.
 	 */
 	public boolean hasOtherBytes() {
-		return this.renewal != null || (this.earlier != null && !this.earlier.keys().isEmpty());
+		return this.migration != null || (this.earlier != null && !this.earlier.keys().isEmpty());
 	}
 
 	/**
 	 * Returns about how many bytes a command needs for this key.
 	 */
 	public int size() {
-		int own = size(this.present) + ((this.renewal != null) ? size(this.renewal.formerForm()) : 0);
+		int own = size(this.present) + ((this.migration != null) ? size(this.migration.formerForm()) : 0);
 		return (this.earlier != null) ? this.earlier.keys().stream().mapToInt(EncodedKey::size).reduce(own, Math::max)
 				: own;
 	}

@@ -33,8 +33,8 @@ import io.github.atomixspring.internal.keyform.KeyFormCodec;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.keyform.WrittenKey;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migration;
 import io.github.atomixspring.internal.protocol.KeyValue;
-import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * Calls a codec and makes sure that whatever it throws says where.
  * <p>
  * As long as a member may have an earlier release, all is written as that one reads it:
- * below {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL} an
+ * below {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION} an
  * {@link EvolvedCodec} encodes as it did before. Only values that would not come back
  * from that are written as they are now.
  *
@@ -124,7 +124,7 @@ public final class Encoding<T> {
 	private byte[] encode(T value, Writer<T> writer) {
 		// In any case, since this refuses what would not come back.
 		byte[] bytes = write(value, writer);
-		if (this.evolved == null || this.session.keyRenewalVersion() != 0) {
+		if (this.evolved == null || this.session.keyMigrationVersion() != 0) {
 			return bytes;
 		}
 		byte[] former = writeFormer(value, bytes, this.evolved);
@@ -215,7 +215,7 @@ public final class Encoding<T> {
 			return own.readFrom(origin);
 		}
 		return !written.shortenable() ? own
-				: new EncodedKey(own.present(), own.renewal(),
+				: new EncodedKey(own.present(), own.migration(),
 						new EncodedKey.Earlier((written.revealed() != null) ? toKey(key, written.revealed()) : null,
 								(written.shortened() != null) ? toKey(key, written.shortened()) : null));
 	}
@@ -238,7 +238,7 @@ public final class Encoding<T> {
 	}
 
 	private KeyForm toKeyForm(T key, byte[] bytes) {
-		return (this.keyFormCodec != null) ? this.keyFormCodec.spell(key, bytes) : KeyForm.exact(bytes);
+		return (this.keyFormCodec != null) ? this.keyFormCodec.formOf(key, bytes) : KeyForm.exact(bytes);
 	}
 
 	private EncodedKey toKey(T key, byte[] bytes) {
@@ -247,7 +247,7 @@ public final class Encoding<T> {
 		}
 		byte[] former = writeFormer(key, bytes, this.evolved);
 		KeyForm present = toKeyForm(key, bytes);
-		return new EncodedKey(present, Arrays.equals(former, bytes) ? null : new Renewal(former, bytes,
+		return new EncodedKey(present, Arrays.equals(former, bytes) ? null : new Migration(former, bytes,
 				isReadAs(former, former, this.keyWriter), KeyForms.of(List.of(toKeyForm(key, former), present))), null);
 	}
 
@@ -369,11 +369,11 @@ public final class Encoding<T> {
 	 * @return the entry, or null if there is none
 	 */
 	public @Nullable KeyValue choose(EncodedKey key, List<KeyValue> entries) {
-		Renewal renewal = key.renewal();
+		Migration migration = key.migration();
 		KeyValue latest = null;
 		for (KeyValue entry : entries) {
-			boolean concerned = Arrays.equals(entry.key(), key.bytes()) || (renewal != null
-					&& Arrays.equals(entry.key(), renewal.former()) && isOld(renewal, entry.version()));
+			boolean concerned = Arrays.equals(entry.key(), key.bytes()) || (migration != null
+					&& Arrays.equals(entry.key(), migration.former()) && isOld(migration, entry.version()));
 			if (concerned && (latest == null || entry.version() > latest.version())) {
 				latest = entry;
 			}
@@ -381,9 +381,9 @@ public final class Encoding<T> {
 		return latest;
 	}
 
-	private boolean isOld(Renewal renewal, long version) {
-		long first = this.session.keyRenewalVersion();
-		return first == 0 || renewal.concerns(version, first);
+	private boolean isOld(Migration migration, long version) {
+		long first = this.session.keyMigrationVersion();
+		return first == 0 || migration.concerns(version, first);
 	}
 
 	/**
@@ -392,7 +392,7 @@ public final class Encoding<T> {
 	 * @return whether both have to be looked at
 	 */
 	public boolean isAmbiguous(T key) {
-		return this.evolved != null && this.session.keyRenewalVersion() == 0 && encodeKey(key).renewal() != null;
+		return this.evolved != null && this.session.keyMigrationVersion() == 0 && encodeKey(key).migration() != null;
 	}
 
 	/**
@@ -427,7 +427,7 @@ public final class Encoding<T> {
 	 * @return whether it was written for the value, as far as anybody can tell
 	 */
 	private boolean isFormer(T value, byte[] stored, long version) {
-		long first = this.session.keyRenewalVersion();
+		long first = this.session.keyMigrationVersion();
 		return this.evolved != null && (first == 0 || version < first)
 				&& Arrays.equals(writeFormer(value, new byte[0], this.evolved), stored);
 	}

@@ -24,25 +24,25 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migrate;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migration;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.protocol.RenewalMessages.Renew;
-import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A command with keys, in the encoding of each feature level.
  *
  * @param command the command below
- * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}
- * @param renewed the command from there on, or null if it is the same
+ * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION}
+ * @param migrated the command from there on, or null if it is the same
  */
-public record KeyedCommand(Command command, @Nullable Command renewed) {
+public record KeyedCommand(Command command, @Nullable Command migrated) {
 
 	/**
 	 * Returns the command at the latest level.
 	 */
 	public Command latest() {
-		return (this.renewed != null) ? this.renewed : this.command;
+		return (this.migrated != null) ? this.migrated : this.command;
 	}
 
 	/**
@@ -68,24 +68,24 @@ public record KeyedCommand(Command command, @Nullable Command renewed) {
 	 */
 	public static KeyedCommand of(PrimitiveId target, List<EncodedKey> keys, List<EncodedKey> values,
 			BiFunction<List<byte[]>, List<byte[]>, Command> command) {
-		List<Renewal> renewedKeys = renewals(keys);
-		List<Renewal> renewedValues = renewals(values);
+		List<Migration> migratedKeys = migrations(keys);
+		List<Migration> migratedValues = migrations(values);
 		Command former = command.apply(keys.stream().map(EncodedKey::former).toList(),
 				values.stream().map(EncodedKey::former).toList());
 		KeyForms forms = KeyForms.of(Stream.concat(keys.stream(), values.stream()).map(EncodedKey::present).toList());
 		return new KeyedCommand(former,
-				(renewedKeys.isEmpty() && renewedValues.isEmpty() && forms == null) ? null
-						: new Renew(target, renewedKeys, renewedValues,
+				(migratedKeys.isEmpty() && migratedValues.isEmpty() && forms == null) ? null
+						: new Migrate(target, migratedKeys, migratedValues,
 								command.apply(keys.stream().map(EncodedKey::bytes).toList(),
 										values.stream().map(EncodedKey::bytes).toList()),
 								forms));
 	}
 
-	private static List<Renewal> renewals(List<EncodedKey> keys) {
+	private static List<Migration> migrations(List<EncodedKey> keys) {
 		return keys.stream()
-			.map(EncodedKey::renewal)
+			.map(EncodedKey::migration)
 			.filter(Objects::nonNull)
-			.map((renewal) -> (Renewal) renewal)
+			.map((migration) -> (Migration) migration)
 			.toList();
 	}
 

@@ -195,8 +195,8 @@ public final class OperationChannel implements WaitList.Gate {
 	}
 
 	private CompletableFuture<Result> send(KeyedCommand keyed) {
-		return (this.caller == Caller.BLOCKING) ? session().submitAwaited(keyed.command(), keyed.renewed())
-				: session().submit(keyed.command(), keyed.renewed());
+		return (this.caller == Caller.BLOCKING) ? session().submitAwaited(keyed.command(), keyed.migrated())
+				: session().submit(keyed.command(), keyed.migrated());
 	}
 
 	/**

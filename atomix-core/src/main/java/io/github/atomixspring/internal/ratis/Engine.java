@@ -160,9 +160,9 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	}
 
 	@Override
-	public long keyRenewalVersion() {
+	public long keyMigrationVersion() {
 		RatisStateMachine current = this.stateMachine;
-		return (current != null) ? current.renewal() : 0;
+		return (current != null) ? current.keyMigrationVersion() : 0;
 	}
 
 	@Override

@@ -118,7 +118,7 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 	 */
 	private volatile int level;
 
-	private volatile long renewal;
+	private volatile long keyMigrationVersion;
 
 	private volatile long lastNumber;
 
@@ -265,7 +265,7 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 
 	private void publish() {
 		this.level = this.state.level();
-		this.renewal = this.state.renewal();
+		this.keyMigrationVersion = this.state.keyMigrationVersion();
 		this.lastNumber = this.state.lastNumber();
 	}
 
@@ -342,11 +342,11 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 
 	/**
 	 * Returns since when keys have their present bytes, see
-	 * {@link ReplicatedState#renewal()}.
+	 * {@link ReplicatedState#keyMigrationVersion()}.
 	 * @return the first version that was given since then, or 0
 	 */
-	long renewal() {
-		return this.renewal;
+	long keyMigrationVersion() {
+		return this.keyMigrationVersion;
 	}
 
 	long lastNumber() {

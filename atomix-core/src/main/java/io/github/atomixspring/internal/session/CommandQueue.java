@@ -120,7 +120,7 @@ final class CommandQueue {
 				command.sequence = ++this.lastSequence;
 				this.sent.add(command);
 			}
-			batch.add(new Sequenced(command.sequence, command.bytes, command.renewed));
+			batch.add(new Sequenced(command.sequence, command.bytes, command.migrated));
 		}
 		this.batches.add(batch.get(batch.size() - 1).sequence());
 		return batch;
@@ -311,8 +311,8 @@ final class CommandQueue {
 	}
 
 	private static long size(PendingCommand command) {
-		byte[] renewed = command.renewed;
-		return (long) command.bytes.length + ((renewed != null) ? renewed.length : 0) + COMMAND_OVERHEAD;
+		byte[] migrated = command.migrated;
+		return (long) command.bytes.length + ((migrated != null) ? migrated.length : 0) + COMMAND_OVERHEAD;
 	}
 
 }

@@ -34,9 +34,9 @@ final class PendingCommand {
 	final byte[] bytes;
 
 	/**
-	 * What takes its place at a later feature level, see {@link Sequenced#renewed()}.
+	 * What takes its place at a later feature level, see {@link Sequenced#migrated()}.
 	 */
-	final byte @Nullable [] renewed;
+	final byte @Nullable [] migrated;
 
 	final long deadline;
 
@@ -67,11 +67,11 @@ final class PendingCommand {
 	 */
 	boolean settled;
 
-	PendingCommand(PrimitiveId primitive, byte[] bytes, byte @Nullable [] renewed, long deadline,
+	PendingCommand(PrimitiveId primitive, byte[] bytes, byte @Nullable [] migrated, long deadline,
 			CompletableFuture<Result> future) {
 		this.primitive = primitive;
 		this.bytes = bytes;
-		this.renewed = renewed;
+		this.migrated = migrated;
 		this.deadline = deadline;
 		this.future = future;
 	}

@@ -98,10 +98,10 @@ final class PendingOperations {
 	private long outageLimit;
 
 	/**
-	 * The first version that the cluster gave at {@link FeatureLevel#RENEWAL}, or zero as
-	 * long as this node has not heard of that.
+	 * The first version that the cluster gave at {@link FeatureLevel#KEY_MIGRATION}, or
+	 * zero as long as this node has not heard of that.
 	 */
-	private volatile long keyRenewalVersion;
+	private volatile long keyMigrationVersion;
 
 	private volatile int featureLevel;
 
@@ -134,14 +134,16 @@ final class PendingOperations {
 
 	/**
 	 * Submits a command.
-	 * @param renewed what takes its place from {@link FeatureLevel#RENEWAL} on, or null
+	 * @param migrated what takes its place from {@link FeatureLevel#KEY_MIGRATION} on, or
+	 * null
 	 * @param future takes the result
 	 * @param awaited whether its caller blocks until it is settled
 	 */
-	void submit(Command command, @Nullable Command renewed, CompletableFuture<Result> future, boolean awaited) {
-		Command current = (renewed != null && this.keyRenewalVersion != 0) ? renewed : command;
+	void submit(Command command, @Nullable Command migrated, CompletableFuture<Result> future, boolean awaited) {
+		Command current = (migrated != null && this.keyMigrationVersion != 0) ? migrated : command;
 		byte[] bytes = MessageCodec.COMMAND.encode(current);
-		byte[] renewedBytes = (renewed != null && renewed != current) ? encodeIfItFits(renewed, bytes.length) : null;
+		byte[] migratedBytes = (migrated != null && migrated != current) ? encodeIfItFits(migrated, bytes.length)
+				: null;
 		try {
 			this.section.call(() -> {
 				requireAcceptable(bytes);
@@ -149,7 +151,7 @@ final class PendingOperations {
 					this.lifecycle.requireNoObstacle();
 				}
 				this.pause.check(command, this.section.now());
-				PendingCommand pending = new PendingCommand(command.target(), bytes, renewedBytes, deadline(), future);
+				PendingCommand pending = new PendingCommand(command.target(), bytes, migratedBytes, deadline(), future);
 				this.commands.add(pending, awaited);
 				awaitDeadline(pending.deadline);
 				sendPending();
@@ -161,8 +163,8 @@ final class PendingOperations {
 		}
 	}
 
-	private byte @Nullable [] encodeIfItFits(Command renewed, int size) {
-		byte[] bytes = MessageCodec.COMMAND.encode(renewed);
+	private byte @Nullable [] encodeIfItFits(Command migrated, int size) {
+		byte[] bytes = MessageCodec.COMMAND.encode(migrated);
 		// If both forms do not fit, only the former one is sent: the level is hardly
 		// ever raised before this node learns of it.
 		return (size + bytes.length <= this.config.maxCommandBytes()) ? bytes : null;
@@ -170,12 +172,12 @@ final class PendingOperations {
 
 	/**
 	 * Takes note of what the leader says of the feature level.
-	 * @param first the first version given at {@link FeatureLevel#RENEWAL}, or 0
+	 * @param first the first version given at {@link FeatureLevel#KEY_MIGRATION}, or 0
 	 */
-	void setKeyRenewalVersion(long first) {
+	void setKeyMigrationVersion(long first) {
 		// A level is never lowered.
 		if (first != 0) {
-			this.keyRenewalVersion = first;
+			this.keyMigrationVersion = first;
 		}
 	}
 
@@ -184,8 +186,8 @@ final class PendingOperations {
 	 * @return the first version that was given since then, or 0 if no leader has reported
 	 * one
 	 */
-	long keyRenewalVersion() {
-		return this.keyRenewalVersion;
+	long keyMigrationVersion() {
+		return this.keyMigrationVersion;
 	}
 
 	void setFeatureLevel(int level) {

@@ -385,15 +385,15 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 	}
 
 	@Override
-	public CompletableFuture<Result> submit(Command command, @Nullable Command renewed) {
+	public CompletableFuture<Result> submit(Command command, @Nullable Command migrated) {
 		return execute(OperationKind.COMMAND, subject(command),
-				(future) -> this.operations.submit(command, renewed, future, false));
+				(future) -> this.operations.submit(command, migrated, future, false));
 	}
 
 	@Override
-	public CompletableFuture<Result> submitAwaited(Command command, @Nullable Command renewed) {
+	public CompletableFuture<Result> submitAwaited(Command command, @Nullable Command migrated) {
 		return execute(OperationKind.COMMAND, subject(command),
-				(future) -> this.operations.submit(command, renewed, future, true));
+				(future) -> this.operations.submit(command, migrated, future, true));
 	}
 
 	@Override
@@ -402,8 +402,8 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 	}
 
 	@Override
-	public long keyRenewalVersion() {
-		return this.operations.keyRenewalVersion();
+	public long keyMigrationVersion() {
+		return this.operations.keyMigrationVersion();
 	}
 
 	@Override

@@ -113,7 +113,7 @@ final class SessionProtocol {
 		}
 		else if (frame instanceof ServerFrame.Alive alive) {
 			this.connection.members(alive.members());
-			this.operations.setKeyRenewalVersion(alive.renewal());
+			this.operations.setKeyMigrationVersion(alive.keyMigrationVersion());
 			this.operations.setFeatureLevel(alive.level());
 			this.connection.markServing();
 			if (this.connection.isReady() && this.operations.hasEventsUpTo(alive.lastEvent())) {
@@ -170,7 +170,7 @@ final class SessionProtocol {
 			}
 		}
 		this.connection.members(welcome.members());
-		this.operations.setKeyRenewalVersion(welcome.renewal());
+		this.operations.setKeyMigrationVersion(welcome.keyMigrationVersion());
 		this.connection.enter(SessionLink.Stage.OPENING);
 		this.connection.send((this.liveness.isOpen()) ? this.liveness.resume() : this.handshake.open());
 	}

@@ -24,10 +24,10 @@ import java.util.List;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.protocol.RenewalMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import org.jspecify.annotations.Nullable;
 
@@ -47,8 +47,8 @@ abstract class CellService extends Service {
 	}
 
 	@Override
-	final void renew(RenewalMessages.Renew renew, Context context) {
-		renew.keys().forEach((renewal) -> this.cells.renew(renewal, context));
+	final void migrate(KeyMigrationMessages.Migrate migrate, Context context) {
+		migrate.keys().forEach((migration) -> this.cells.migrate(migration, context));
 	}
 
 	@Override

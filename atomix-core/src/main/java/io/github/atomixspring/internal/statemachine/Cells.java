@@ -29,9 +29,9 @@ import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event.EntryChanged;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migration;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.OmitIfNull;
-import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ValueFormat;
 import org.jspecify.annotations.Nullable;
@@ -174,14 +174,14 @@ final class Cells {
 	/**
 	 * Moves a cell from the former bytes of its key to the present ones, with its version
 	 * and its time to live. If there is one already, the later one stays.
-	 * @param renewal the bytes
+	 * @param migration the bytes
 	 * @param context the rest of the state
 	 */
-	void renew(Renewal renewal, Context context) {
-		Bytes former = resolve(renewal.formerForm());
-		Bytes present = resolve(renewal.presentForm());
+	void migrate(Migration migration, Context context) {
+		Bytes former = resolve(migration.formerForm());
+		Bytes present = resolve(migration.presentForm());
 		Cell old = this.cells.get(former);
-		if (old == null || former.equals(present) || !renewal.concerns(old.version, context.renewal())) {
+		if (old == null || former.equals(present) || !migration.concerns(old.version, context.keyMigrationVersion())) {
 			return;
 		}
 		Cell other = this.cells.get(present);
@@ -194,7 +194,7 @@ final class Cells {
 			}
 			moved(moved, moved.value, context);
 		}
-		else if (renewal.shared()) {
+		else if (migration.shared()) {
 			// It may be that of another key.
 			return;
 		}

@@ -21,8 +21,8 @@ import java.util.function.Function;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.protocol.RenewalMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Expectation;
@@ -56,11 +56,11 @@ final class CommitCheck {
 		}
 		for (Command write : commit.writes()) {
 			Command plain = write;
-			if (write instanceof RenewalMessages.Renew renew) {
-				if (!renew.isSound()) {
+			if (write instanceof KeyMigrationMessages.Migrate migrate) {
+				if (!migrate.isSound()) {
 					return ErrorCode.ILLEGAL.failure("A renewal has a command that is none of its primitive");
 				}
-				plain = renew.command();
+				plain = migrate.command();
 			}
 			Result refusal = services.apply(plain.target()).refusal(plain);
 			if (refusal != null) {

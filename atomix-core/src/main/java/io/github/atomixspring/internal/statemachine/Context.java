@@ -42,10 +42,10 @@ interface Context {
 
 	/**
 	 * Returns the first number of the counter that was given at
-	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}.
+	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION}.
 	 * @return the number, or zero below that level
 	 */
-	long renewal();
+	long keyMigrationVersion();
 
 	/**
 	 * Returns a key that is read. Below the level at which writes find other forms, reads
@@ -55,7 +55,7 @@ interface Context {
 	 * @param bytes the bytes of the key
 	 */
 	default KeyForm asked(@Nullable KeyForms forms, int index, byte[] bytes) {
-		return KeyForms.at((level() >= FeatureLevel.RENEWAL) ? forms : null, index, bytes);
+		return KeyForms.at((level() >= FeatureLevel.KEY_MIGRATION) ? forms : null, index, bytes);
 	}
 
 	/**

@@ -31,14 +31,14 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Event.EntryChanged;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migration;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.MultimapMessages;
 import io.github.atomixspring.internal.protocol.OmitIfNull;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
-import io.github.atomixspring.internal.protocol.RenewalMessages;
-import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import org.jspecify.annotations.Nullable;
@@ -113,23 +113,24 @@ final class MultimapService extends Service {
 	}
 
 	@Override
-	void renew(RenewalMessages.Renew renew, Context context) {
-		for (Renewal renewal : renew.keys()) {
-			Bytes present = resolve(renewal.presentForm());
-			for (Entry entry : entriesOf(resolve(renewal.formerForm()))) {
-				move(entry, new Entry(present, entry.value, entry.position, entry.deadline), renewal, context);
+	void migrate(KeyMigrationMessages.Migrate migrate, Context context) {
+		for (Migration migration : migrate.keys()) {
+			Bytes present = resolve(migration.presentForm());
+			for (Entry entry : entriesOf(resolve(migration.formerForm()))) {
+				move(entry, new Entry(present, entry.value, entry.position, entry.deadline), migration, context);
 			}
 		}
-		byte[] key = keyOf(renew.command());
-		ValuesOfKey values = (key != null) ? this.keys.get(resolve(KeyForms.at(renew.forms(), 0, key))) : null;
+		byte[] key = keyOf(migrate.command());
+		ValuesOfKey values = (key != null) ? this.keys.get(resolve(KeyForms.at(migrate.forms(), 0, key))) : null;
 		if (values == null) {
 			return;
 		}
-		for (Renewal renewal : renew.values()) {
-			Entry entry = values.find(renewal.formerForm());
+		for (Migration migration : migrate.values()) {
+			Entry entry = values.find(migration.formerForm());
 			if (entry != null) {
-				move(entry, new Entry(entry.key, values.resolve(renewal.presentForm()), entry.position, entry.deadline),
-						renewal, context);
+				move(entry,
+						new Entry(entry.key, values.resolve(migration.presentForm()), entry.position, entry.deadline),
+						migration, context);
 			}
 		}
 	}
@@ -139,14 +140,14 @@ final class MultimapService extends Service {
 		return (values != null) ? List.copyOf(values.byPosition.values()) : List.of();
 	}
 
-	private void move(Entry entry, Entry renewed, Renewal renewal, Context context) {
-		if (!renewal.concerns(entry.position, context.renewal()) || entry.equals(renewed)) {
+	private void move(Entry entry, Entry migrated, Migration migration, Context context) {
+		if (!migration.concerns(entry.position, context.keyMigrationVersion()) || entry.equals(migrated)) {
 			return;
 		}
 		detach(entry, context);
-		ValuesOfKey present = this.keys.get(renewed.key);
-		if (present == null || !present.byValue.containsKey(renewed.value)) {
-			insert(renewed, context);
+		ValuesOfKey present = this.keys.get(migrated.key);
+		if (present == null || !present.byValue.containsKey(migrated.value)) {
+			insert(migrated, context);
 		}
 	}
 

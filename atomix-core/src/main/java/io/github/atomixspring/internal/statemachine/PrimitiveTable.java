@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
 import io.github.atomixspring.internal.protocol.Limits;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MapMessages;
@@ -39,7 +40,6 @@ import io.github.atomixspring.internal.protocol.Mismatch;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.ProtocolException;
 import io.github.atomixspring.internal.protocol.Query;
-import io.github.atomixspring.internal.protocol.RenewalMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
@@ -132,7 +132,7 @@ final class PrimitiveTable {
 		if (command instanceof TransactionMessages.Commit commit) {
 			return commit.writes().stream().map(this::later).filter(Objects::nonNull).findFirst().orElse(null);
 		}
-		return (command instanceof RenewalMessages.Renew renew) ? later(renew.command()) : null;
+		return (command instanceof KeyMigrationMessages.Migrate migrate) ? later(migrate.command()) : null;
 	}
 
 	private Result commit(TransactionMessages.Commit commit, int bytes, SessionRecord session) {
@@ -148,8 +148,8 @@ final class PrimitiveTable {
 	}
 
 	private Result perform(Command command, SessionRecord session) {
-		if (command instanceof RenewalMessages.Renew renew) {
-			return perform(renew, session);
+		if (command instanceof KeyMigrationMessages.Migrate migrate) {
+			return perform(migrate, session);
 		}
 		return perform(command, null, session);
 	}
@@ -228,15 +228,15 @@ final class PrimitiveTable {
 				: existing.equals(asked);
 	}
 
-	private Result perform(RenewalMessages.Renew renew, SessionRecord session) {
-		if (!renew.isSound()) {
+	private Result perform(KeyMigrationMessages.Migrate migrate, SessionRecord session) {
+		if (!migrate.isSound()) {
 			return ErrorCode.ILLEGAL.failure("A renewal has a command that is none of its primitive");
 		}
-		Service service = this.services.get(renew.target());
+		Service service = this.services.get(migrate.target());
 		if (service != null) {
-			service.renew(renew, this.context);
+			service.migrate(migrate, this.context);
 		}
-		return perform(renew.command(), renew.forms(), session);
+		return perform(migrate.command(), migrate.forms(), session);
 	}
 
 	/**

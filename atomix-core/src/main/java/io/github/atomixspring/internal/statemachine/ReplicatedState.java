@@ -88,10 +88,10 @@ public final class ReplicatedState {
 	private int level = FeatureLevel.BASE;
 
 	/**
-	 * The first number of the counter that was given at {@link FeatureLevel#RENEWAL}, or
-	 * zero below that level.
+	 * The first number of the counter that was given at
+	 * {@link FeatureLevel#KEY_MIGRATION}, or zero below that level.
 	 */
-	private long renewal;
+	private long keyMigrationVersion;
 
 	private final int known;
 
@@ -199,8 +199,8 @@ public final class ReplicatedState {
 		}
 		else if (item instanceof LogEntry.Raise raise && isNext(raise) && raise.next() <= this.known) {
 			this.level = raise.next();
-			if (this.level == FeatureLevel.RENEWAL) {
-				this.renewal = this.number + 1;
+			if (this.level == FeatureLevel.KEY_MIGRATION) {
+				this.keyMigrationVersion = this.number + 1;
 			}
 		}
 	}
@@ -309,8 +309,8 @@ public final class ReplicatedState {
 			return;
 		}
 		for (Sequenced sequenced : batch.commands()) {
-			byte[] renewed = (this.level >= FeatureLevel.RENEWAL) ? sequenced.renewed() : null;
-			byte[] command = (renewed != null) ? renewed : sequenced.command();
+			byte[] migrated = (this.level >= FeatureLevel.KEY_MIGRATION) ? sequenced.migrated() : null;
+			byte[] command = (migrated != null) ? migrated : sequenced.command();
 			answer(session, sequenced.sequence(), () -> this.primitives.apply(command, session),
 					() -> this.primitives.repeat(command, session));
 		}
@@ -391,8 +391,8 @@ public final class ReplicatedState {
 		this.time = other.time;
 		this.number = Math.max(this.number, other.number);
 		this.sessions.skip(other.sessions.lastId());
-		if (this.level >= FeatureLevel.RENEWAL) {
-			this.renewal = (other.renewal != 0) ? other.renewal : this.number + 1;
+		if (this.level >= FeatureLevel.KEY_MIGRATION) {
+			this.keyMigrationVersion = (other.keyMigrationVersion != 0) ? other.keyMigrationVersion : this.number + 1;
 		}
 	}
 
@@ -462,11 +462,11 @@ public final class ReplicatedState {
 
 	/**
 	 * Returns since when keys have their present bytes.
-	 * @return the first version that was given at {@link FeatureLevel#RENEWAL}, or zero
-	 * below that level
+	 * @return the first version that was given at {@link FeatureLevel#KEY_MIGRATION}, or
+	 * zero below that level
 	 */
-	public long renewal() {
-		return this.renewal;
+	public long keyMigrationVersion() {
+		return this.keyMigrationVersion;
 	}
 
 	/**
@@ -592,8 +592,8 @@ public final class ReplicatedState {
 		if (this.level > FeatureLevel.BASE) {
 			heads.add(new SnapshotPart.Level(this.level));
 		}
-		if (this.level >= FeatureLevel.RENEWAL) {
-			heads.add(new SnapshotPart.Renewal(this.renewal));
+		if (this.level >= FeatureLevel.KEY_MIGRATION) {
+			heads.add(new SnapshotPart.Renewal(this.keyMigrationVersion));
 		}
 		if (this.restored != null) {
 			heads.add(new SnapshotPart.Restored(this.restored, this.offset));
@@ -636,7 +636,7 @@ public final class ReplicatedState {
 				state.level = reached.level();
 			}
 			else if (part instanceof SnapshotPart.Renewal begun) {
-				state.renewal = begun.first();
+				state.keyMigrationVersion = begun.first();
 			}
 			else if (part instanceof SnapshotPart.Session session) {
 				state.sessions.add(new SessionRecord(session, events));
@@ -696,8 +696,8 @@ public final class ReplicatedState {
 		}
 
 		@Override
-		public long renewal() {
-			return ReplicatedState.this.renewal;
+		public long keyMigrationVersion() {
+			return ReplicatedState.this.keyMigrationVersion;
 		}
 
 		@Override

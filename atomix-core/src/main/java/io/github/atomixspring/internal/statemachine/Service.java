@@ -26,10 +26,10 @@ import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
-import io.github.atomixspring.internal.protocol.RenewalMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -86,10 +86,10 @@ abstract class Service {
 	/**
 	 * Moves what is stored under former bytes to the present ones, before a command of
 	 * this primitive is applied.
-	 * @param renew the bytes, and the command
+	 * @param migrate the bytes, and the command
 	 * @param context the rest of the state
 	 */
-	void renew(RenewalMessages.Renew renew, Context context) {
+	void migrate(KeyMigrationMessages.Migrate migrate, Context context) {
 	}
 
 	/**

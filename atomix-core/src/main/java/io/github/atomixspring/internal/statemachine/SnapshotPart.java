@@ -82,7 +82,7 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 	 * When keys got their present bytes. Only there from the level on that brought it.
 	 *
 	 * @param first the first number of the counter that was given at
-	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}
+	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION}
 	 */
 	@Kind(112)
 	record Renewal(long first) implements SnapshotPart {

@@ -178,15 +178,15 @@ class GatewayTests {
 		this.member.lead();
 		TestLink link = TestLink.open(this.member, "t");
 		link.send(new ClientFrame.KeepAlive(link.session(), 1, 0, 0));
-		assertThat(link.next(ServerFrame.Alive.class).renewal()).isZero();
-		for (int level = FeatureLevel.BASE + 1; level <= FeatureLevel.RENEWAL; level++) {
+		assertThat(link.next(ServerFrame.Alive.class).keyMigrationVersion()).isZero();
+		for (int level = FeatureLevel.BASE + 1; level <= FeatureLevel.KEY_MIGRATION; level++) {
 			this.member.join(this.gateway.append(new LogEntry.Raise(level), 0, ReplicatedState::level));
 		}
 		link.send(new ClientFrame.KeepAlive(link.session(), 2, 0, 0));
-		assertThat(link.next(ServerFrame.Alive.class).renewal()).isEqualTo(1);
+		assertThat(link.next(ServerFrame.Alive.class).keyMigrationVersion()).isEqualTo(1);
 		TestLink later = new TestLink(this.member);
 		later.hello("test", MemoryMember.CLUSTER_ID);
-		assertThat(later.next(ServerFrame.Welcome.class).renewal()).isEqualTo(1);
+		assertThat(later.next(ServerFrame.Welcome.class).keyMigrationVersion()).isEqualTo(1);
 	}
 
 	@Test

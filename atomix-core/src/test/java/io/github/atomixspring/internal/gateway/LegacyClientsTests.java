@@ -84,7 +84,7 @@ class LegacyClientsTests {
 
 	@Test
 	void anOldClientThatComesLaterCountsButGetsNoKeysOrValues() {
-		raise(FeatureLevel.RENEWAL);
+		raise(FeatureLevel.KEY_MIGRATION);
 		TestLink old = openOld();
 		Result refusal = ErrorCode.UNSUPPORTED.failure(LegacyClients.REFUSAL);
 		old.submit(1, PUT);

@@ -333,10 +333,10 @@ public class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	}
 
 	@Override
-	public long keyRenewalVersion() {
+	public long keyMigrationVersion() {
 		this.lock.lock();
 		try {
-			return this.state.renewal();
+			return this.state.keyMigrationVersion();
 		}
 		finally {
 			this.lock.unlock();

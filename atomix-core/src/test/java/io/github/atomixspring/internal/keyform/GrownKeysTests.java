@@ -113,13 +113,13 @@ class GrownKeysTests {
 
 	@Test
 	void entriesKeepTheBytesByWhichEarlierSoftwareFindsThem() {
-		FakeCluster upgraded = new FakeCluster(FeatureLevel.RENEWAL - 1);
+		FakeCluster upgraded = new FakeCluster(FeatureLevel.KEY_MIGRATION - 1);
 		DistributedMap<String, Integer> earlier = map(upgraded, Codecs.strings());
 		DistributedMap<Third, Integer> grown = map(upgraded, Codecs.json(Third.class));
 		String stored = "{\"id\":0,\"name\":{\"text\":\"a\"}}";
 		earlier.put(stored, 1);
 		assertThat(grown.get(FIRST.grown())).as("as long as no write would find it").isNull();
-		upgraded.raise(FeatureLevel.RENEWAL);
+		upgraded.raise(FeatureLevel.KEY_MIGRATION);
 		assertThat(grown.put(FIRST.grown(), 2)).isEqualTo(1);
 		assertThat(earlier).containsOnly(Map.entry(stored, 2));
 		earlier.clear();

@@ -47,11 +47,11 @@ class FoundersIntegrationTests {
 					"raft.server.rpc.first-election.timeout.max", "120s"))
 			.build();
 		try (RaftMember newer = create(TestConfig.of("aging", "n1", members, directory.resolve("n1")).build(),
-				FeatureLevel.LATEST); RaftMember older = create(patient, FeatureLevel.RENEWAL)) {
+				FeatureLevel.LATEST); RaftMember older = create(patient, FeatureLevel.KEY_MIGRATION)) {
 			TestMembers.start(newer);
 			TestMembers.start(older);
 			Awaitility.await().until(() -> newer.engine().lastNumber() > 0);
-			assertThat(newer.engine().level()).isEqualTo(FeatureLevel.RENEWAL);
+			assertThat(newer.engine().level()).isEqualTo(FeatureLevel.KEY_MIGRATION);
 			TestCluster.atOnce(List.of(newer, older), RaftMember::terminate);
 		}
 	}

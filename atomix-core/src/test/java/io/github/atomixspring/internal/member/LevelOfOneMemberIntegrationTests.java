@@ -71,13 +71,13 @@ class LevelOfOneMemberIntegrationTests {
 			Awaitility.await().until(() -> member.statistics().gateway().serving() == 1);
 			OldClient client = new OldClient(member, "reports");
 			Awaitility.await()
-				.untilAsserted(() -> assertThatThrownBy(member.levels().require(0, FeatureLevel.RENEWAL)::join)
+				.untilAsserted(() -> assertThatThrownBy(member.levels().require(0, FeatureLevel.KEY_MIGRATION)::join)
 					.hasMessageContaining("the client 'reports' runs a release"));
 			assertThat(member.engine().level()).isEqualTo(FeatureLevel.RESTORE);
 			client.leave();
 			Awaitility.await().until(() -> {
 				member.levels().check();
-				return member.engine().level() >= FeatureLevel.RENEWAL;
+				return member.engine().level() >= FeatureLevel.KEY_MIGRATION;
 			});
 		}
 	}

@@ -136,7 +136,7 @@ class ChangedTypeTests {
 	@Test
 	void valuesWithoutAMarkAreReadAndComparedWithThoseThatHaveOne() {
 		FakeSession earlier = node();
-		earlier.missRenewal();
+		earlier.missMigration();
 		DistributedMap<String, Long> unmarked = Maps.create(earlier, "m",
 				MapOptions.of(Codecs.strings(), Codecs.longs()), NOTHING);
 		unmarked.put("key", 12599L);

@@ -176,10 +176,10 @@ public final class FakeCluster {
 		append(List.of(new LogEntry.Close(id)));
 	}
 
-	void submit(long session, long sequence, Command command, @Nullable Command renewed) {
+	void submit(long session, long sequence, Command command, @Nullable Command migrated) {
 		append(List.of(new LogEntry.Batch(session, sequence - 1, 0,
 				List.of(new Sequenced(sequence, MessageCodec.COMMAND.encode(command),
-						(renewed != null) ? MessageCodec.COMMAND.encode(renewed) : null)))));
+						(migrated != null) ? MessageCodec.COMMAND.encode(migrated) : null)))));
 	}
 
 	/**
@@ -200,8 +200,8 @@ public final class FakeCluster {
 		return this.state.level();
 	}
 
-	synchronized long renewal() {
-		return this.state.renewal();
+	synchronized long migration() {
+		return this.state.keyMigrationVersion();
 	}
 
 	synchronized Result read(Query query) {

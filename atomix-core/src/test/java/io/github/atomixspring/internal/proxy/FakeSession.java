@@ -72,7 +72,7 @@ public final class FakeSession implements PrimitiveSession {
 
 	private final List<Command> submitted = new CopyOnWriteArrayList<>();
 
-	private final List<Command> renewals = new CopyOnWriteArrayList<>();
+	private final List<Command> migrations = new CopyOnWriteArrayList<>();
 
 	private final List<Query> queried = new CopyOnWriteArrayList<>();
 
@@ -96,7 +96,7 @@ public final class FakeSession implements PrimitiveSession {
 
 	private volatile boolean caughtUp = true;
 
-	private volatile boolean renewalMissed;
+	private volatile boolean migrationMissed;
 
 	private volatile long id;
 
@@ -276,8 +276,8 @@ public final class FakeSession implements PrimitiveSession {
 	/**
 	 * Returns the commands that took the place of submitted ones at the latest level.
 	 */
-	public List<Command> renewals() {
-		return this.renewals;
+	public List<Command> migrations() {
+		return this.migrations;
 	}
 
 	/**
@@ -351,18 +351,18 @@ public final class FakeSession implements PrimitiveSession {
 	/**
 	 * Lets this node hear late, or never, that the feature level was raised.
 	 */
-	public void missRenewal() {
-		this.renewalMissed = true;
+	public void missMigration() {
+		this.migrationMissed = true;
 	}
 
 	@Override
 	public int featureLevel() {
-		return this.renewalMissed ? 0 : this.cluster.level();
+		return this.migrationMissed ? 0 : this.cluster.level();
 	}
 
 	@Override
-	public long keyRenewalVersion() {
-		return this.renewalMissed ? 0 : this.cluster.renewal();
+	public long keyMigrationVersion() {
+		return this.migrationMissed ? 0 : this.cluster.migration();
 	}
 
 	@Override
@@ -371,23 +371,23 @@ public final class FakeSession implements PrimitiveSession {
 	}
 
 	@Override
-	public CompletableFuture<Result> submit(Command command, @Nullable Command renewed) {
+	public CompletableFuture<Result> submit(Command command, @Nullable Command migrated) {
 		this.submitted.add(command);
-		if (renewed != null) {
-			this.renewals.add(renewed);
+		if (migrated != null) {
+			this.migrations.add(migrated);
 		}
 		CompletableFuture<Result> future = new CompletableFuture<>();
 		for (Fault fault : this.faults) {
 			if (fault.fits.test(command)) {
 				this.faults.remove(fault);
 				if (fault.applied) {
-					send(() -> apply(command, renewed, new CompletableFuture<>()), null);
+					send(() -> apply(command, migrated, new CompletableFuture<>()), null);
 				}
 				deliver(() -> future.completeExceptionally(fault.failure.apply(command)));
 				return future;
 			}
 		}
-		send(() -> apply(command, renewed, future), future);
+		send(() -> apply(command, migrated, future), future);
 		return future;
 	}
 
@@ -404,13 +404,13 @@ public final class FakeSession implements PrimitiveSession {
 		action.run();
 	}
 
-	private void apply(Command command, @Nullable Command renewed, CompletableFuture<Result> future) {
+	private void apply(Command command, @Nullable Command migrated, CompletableFuture<Result> future) {
 		this.unsent.remove(future);
 		// The lock of the cluster first: sequence numbers are applied without gaps.
 		synchronized (this.cluster) {
 			long number = ++this.sequence;
 			this.pending.put(number, future);
-			this.cluster.submit(this.id, number, command, renewed);
+			this.cluster.submit(this.id, number, command, migrated);
 		}
 	}
 

@@ -259,21 +259,21 @@ class SessionClientTests {
 	void commandOfALaterLevelGoesAlongUntilThatIsReached() {
 		connect();
 		Command former = new LongMessages.Add(X, 1);
-		Command renewed = new LongMessages.Add(X, 2);
-		this.session.submit(former, renewed);
+		Command migrated = new LongMessages.Add(X, 2);
+		this.session.submit(former, migrated);
 		this.session.submit(former, null);
 		settle();
-		assertThat(this.session.keyRenewalVersion()).isZero();
-		for (int level = FeatureLevel.BASE + 1; level <= FeatureLevel.RENEWAL; level++) {
+		assertThat(this.session.keyMigrationVersion()).isZero();
+		for (int level = FeatureLevel.BASE + 1; level <= FeatureLevel.KEY_MIGRATION; level++) {
 			this.member.gateway().append(new LogEntry.Raise(level), 0, ReplicatedState::level);
 			settle();
 		}
 		pass(TIMEOUT);
-		assertThat(this.session.keyRenewalVersion()).isPositive().isEqualTo(this.member.keyRenewalVersion());
-		this.session.submit(former, renewed);
+		assertThat(this.session.keyMigrationVersion()).isPositive().isEqualTo(this.member.keyMigrationVersion());
+		this.session.submit(former, migrated);
 		settle();
 		byte[] first = MessageCodec.COMMAND.encode(former);
-		byte[] second = MessageCodec.COMMAND.encode(renewed);
+		byte[] second = MessageCodec.COMMAND.encode(migrated);
 		assertThat(this.network.sent(ClientFrame.Submit.class)).flatExtracting(ClientFrame.Submit::commands)
 			.usingRecursiveFieldByFieldElementComparator()
 			.containsExactly(new Sequenced(1, first, second), new Sequenced(2, first), new Sequenced(3, second));

@@ -24,12 +24,12 @@ import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Assigned;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.ReceiptMessages;
 import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
-import io.github.atomixspring.internal.protocol.RenewalMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.protocol.TaskMessages;
@@ -213,7 +213,7 @@ class DelayedTaskServiceTests {
 			Result unknown = ErrorCode.UNSUPPORTED
 				.failure(MessageCodec.unknown(Command.class, command.getClass()).getMessage());
 			assertThat(this.log.submit(session, command)).isEqualTo(unknown);
-			assertThat(this.log.submit(session, new RenewalMessages.Renew(QUEUE, List.of(), List.of(), command)))
+			assertThat(this.log.submit(session, new KeyMigrationMessages.Migrate(QUEUE, List.of(), List.of(), command)))
 				.isEqualTo(unknown);
 		}
 	}

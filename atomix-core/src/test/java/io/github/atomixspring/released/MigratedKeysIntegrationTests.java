@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the keys which earlier releases have stored are those of this one, also when
  * the cluster has the latest feature level, at which some are written with other bytes.
  */
-class RenewedKeysIntegrationTests {
+class MigratedKeysIntegrationTests {
 
 	private static final ZonedDateTime BERLIN = ZonedDateTime.of(2026, 10, 24, 12, 0, 0, 0, ZoneId.of("Europe/Berlin"));
 

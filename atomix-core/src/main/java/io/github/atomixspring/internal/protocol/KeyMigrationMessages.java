@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Messages for what is stored under bytes that an earlier release has written for a key,
  * and that this one writes otherwise.
  */
-public final class RenewalMessages {
+public final class KeyMigrationMessages {
 
-	private RenewalMessages() {
+	private KeyMigrationMessages() {
 	}
 
 	/**
@@ -43,15 +43,15 @@ public final class RenewalMessages {
 	 * null
 	 */
 	@Kind(112)
-	public record Renew(PrimitiveId target, List<Renewal> keys, List<Renewal> values, Command command,
+	public record Migrate(PrimitiveId target, List<Migration> keys, List<Migration> values, Command command,
 			@Nullable KeyForms forms) implements Command {
-		public Renew {
+		public Migrate {
 			RequiredFields.check(target, command);
 			keys = List.copyOf(keys);
 			values = List.copyOf(values);
 		}
 
-		public Renew(PrimitiveId target, List<Renewal> keys, List<Renewal> values, Command command) {
+		public Migrate(PrimitiveId target, List<Migration> keys, List<Migration> values, Command command) {
 			this(target, keys, values, command, null);
 		}
 
@@ -60,13 +60,13 @@ public final class RenewalMessages {
 		 * @return whether it can be carried out
 		 */
 		public boolean isSound() {
-			return this.command.target().equals(this.target) && !(this.command instanceof Renew)
+			return this.command.target().equals(this.target) && !(this.command instanceof Migrate)
 					&& !(this.command instanceof TransactionMessages.Commit);
 		}
 
 		@Override
 		public int level() {
-			return FeatureLevel.RENEWAL;
+			return FeatureLevel.KEY_MIGRATION;
 		}
 
 		@Override
@@ -80,17 +80,17 @@ public final class RenewalMessages {
 	 * The bytes of a key.
 	 *
 	 * @param former what an earlier release has written
-	 * @param present what is written from {@link FeatureLevel#RENEWAL} on
+	 * @param present what is written from {@link FeatureLevel#KEY_MIGRATION} on
 	 * @param shared whether the former bytes are the present ones of another key: then
 	 * only what was stored below that level is what this key stands for
 	 * @param forms the unset fields of the former and the present bytes, or null
 	 */
-	public record Renewal(byte[] former, byte[] present, boolean shared, @Nullable KeyForms forms) {
-		public Renewal {
+	public record Migration(byte[] former, byte[] present, boolean shared, @Nullable KeyForms forms) {
+		public Migration {
 			RequiredFields.check(former, present);
 		}
 
-		public Renewal(byte[] former, byte[] present, boolean shared) {
+		public Migration(byte[] former, byte[] present, boolean shared) {
 			this(former, present, shared, null);
 		}
 
@@ -111,7 +111,7 @@ public final class RenewalMessages {
 		/**
 		 * Returns whether something that is stored under the former bytes is what the key
 		 * stands for.
-		 * @param first the first version given at {@link FeatureLevel#RENEWAL}
+		 * @param first the first version given at {@link FeatureLevel#KEY_MIGRATION}
 		 */
 		public boolean concerns(long version, long first) {
 			return !this.shared || version < first;

@@ -26,13 +26,13 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migrate;
+import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migration;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.protocol.RenewalMessages.Renew;
-import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -44,11 +44,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests how keys get their present bytes.
  */
-class RenewalTests {
+class KeyMigrationTests {
 
 	private static final PrimitiveId MAP = PrimitiveId.of(PrimitiveType.MAP, "m");
 
-	private static final Renewal RENEWAL = new Renewal(bytes("old"), bytes("new"), true);
+	private static final Migration MIGRATION = new Migration(bytes("old"), bytes("new"), true);
 
 	private final StateLog log = new StateLog();
 
@@ -63,8 +63,8 @@ class RenewalTests {
 				false);
 	}
 
-	private static Renew renew(Command command) {
-		return new Renew(MAP, List.of(RENEWAL), List.of(), command);
+	private static Migrate migrate(Command command) {
+		return new Migrate(MAP, List.of(MIGRATION), List.of(), command);
 	}
 
 	private static Command refused() {
@@ -81,7 +81,7 @@ class RenewalTests {
 	}
 
 	private void raise() {
-		for (int level = this.log.state().level() + 1; level <= FeatureLevel.RENEWAL; level++) {
+		for (int level = this.log.state().level() + 1; level <= FeatureLevel.KEY_MIGRATION; level++) {
 			this.log.append(new LogEntry.Raise(level));
 		}
 	}
@@ -103,7 +103,7 @@ class RenewalTests {
 				.mapToObj((at) -> alphabet.substring(at, at + 1))
 				.collect(Collectors.joining());
 			KeyForms forms = new KeyForms(List.of(random.ints(random.nextInt(3), -1, 5).boxed().toList()));
-			assertThat(recorded.submit(writer, new Renew(MAP, List.of(), List.of(), put(key, i, 200), forms)))
+			assertThat(recorded.submit(writer, new Migrate(MAP, List.of(), List.of(), put(key, i, 200), forms)))
 				.isInstanceOf(Result.Updated.class);
 			recorded.elapse(1);
 			if (i % 100 == 0) {
@@ -118,7 +118,7 @@ class RenewalTests {
 	@Test
 	void entryKeepsItsVersionAndItsTimeToLive() {
 		raise();
-		assertThat(this.log.submit(this.session, renew(refused()))).usingRecursiveComparison()
+		assertThat(this.log.submit(this.session, migrate(refused()))).usingRecursiveComparison()
 			.isEqualTo(new Result.Updated(false, new byte[] { 1 }, 1, 1));
 		assertThat(keys()).containsExactly("new");
 		String digest = this.log.digest();
@@ -134,7 +134,7 @@ class RenewalTests {
 		raise();
 		this.log.submit(this.session, put("old", 2, 0));
 		this.log.restart();
-		this.log.submit(this.session, renew(put("new", 3, 0)));
+		this.log.submit(this.session, migrate(put("new", 3, 0)));
 		assertThat(keys()).containsExactly("new", "old");
 	}
 
@@ -142,20 +142,20 @@ class RenewalTests {
 	void whatHasThePresentBytesStays() {
 		this.log.submit(this.session, put("new", 2, 0));
 		raise();
-		this.log.submit(this.session, renew(refused()));
+		this.log.submit(this.session, migrate(refused()));
 		assertThat(keys()).containsExactly("new", "old");
 	}
 
 	@Test
 	void ofTwoEntriesOfOneKeyTheLaterStays() {
-		Renewal own = new Renewal(bytes("old"), bytes("new"), false);
-		Command renewed = new Renew(MAP, List.of(own), List.of(), refused());
+		Migration own = new Migration(bytes("old"), bytes("new"), false);
+		Command migrated = new Migrate(MAP, List.of(own), List.of(), refused());
 		this.log.submit(this.session, put("new", 2, 5));
 		raise();
-		assertThat(((Result.Updated) this.log.submit(this.session, renewed)).old()).containsExactly(2);
+		assertThat(((Result.Updated) this.log.submit(this.session, migrated)).old()).containsExactly(2);
 		assertThat(keys()).containsExactly("new");
 		this.log.submit(this.session, put("old", 3, 0));
-		assertThat(((Result.Updated) this.log.submit(this.session, renewed)).old()).containsExactly(3);
+		assertThat(((Result.Updated) this.log.submit(this.session, migrated)).old()).containsExactly(3);
 		assertThat(keys()).containsExactly("new");
 		this.log.elapse(1000);
 		this.log.append();
@@ -165,8 +165,8 @@ class RenewalTests {
 	@Test
 	void itIsUnknownBelowTheLevelAlsoInATransaction() {
 		Result unknown = ErrorCode.UNSUPPORTED.failure("Unknown kind of Command: 112");
-		assertThat(this.log.submit(this.session, renew(refused()))).isEqualTo(unknown);
-		Commit commit = new Commit(MAP, List.of(), List.of(), List.of(put("x", 1, 0), renew(put("new", 2, 0))));
+		assertThat(this.log.submit(this.session, migrate(refused()))).isEqualTo(unknown);
+		Commit commit = new Commit(MAP, List.of(), List.of(), List.of(put("x", 1, 0), migrate(put("new", 2, 0))));
 		assertThat(this.log.submit(this.session, commit)).isEqualTo(unknown);
 		assertThat(keys()).containsExactly("old");
 		raise();
@@ -179,9 +179,9 @@ class RenewalTests {
 		raise();
 		Command other = new LockMessages.ForceRelease(PrimitiveId.of(PrimitiveType.LOCK, "l"), 1);
 		Commit commit = new Commit(MAP, List.of(), List.of(), List.of());
-		for (Command wrong : List.of(other, commit, renew(refused()))) {
-			assertThat(this.log.submit(this.session, renew(wrong))).isInstanceOf(Result.Failure.class);
-			assertThat(this.log.submit(this.session, new Commit(MAP, List.of(), List.of(), List.of(renew(wrong)))))
+		for (Command wrong : List.of(other, commit, migrate(refused()))) {
+			assertThat(this.log.submit(this.session, migrate(wrong))).isInstanceOf(Result.Failure.class);
+			assertThat(this.log.submit(this.session, new Commit(MAP, List.of(), List.of(), List.of(migrate(wrong)))))
 				.isInstanceOf(Result.Failure.class);
 		}
 		assertThat(keys()).containsExactly("old");
