@@ -17,9 +17,9 @@
 package io.github.atomixspring.session;
 
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.internal.protocol.Command;
@@ -42,11 +42,14 @@ import org.jspecify.annotations.Nullable;
 public interface PrimitiveSession extends Session, SchedulerProvider {
 
 	/**
-	 * Returns why the cluster is paused in an outage of its registry.
-	 * @return the reason, or nothing unless the leader has said so lately
+	 * Adds a listener that gets the reason each time the leader says that the cluster is
+	 * paused in an outage of its registry, which is at least once a second.
+	 * @param listener called on an internal thread; must not block
+	 * @return the registration
 	 */
-	default Optional<String> outage() {
-		return Optional.empty();
+	default Registration addOutageListener(Consumer<String> listener) {
+		return () -> {
+		};
 	}
 
 	/**

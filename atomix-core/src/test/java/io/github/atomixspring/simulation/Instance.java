@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
+import io.github.atomixspring.internal.session.SessionStops;
 import io.github.atomixspring.testing.VirtualProcess;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,8 @@ abstract class Instance {
 
 	@Nullable SessionClient session;
 
+	private Duration closeTimeout;
+
 	private long suspendedUntil;
 
 	Instance(Cluster cluster, String name) {
@@ -101,6 +104,7 @@ abstract class Instance {
 		SessionConfig config = SessionConfig.of(Settings.CLUSTER, this.name, this.process)
 			.withTimeout(this.cluster.settings.sessionTimeout())
 			.withCallbackExecutor(this.process.newEventLoop("callbacks"));
+		this.closeTimeout = config.closeTimeout();
 		this.session = new SessionClient(config, connector, reader);
 		this.session.start();
 		this.workload = new Workload(this, this.session);
@@ -134,7 +138,7 @@ abstract class Instance {
 
 	private void stopSession() {
 		this.workload.stop();
-		then(this.session.stopAsync(), this::sessionStopped);
+		then(SessionStops.stop(this.session, this.closeTimeout), this::sessionStopped);
 	}
 
 	abstract void sessionStopped();

@@ -48,11 +48,6 @@ public final class Wait<T> {
 	private boolean overdue;
 
 	/**
-	 * Whether it is an acquisition with a timeout. Set by its owner.
-	 */
-	private volatile boolean limited;
-
-	/**
 	 * How many commands with the present number are not answered.
 	 */
 	private int asked;
@@ -95,14 +90,6 @@ public final class Wait<T> {
 
 	boolean isAsked() {
 		return this.asked > 0;
-	}
-
-	void markLimited() {
-		this.limited = true;
-	}
-
-	boolean isLimited() {
-		return this.limited;
 	}
 
 	void sent() {

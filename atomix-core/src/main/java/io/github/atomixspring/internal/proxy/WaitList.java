@@ -27,7 +27,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -107,8 +106,6 @@ public final class WaitList<T> {
 
 	private boolean suspended;
 
-	private boolean watchingForOutage;
-
 	private @Nullable PrimitiveClosedException closed;
 
 	/**
@@ -164,7 +161,9 @@ public final class WaitList<T> {
 	 * @param timeout the time, positive
 	 */
 	public void limitAcquisition(Wait<T> wait, Duration timeout) {
-		wait.markLimited();
+		Registration outages = this.session
+			.addOutageListener((reason) -> this.mailbox.execute(() -> endInOutage(wait, reason)));
+		wait.outcome().whenComplete((grant, ex) -> outages.close());
 		after(timeout, wait, () -> {
 			wait.markOverdue();
 			if (wait.isQueued() || timeout.compareTo(ANSWER_TIME) >= 0) {
@@ -176,25 +175,10 @@ public final class WaitList<T> {
 		});
 	}
 
-	// The session is suspended before the leader has told it why.
-	private void watchForOutage() {
-		if (this.suspended && !isIdle() && !this.watchingForOutage) {
-			this.watchingForOutage = true;
-			this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> {
-				this.watchingForOutage = false;
-				this.session.outage().ifPresent(this::endAcquisitions);
-				watchForOutage();
-			}));
-		}
-	}
-
-	private void endAcquisitions(String outage) {
-		List<Wait<T>> limited = Stream.concat(this.waiting.values().stream(), this.withoutSession.stream())
-			.filter(Wait::isLimited)
-			.toList();
-		for (Wait<T> wait : limited) {
+	private void endInOutage(Wait<T> wait, String reason) {
+		if (this.suspended) {
 			withdraw(wait, new UnavailableException(
-					outage + ". The wait for '" + this.id.name() + "' has ended, and nothing was acquired", null));
+					reason + ". The wait for '" + this.id.name() + "' has ended, and nothing was acquired", null));
 		}
 	}
 
@@ -433,19 +417,6 @@ public final class WaitList<T> {
 	}
 
 	/**
-	 * Called in the mailbox for an event that ends a wait without a grant.
-	 * @param number the number of the request
-	 * @param reason why
-	 */
-	public void failed(long number, Throwable reason) {
-		Wait<T> wait = this.waiting.get(number);
-		if (wait != null) {
-			forget(wait);
-			wait.outcome().completeExceptionally(reason);
-		}
-	}
-
-	/**
 	 * Called in the mailbox when the cluster has forgotten all requests: puts them again.
 	 */
 	public void restart() {
@@ -519,7 +490,6 @@ public final class WaitList<T> {
 			}
 			default -> throw new IllegalStateException("Unknown state " + state);
 		}
-		watchForOutage();
 	}
 
 	private void sessionLost(Wait<T> wait) {

@@ -16,21 +16,26 @@
 
 package io.github.atomixspring.internal.runtime;
 
+import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Uninterruptible waits for the threads of an application.
+ * Waits for futures on the threads of an application.
  * <p>
  * If SIGTERM arrives while the thread that starts a Spring context waits without a
  * timeout and ignores an interrupt, Spring takes that thread for stuck, and lets the
- * process exit without closing any bean. Each wait therefore begins with a timeout. Only
- * a long one, such as for a lock that stays taken, lets the process exit that way.
+ * process exit without closing any bean. Each uninterruptible wait therefore begins with
+ * a timeout. Only a long one, such as for a lock that stays taken, lets the process exit
+ * that way.
  */
 public final class Waits {
 
@@ -48,10 +53,68 @@ public final class Waits {
 	}
 
 	/**
-	 * Performs the timed part of a wait. The caller must then wait for the future itself,
-	 * and gets its outcome that way. An interrupt is kept as the flag of the thread.
+	 * Waits for a result. An interrupt is kept as the flag of the thread.
+	 * @throws RuntimeException the exception of the operation itself
 	 */
-	public static void begin(CompletableFuture<?> future) {
+	public static <T extends @Nullable Object> T uninterruptibly(CompletableFuture<T> future) {
+		try {
+			return join(future);
+		}
+		catch (CompletionException ex) {
+			throw failure(ex);
+		}
+	}
+
+	/**
+	 * Waits for a result until the thread is interrupted.
+	 * @throws RuntimeException the exception of the operation itself
+	 */
+	public static <T extends @Nullable Object> T interruptibly(CompletableFuture<T> future)
+			throws InterruptedException {
+		try {
+			return future.get();
+		}
+		catch (ExecutionException ex) {
+			throw failure(Objects.requireNonNull(ex.getCause()));
+		}
+	}
+
+	private static RuntimeException failure(Throwable thrown) {
+		Throwable cause = AtomixException.unwrap(thrown);
+		if (cause instanceof Error error) {
+			throw error;
+		}
+		return (cause instanceof RuntimeException runtime) ? runtime
+				: new AtomixException("The operation failed", cause);
+	}
+
+	/**
+	 * Waits for a limited time. An interrupt ends the wait, and is kept as the flag of
+	 * the thread.
+	 * @param future must not fail
+	 * @return whether it has completed
+	 */
+	public static boolean atMost(Duration timeout, CompletableFuture<?> future) {
+		try {
+			future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+			return true;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
+		catch (TimeoutException ex) {
+			return false;
+		}
+		catch (ExecutionException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	/**
+	 * Performs the timed part of a wait, which leaves the outcome in the future.
+	 */
+	private static void begin(CompletableFuture<?> future) {
 		boolean interrupted = false;
 		while (!future.isDone()) {
 			try {

@@ -17,7 +17,7 @@
 package io.github.atomixspring.internal.session;
 
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.internal.runtime.DrainQueue;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.primitive.Registration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -167,10 +168,10 @@ final class CriticalSection {
 	 * @return whether all was told
 	 */
 	boolean flush(Duration timeout) {
-		CountDownLatch delivered = new CountDownLatch(1);
-		deliver(delivered::countDown);
+		CompletableFuture<Void> delivered = new CompletableFuture<>();
+		deliver(() -> delivered.complete(null));
 		flush();
-		return Futures.bounded(delivered, timeout);
+		return Waits.atMost(timeout, delivered);
 	}
 
 	/**
@@ -256,7 +257,9 @@ final class CriticalSection {
 			return () -> {
 			};
 		}
-		return current.schedule(Futures.nanos(delay), () -> {
+		// Limited to what can be added to a clock.
+		long nanos = Math.min(TimeUnit.NANOSECONDS.convert(delay), Long.MAX_VALUE / 2);
+		return current.schedule(nanos, () -> {
 			try {
 				task.run();
 			}

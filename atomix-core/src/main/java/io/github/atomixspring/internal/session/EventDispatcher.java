@@ -16,12 +16,16 @@
 
 package io.github.atomixspring.internal.session;
 
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -40,7 +44,9 @@ final class EventDispatcher {
 
 	private final Map<PrimitiveId, List<EventHandler>> handlers = new ConcurrentHashMap<>();
 
-	private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+	private final List<SessionListener> listeners = new CopyOnWriteArrayList<>();
+
+	private final Set<Consumer<String>> outageListeners = Collections.synchronizedSet(new LinkedHashSet<>());
 
 	/**
 	 * Adds a handler of the events of a primitive and of the states.
@@ -66,9 +72,18 @@ final class EventDispatcher {
 	 * @param executor calls it
 	 */
 	Registration listen(SessionListener listener, Executor executor) {
-		Listener entry = new Listener(listener, executor);
+		SessionListener entry = (session, state) -> executor.execute(() -> listener.onState(session, state));
 		this.listeners.add(entry);
 		return () -> this.listeners.remove(entry);
+	}
+
+	Registration listenForOutages(Consumer<String> listener) {
+		this.outageListeners.add(listener);
+		return () -> this.outageListeners.remove(listener);
+	}
+
+	void outage(String reason) {
+		List.copyOf(this.outageListeners).forEach((listener) -> listener.accept(reason));
 	}
 
 	/**
@@ -110,25 +125,7 @@ final class EventDispatcher {
 				}
 			}
 		});
-		for (Listener entry : this.listeners) {
-			entry.executor.execute(() -> entry.listener.onState(session, state));
-		}
-	}
-
-	/**
-	 * A listener and what calls it. Compared by identity: each registration is its own.
-	 */
-	private static final class Listener {
-
-		private final SessionListener listener;
-
-		private final Executor executor;
-
-		Listener(SessionListener listener, Executor executor) {
-			this.listener = listener;
-			this.executor = executor;
-		}
-
+		this.listeners.forEach((listener) -> listener.onState(session, state));
 	}
 
 	/**

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +96,20 @@ final class PendingCommand {
 				: new UnknownOutcomeException(operation,
 						reason + ". The outcome of operation " + operation + " is unknown: it may still take effect",
 						null));
+	}
+
+	/**
+	 * Completes the command when its time is up.
+	 * @param within says how long it has waited
+	 */
+	void completeLate(long session, String within) {
+		if (this.sequence == 0) {
+			this.future
+				.completeExceptionally(new UnavailableException("The cluster could not be reached" + within, null));
+		}
+		else {
+			completeLost(session, "there was no answer" + within);
+		}
 	}
 
 	/**

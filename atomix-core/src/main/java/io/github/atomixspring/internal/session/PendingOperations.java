@@ -18,9 +18,10 @@ package io.github.atomixspring.internal.session;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.Command;
@@ -73,6 +74,8 @@ final class PendingOperations {
 
 	private final LocalReads localReads;
 
+	private final EventDispatcher dispatcher;
+
 	private final Deliveries deliveries;
 
 	private final CommandQueue commands;
@@ -83,7 +86,9 @@ final class PendingOperations {
 
 	private final HeldAnswers held = new HeldAnswers();
 
-	private final RefusalPause pause = new RefusalPause();
+	private final RefusalPause refusals = new RefusalPause();
+
+	private final OutagePause outage = new OutagePause();
 
 	private final CriticalSection.Alarm deadlines;
 
@@ -122,6 +127,7 @@ final class PendingOperations {
 		this.lifecycle = lifecycle;
 		this.connection = connection;
 		this.localReads = localReads;
+		this.dispatcher = dispatcher;
 		this.deliveries = new Deliveries(section, localReads, dispatcher, this.events, this.queries, this.held);
 		this.commands = new CommandQueue(config.maxBatchesInFlight());
 		this.deadlines = section.new Alarm(this::expireTimedOut);
@@ -150,7 +156,7 @@ final class PendingOperations {
 				if (!(command instanceof Releasing)) {
 					this.lifecycle.requireNoObstacle();
 				}
-				this.pause.check(command, this.section.now());
+				this.refusals.check(command, this.section.now());
 				PendingCommand pending = new PendingCommand(command.target(), bytes, migratedBytes, deadline(), future);
 				this.commands.add(pending, awaited);
 				awaitDeadline(pending.deadline);
@@ -247,7 +253,7 @@ final class PendingOperations {
 
 	private void requireAcceptable(byte[] bytes) {
 		this.lifecycle.requireRunning();
-		this.pause.checkOutage(this.section.now());
+		this.outage.check(this.section.now());
 		if (bytes.length > this.config.maxCommandBytes()) {
 			throw new LimitExceededException(
 					"The operation has " + bytes.length + " bytes; the limit is " + this.config.maxCommandBytes());
@@ -303,7 +309,7 @@ final class PendingOperations {
 		this.commands.linkLost();
 		this.queries.linkLost();
 		this.deliveries.reconnected();
-		this.pause.endOutage();
+		this.outage.end();
 	}
 
 	/**
@@ -388,7 +394,7 @@ final class PendingOperations {
 			this.connection.fail("an event could not be decoded");
 			return true;
 		}
-		this.pause.answered(applied.results(), this.section.now());
+		this.refusals.answered(applied.results(), this.section.now());
 		holdUntilDelivered(this.deliveries.applied(this.session, applied, fresh, this.commands.answered(applied)));
 		sendPending();
 		return true;
@@ -467,15 +473,8 @@ final class PendingOperations {
 
 	private void expire(long now, String within) {
 		long current = this.session;
-		List<PendingCommand> late = takeTimedOut(now);
-		List<PendingQuery> lateQueries = this.queries.timedOut(now);
-		if (!late.isEmpty() || !lateQueries.isEmpty()) {
-			this.section.deliver(() -> {
-				late.forEach((command) -> timeOut(command, current, within));
-				lateQueries.forEach((query) -> query.future
-					.completeExceptionally(new UnavailableException("There was no answer" + within, null)));
-			});
-		}
+		failUntil(now, (command) -> command.completeLate(current, within),
+				() -> new UnavailableException("There was no answer" + within, null));
 		sendPending();
 		PendingCommand command = (this.held.oldest() != null) ? this.held.oldest() : this.commands.oldest();
 		PendingQuery query = this.queries.oldest();
@@ -487,38 +486,30 @@ final class PendingOperations {
 		}
 	}
 
-	private List<PendingCommand> takeTimedOut(long now) {
-		List<PendingCommand> late = new ArrayList<>(this.held.timedOut(now));
-		late.addAll(this.commands.timedOut(now));
-		return late;
-	}
-
 	/**
 	 * Fails all operations, and those of the next moments, because the cluster is paused
 	 * until its registry is back.
 	 */
 	void failInOutage(String reason) {
-		this.pause.beginOutage(reason, this.section.now());
+		this.outage.begin(reason, this.section.now());
 		long current = this.session;
-		List<PendingCommand> failed = takeTimedOut(deadline());
-		List<PendingQuery> failedQueries = this.queries.clear();
-		this.section.deliver(() -> {
-			failed.forEach((command) -> command.completeInOutage(current, reason));
-			failedQueries.forEach((query) -> query.future.completeExceptionally(Failures.inOutage(reason)));
-		});
+		failUntil(deadline(), (command) -> command.completeInOutage(current, reason), () -> Failures.inOutage(reason));
+		this.section.deliver(() -> this.dispatcher.outage(reason));
 	}
 
-	Optional<String> outage() {
-		return this.pause.outage(this.section.now());
-	}
-
-	private static void timeOut(PendingCommand command, long session, String within) {
-		if (command.sequence == 0) {
-			command.future
-				.completeExceptionally(new UnavailableException("The cluster could not be reached" + within, null));
-		}
-		else {
-			command.completeLost(session, "there was no answer" + within);
+	/**
+	 * Fails the operations whose deadline is not after the given one.
+	 */
+	private void failUntil(long deadline, Consumer<PendingCommand> failCommand,
+			Supplier<AtomixException> queryFailure) {
+		List<PendingCommand> late = new ArrayList<>(this.held.timedOut(deadline));
+		late.addAll(this.commands.timedOut(deadline));
+		List<PendingQuery> lateQueries = this.queries.timedOut(deadline);
+		if (!late.isEmpty() || !lateQueries.isEmpty()) {
+			this.section.deliver(() -> {
+				late.forEach(failCommand);
+				lateQueries.forEach((query) -> query.future.completeExceptionally(queryFailure.get()));
+			});
 		}
 	}
 

@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.session;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.protocol.Command;
@@ -26,56 +25,20 @@ import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.Releasing;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps commands from leaving for a moment after the cluster has refused one for lack of
  * room or memory: each refusal has a place in the log, and a caller that tries again and
- * again would fill the rest of the disk with them. While the cluster says that it is
- * paused in an outage of its registry, no operation leaves. Guarded by the lock of the
- * session.
+ * again would fill the rest of the disk with them. Guarded by the lock of the session.
  */
 final class RefusalPause {
 
 	private static final long PAUSE = TimeUnit.SECONDS.toNanos(1);
 
-	/**
-	 * A paused leader repeats its reason at least once a second, with each refused link.
-	 */
-	private static final long OUTAGE_MEMORY = TimeUnit.SECONDS.toNanos(5);
-
 	private Result.@Nullable Failure refusal;
 
 	private long end;
-
-	private @Nullable String outage;
-
-	private long outageEnd;
-
-	void beginOutage(String reason, long now) {
-		this.outage = reason;
-		this.outageEnd = now + OUTAGE_MEMORY;
-	}
-
-	void endOutage() {
-		this.outage = null;
-	}
-
-	/**
-	 * Checks that the cluster is not paused.
-	 * @throws UnavailableException if it is
-	 */
-	void checkOutage(long now) {
-		Optional<String> reason = outage(now);
-		if (reason.isPresent()) {
-			throw Failures.inOutage(reason.get());
-		}
-	}
-
-	Optional<String> outage(long now) {
-		return (now - this.outageEnd < 0) ? Optional.ofNullable(this.outage) : Optional.empty();
-	}
 
 	/**
 	 * Takes note of answers.

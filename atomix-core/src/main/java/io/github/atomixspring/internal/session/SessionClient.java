@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.session;
 
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,6 +36,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -170,7 +170,7 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 	 * started again.
 	 */
 	public void stop() {
-		stop(this.protocol::beginStop);
+		stop(true);
 	}
 
 	/**
@@ -179,10 +179,10 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 	 * started again.
 	 */
 	public void abandon() {
-		stop((closed) -> closed.complete(null));
+		stop(false);
 	}
 
-	private void stop(Consumer<CompletableFuture<Void>> closeOnCluster) {
+	private void stop(boolean closeOnCluster) {
 		this.startAndStop.lock();
 		try {
 			boolean internal = this.section.isInternalThread();
@@ -190,7 +190,7 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 			if (closed == null) {
 				return;
 			}
-			if (!internal && !Futures.bounded(closed, this.config.closeTimeout())) {
+			if (!internal && !Waits.atMost(this.config.closeTimeout(), closed)) {
 				logger.debug("Session of node '{}' could not be closed on the cluster in time", this.config.node());
 			}
 			finishStop(!internal);
@@ -204,12 +204,12 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 	 * Refuses further operations, and begins to close the session.
 	 * @return completes when the cluster has closed it; null if it was not running
 	 */
-	private @Nullable CompletableFuture<Void> beginStop(Consumer<CompletableFuture<Void>> closeOnCluster) {
+	@Nullable CompletableFuture<Void> beginStop(boolean closeOnCluster) {
 		CompletableFuture<Void> closed = new CompletableFuture<>();
 		boolean begun = this.section.call(() -> {
 			boolean running = this.lifecycle.beginStop();
-			if (running) {
-				closeOnCluster.accept(closed);
+			if (running && closeOnCluster) {
+				this.protocol.beginStop(closed);
 			}
 			return running;
 		});
@@ -217,10 +217,14 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 			return null;
 		}
 		this.section.flush();
-		return closed;
+		return (closeOnCluster) ? closed : CompletableFuture.completedFuture(null);
 	}
 
-	private void finishStop(boolean mayWait) {
+	/**
+	 * Ends what is still pending, and stops the threads.
+	 * @param mayWait whether the caller may wait for them
+	 */
+	void finishStop(boolean mayWait) {
 		this.section.run(() -> {
 			this.protocol.finishStop();
 			this.lifecycle.stopped();
@@ -233,21 +237,6 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 		this.connector.close();
 		this.section.stopTimer();
 		this.callbacks.stop(CALLBACKS_TIMEOUT, mayWait);
-	}
-
-	/**
-	 * Does what {@link #stop()} does without blocking the caller, for a simulated node
-	 * that runs on one thread. The steps are the same, but a timer takes the place of the
-	 * wait between them. The session must not be started before the result is complete.
-	 */
-	public CompletableFuture<Void> stopAsync() {
-		CompletableFuture<Void> closed = beginStop(this.protocol::beginStop);
-		if (closed == null) {
-			return CompletableFuture.completedFuture(null);
-		}
-		this.section.schedule(this.config.closeTimeout(), () -> closed.complete(null));
-		// The answer of the cluster completes the future under the lock of the session.
-		return closed.thenRunAsync(() -> finishStop(false), (task) -> this.section.schedule(Duration.ZERO, task));
 	}
 
 	/**
@@ -285,8 +274,8 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 	}
 
 	@Override
-	public Optional<String> outage() {
-		return this.section.call(this.operations::outage);
+	public Registration addOutageListener(Consumer<String> listener) {
+		return this.dispatcher.listenForOutages(listener);
 	}
 
 	@Override
@@ -362,13 +351,13 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 	@Override
 	public <T> T await(CompletableFuture<T> future) {
 		requireMayBlock(future);
-		return Futures.uninterruptibly(future);
+		return Waits.uninterruptibly(future);
 	}
 
 	@Override
 	public <T> T awaitInterruptibly(CompletableFuture<T> future) throws InterruptedException {
 		requireMayBlock(future);
-		return Futures.interruptibly(future);
+		return Waits.interruptibly(future);
 	}
 
 	private void requireMayBlock(CompletableFuture<?> future) {

@@ -122,7 +122,7 @@ final class SessionLiveness {
 	void confirm() {
 		long now = this.section.leaseTime();
 		if (!this.established && this.lease.isValid(now)) {
-			connected(now);
+			connected();
 		}
 		else {
 			sendKeepAlive(now);
@@ -145,7 +145,7 @@ final class SessionLiveness {
 		checkLease(now);
 		renewLease(sent.at(), limit);
 		if (this.lease.isValid(now)) {
-			connected(now);
+			connected();
 		}
 		if (overtook) {
 			this.keepAlives.notStalled();
@@ -166,7 +166,7 @@ final class SessionLiveness {
 		}
 	}
 
-	private void connected(long now) {
+	private void connected() {
 		boolean news = !this.announced.is(SessionState.CONNECTED);
 		if (news) {
 			logger.debug("Session {} of node '{}' is connected", this.session, this.config.node());

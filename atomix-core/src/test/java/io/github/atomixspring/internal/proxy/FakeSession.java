@@ -30,6 +30,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -79,6 +80,8 @@ public final class FakeSession implements PrimitiveSession {
 	private final List<ReadConsistency> consistencies = new CopyOnWriteArrayList<>();
 
 	private final List<CompletableFuture<Result>> unsent = new CopyOnWriteArrayList<>();
+
+	private final List<Consumer<String>> outageListeners = new CopyOnWriteArrayList<>();
 
 	private final List<Runnable> outbox = new ArrayList<>();
 
@@ -193,6 +196,22 @@ public final class FakeSession implements PrimitiveSession {
 	 */
 	public void suspend() {
 		tell(SessionState.SUSPENDED);
+	}
+
+	/**
+	 * Says that the cluster is paused in an outage of its registry.
+	 * @return how many listeners were told
+	 */
+	int announceOutage(String reason) {
+		List<Consumer<String>> listeners = List.copyOf(this.outageListeners);
+		listeners.forEach((listener) -> listener.accept(reason));
+		return listeners.size();
+	}
+
+	@Override
+	public Registration addOutageListener(Consumer<String> listener) {
+		this.outageListeners.add(listener);
+		return () -> this.outageListeners.remove(listener);
 	}
 
 	/**

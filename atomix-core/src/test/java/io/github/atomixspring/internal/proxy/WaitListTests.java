@@ -153,6 +153,20 @@ class WaitListTests {
 		assertUnavailable(wait);
 	}
 
+	@Test
+	void outageEndsOnlyTheLimitedAcquisitionsOfASuspendedSession() {
+		this.other.begin();
+		Wait<Long> unlimited = this.own.begin();
+		Wait<Long> limited = acquireWithin(Duration.ofMinutes(1));
+		this.session.announceOutage("The registry is down");
+		assertThat(limited.outcome()).isNotDone();
+		this.session.suspend();
+		this.session.announceOutage("The registry is down");
+		assertUnavailable(limited);
+		assertThat(unlimited.outcome()).isNotDone();
+		assertThat(this.session.announceOutage("The registry is down")).isZero();
+	}
+
 	private Wait<Long> acquireWithin(Duration timeout) {
 		Wait<Long> wait = this.own.begin();
 		this.own.waits.limitAcquisition(wait, timeout);
@@ -455,15 +469,6 @@ class WaitListTests {
 		assertThat(state().queueLength()).isZero();
 		this.own.waits.withdraw(wait);
 		assertThat(state().held()).isFalse();
-	}
-
-	@Test
-	void failureByEventEndsTheWait() {
-		this.other.begin();
-		Wait<Long> wait = this.own.begin();
-		this.own.mailbox.execute(() -> this.own.waits.failed(wait.number(), new IllegalStateException("test")));
-		this.own.mailbox.execute(() -> this.own.waits.failed(4711, new IllegalStateException("unknown")));
-		assertThatIllegalStateException().isThrownBy(() -> this.session.await(wait.outcome())).withMessage("test");
 	}
 
 	@Test

@@ -75,6 +75,8 @@ class SessionClientTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+	private static final Duration LONG_CLOSE_TIMEOUT = Duration.ofSeconds(30);
+
 	private static final PrimitiveId X = PrimitiveId.of(PrimitiveType.LONG, "x");
 
 	private final VirtualTime time = new VirtualTime(1);
@@ -855,6 +857,23 @@ class SessionClientTests {
 	}
 
 	@Test
+	void outageFailsThePendingOperationsAndIsAnnounced() {
+		connect();
+		List<String> reasons = new ArrayList<>();
+		this.session.addOutageListener(reasons::add);
+		this.session.addOutageListener((reason) -> reasons.add("closed")).close();
+		this.network.dropAll();
+		CompletableFuture<Result> command = this.session.submit(new LongMessages.Add(X, 1));
+		CompletableFuture<Result> query = this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);
+		this.network.inject(new ServerFrame.Busy("The registry is down", true));
+		settle();
+		assertThat(reasons).containsExactly("The registry is down");
+		assertThatExceptionOfType(UnknownOutcomeException.class).isThrownBy(() -> this.session.await(command));
+		assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> this.session.await(query));
+		assertThat(this.session.submit(new LongMessages.Add(X, 1))).isCompletedExceptionally();
+	}
+
+	@Test
 	void openIsRepeatedWithTheSameToken() {
 		this.session.start();
 		this.network.dropAll();
@@ -1033,15 +1052,15 @@ class SessionClientTests {
 	}
 
 	private void connectWithLongCloseTimeout() {
-		SessionConfig config = SessionConfigs.withCloseTimeout(
-				SessionConfig.of("test", "n1", this.process).withTimeout(TIMEOUT), Duration.ofSeconds(30));
+		SessionConfig config = SessionConfigs
+			.withCloseTimeout(SessionConfig.of("test", "n1", this.process).withTimeout(TIMEOUT), LONG_CLOSE_TIMEOUT);
 		this.session = new SessionClient(config, this.network, null);
 		connect();
 	}
 
 	private CompletableFuture<Void> stopUnanswered() {
 		this.network.dropAll();
-		CompletableFuture<Void> stopped = this.session.stopAsync();
+		CompletableFuture<Void> stopped = SessionStops.stop(this.session, LONG_CLOSE_TIMEOUT);
 		assertThat(this.network.sent(ClientFrame.Close.class)).hasSize(1);
 		this.network.dropNothing();
 		return stopped;
@@ -1050,7 +1069,7 @@ class SessionClientTests {
 	@Test
 	void asynchronousStopClosesTheSessionOnTheCluster() {
 		connectWithLongCloseTimeout();
-		CompletableFuture<Void> stopped = this.session.stopAsync();
+		CompletableFuture<Void> stopped = SessionStops.stop(this.session, LONG_CLOSE_TIMEOUT);
 		assertThat(stopped).isNotDone();
 		settle();
 		assertThat(stopped).isCompleted();
@@ -1062,7 +1081,7 @@ class SessionClientTests {
 	void asynchronousStopGivesUpAtTheCloseTimeout() {
 		connectWithLongCloseTimeout();
 		this.network.dropAll();
-		CompletableFuture<Void> stopped = this.session.stopAsync();
+		CompletableFuture<Void> stopped = SessionStops.stop(this.session, LONG_CLOSE_TIMEOUT);
 		pass(Duration.ofMillis(29_999));
 		assertThat(stopped).isNotDone();
 		pass(Duration.ofMillis(1));

@@ -17,10 +17,8 @@
 package io.github.atomixspring.spring.integration;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 
 import io.github.atomixspring.internal.runtime.Waits;
-import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,12 +31,12 @@ interface WaitStrategy<E extends Exception> {
 	/**
 	 * Goes on when the thread is interrupted and keeps its flag.
 	 */
-	WaitStrategy<RuntimeException> UNINTERRUPTIBLE = WaitStrategy::uninterruptibly;
+	WaitStrategy<RuntimeException> UNINTERRUPTIBLE = Waits::uninterruptibly;
 
 	/**
 	 * Ends when the thread is interrupted.
 	 */
-	WaitStrategy<InterruptedException> INTERRUPTIBLE = WaitStrategy::interruptibly;
+	WaitStrategy<InterruptedException> INTERRUPTIBLE = Waits::interruptibly;
 
 	/**
 	 * Waits.
@@ -49,42 +47,5 @@ interface WaitStrategy<E extends Exception> {
 	 * @throws RuntimeException the exception of the operation
 	 */
 	<T extends @Nullable Object> T on(CompletableFuture<T> future) throws E;
-
-	private static <T extends @Nullable Object> T uninterruptibly(CompletableFuture<T> future) {
-		Waits.begin(future);
-		boolean interrupted = false;
-		try {
-			while (true) {
-				try {
-					return interruptibly(future);
-				}
-				catch (InterruptedException ex) {
-					interrupted = true;
-				}
-			}
-		}
-		finally {
-			if (interrupted) {
-				Thread.currentThread().interrupt();
-			}
-		}
-	}
-
-	private static <T extends @Nullable Object> T interruptibly(CompletableFuture<T> future)
-			throws InterruptedException {
-		try {
-			return future.get();
-		}
-		catch (ExecutionException ex) {
-			Throwable cause = ex.getCause();
-			if (cause instanceof RuntimeException runtime) {
-				throw runtime;
-			}
-			if (cause instanceof Error error) {
-				throw error;
-			}
-			throw new AtomixException("The operation failed", cause);
-		}
-	}
 
 }
