@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
@@ -41,6 +42,8 @@ final class LegacyWindow {
 
 	private static final String MAP = "atomix:rate-limits";
 
+	private static final int SLOTS = 20;
+
 	/** The lowest revision of the nodes that know the present format. */
 	private static final int PRESENT_REVISION = 1;
 
@@ -50,19 +53,27 @@ final class LegacyWindow {
 
 	private final Scheduler scheduler;
 
-	private final Rate rate;
+	private final int limit;
 
-	private final NameBudget budget;
+	private final Duration period;
+
+	private final BiPredicate<Integer, Integer> hasRoom;
 
 	private @Nullable CompletableFuture<Survey> survey;
 
 	private long surveyed;
 
-	LegacyWindow(Atomix atomix, Rate rate, NameBudget budget) {
+	/**
+	 * Creates the window of one rate.
+	 * @param hasRoom tells whether a map with that many entries has room for a name of
+	 * that length
+	 */
+	LegacyWindow(Atomix atomix, int limit, Duration period, BiPredicate<Integer, Integer> hasRoom) {
 		this.atomix = atomix;
 		this.scheduler = Schedulers.of(atomix);
-		this.rate = rate;
-		this.budget = budget;
+		this.limit = limit;
+		this.period = period;
+		this.hasRoom = hasRoom;
 	}
 
 	CompletableFuture<Taken> read(String name) {
@@ -70,10 +81,10 @@ final class LegacyWindow {
 			if (!survey.earlierRelease() && survey.entries() == 0) {
 				return CompletableFuture.completedFuture(new Taken(List.of(), Map.of(), false));
 			}
-			List<String> keys = IntStream.range(0, SlidingWindow.SLOTS)
-				.mapToObj((slot) -> name + "/" + this.rate.period().toMillis() + "/" + slot)
+			List<String> keys = IntStream.range(0, SLOTS)
+				.mapToObj((slot) -> name + "/" + this.period.toMillis() + "/" + slot)
 				.toList();
-			boolean required = survey.earlierRelease() && this.budget.hasRoom(survey.entries(), name.length());
+			boolean required = survey.earlierRelease() && this.hasRoom.test(survey.entries(), name.length());
 			return map().getAll(keys).thenApply((counts) -> new Taken(keys, counts, required));
 		});
 	}
@@ -102,8 +113,9 @@ final class LegacyWindow {
 		int slot = choose(taken);
 		String key = taken.keys().get(slot);
 		int before = taken.in(slot);
-		int permits = (int) Math.min(wanted, SlidingWindow.capacity(this.rate.limit(), slot) - before);
-		Duration life = SlidingWindow.life(this.rate);
+		int permits = (int) Math.min(wanted, capacity(slot) - before);
+		// Replicated time is rounded down to milliseconds.
+		Duration life = this.period.plusMillis(1);
 		CompletableFuture<Boolean> written = (before > 0) ? map().replace(key, before, before + permits, life)
 				: map().putIfAbsent(key, permits, life).thenApply(Objects::isNull);
 		return written.thenApply((won) -> (won) ? permits : 0);
@@ -112,12 +124,16 @@ final class LegacyWindow {
 	// The fullest with room, so that it can expire soon. Among equals any, so that nodes
 	// rarely collide.
 	private int choose(Taken taken) {
-		int first = this.scheduler.random().nextInt(SlidingWindow.SLOTS);
-		return IntStream.range(first, first + SlidingWindow.SLOTS)
-			.mapToObj((i) -> i % SlidingWindow.SLOTS)
-			.filter((slot) -> taken.in(slot) < SlidingWindow.capacity(this.rate.limit(), slot))
+		int first = this.scheduler.random().nextInt(SLOTS);
+		return IntStream.range(first, first + SLOTS)
+			.mapToObj((i) -> i % SLOTS)
+			.filter((slot) -> taken.in(slot) < capacity(slot))
 			.max(Comparator.comparingInt(taken::in))
 			.orElseThrow();
+	}
+
+	private int capacity(int slot) {
+		return this.limit / SLOTS + ((slot < this.limit % SLOTS) ? 1 : 0);
 	}
 
 	private AsyncDistributedMap<String, Integer> map() {

@@ -39,7 +39,7 @@ public record Rate(int limit, Duration period, int blockSize) {
 		Assert.isTrue(limit > 0, "'limit' must be positive, not " + limit);
 		Assert.isTrue(period.compareTo(Duration.ofMillis(1)) >= 0 && period.compareTo(MAX_PERIOD) <= 0,
 				"'period' must be from 1ms to 366d, not " + period);
-		int greatest = SlidingWindow.capacity(limit, 0);
+		int greatest = SlidingWindow.capacity(limit);
 		Assert.isTrue(blockSize > 0 && blockSize <= greatest,
 				"'blockSize' must be from 1 to " + greatest + " (5% of the limit), not " + blockSize);
 	}
@@ -52,7 +52,7 @@ public record Rate(int limit, Duration period, int blockSize) {
 	 */
 	public static Rate of(int limit, Duration period) {
 		return new Rate(limit, period,
-				Math.max(1, SlidingWindow.capacity((int) (limit / Math.max(1, period.toSeconds())), 0)));
+				Math.max(1, SlidingWindow.capacity((int) (limit / Math.max(1, period.toSeconds())))));
 	}
 
 }

@@ -61,16 +61,14 @@ final class SlidingWindow {
 		this.rate = rate;
 		this.budget = budget;
 		this.timers = new WindowTimers(Schedulers.of(atomix), this::map, rate.period());
-		this.legacy = new LegacyWindow(atomix, rate, budget);
+		this.legacy = new LegacyWindow(atomix, rate.limit(), rate.period(), budget::hasRoom);
 	}
 
-	static int capacity(int limit, int slot) {
-		return limit / SLOTS + ((slot < limit % SLOTS) ? 1 : 0);
-	}
-
-	// Replicated time is rounded down to milliseconds.
-	static Duration life(Rate rate) {
-		return rate.period().plusMillis(1);
+	/**
+	 * Returns how many permits fill a slot.
+	 */
+	static int capacity(int limit) {
+		return limit / SLOTS + ((limit % SLOTS > 0) ? 1 : 0);
 	}
 
 	/**
@@ -136,7 +134,7 @@ final class SlidingWindow {
 
 	private CompletableFuture<Block> add(Usage usage, Slots slots, int permits) {
 		return this.timers.current()
-			.thenCompose((timer) -> write(usage, slots.plus(permits, timer, capacity(this.rate.limit(), 0))))
+			.thenCompose((timer) -> write(usage, slots.plus(permits, timer, capacity(this.rate.limit()))))
 			.thenApply((won) -> (won) ? Block.of(permits) : Block.CONFLICT);
 	}
 
@@ -150,11 +148,13 @@ final class SlidingWindow {
 	}
 
 	private CompletableFuture<Boolean> write(Usage usage, Slots slots) {
+		// Replicated time is rounded down to milliseconds.
+		Duration life = this.rate.period().plusMillis(1);
 		byte[] stored = usage.stored();
 		if (stored == null) {
-			return map().putIfAbsent(usage.key(), slots.encode(), life(this.rate)).thenApply(Objects::isNull);
+			return map().putIfAbsent(usage.key(), slots.encode(), life).thenApply(Objects::isNull);
 		}
-		return (slots.total() > 0) ? map().replace(usage.key(), stored, slots.encode(), life(this.rate))
+		return (slots.total() > 0) ? map().replace(usage.key(), stored, slots.encode(), life)
 				: map().remove(usage.key(), stored);
 	}
 

@@ -42,7 +42,7 @@ class SlotsTests {
 	void limitOfAThousandTakesSixtyBytes() {
 		Slots slots = this.empty;
 		for (int timer = 0; timer < 1000; timer++) {
-			slots = slots.plus(1, timer, SlidingWindow.capacity(1000, 0));
+			slots = slots.plus(1, timer, SlidingWindow.capacity(1000));
 		}
 		assertThat(slots.total()).isEqualTo(1000);
 		assertThat(slots.encode()).hasSize(60);
