@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import io.github.atomixspring.internal.spring.legacy.MovedLoggers;
+
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;

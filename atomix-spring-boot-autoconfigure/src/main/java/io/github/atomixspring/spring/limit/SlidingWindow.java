@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Sha256;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.legacy.LegacyWindow;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import org.jspecify.annotations.Nullable;
 

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.limit;
+package io.github.atomixspring.internal.spring.legacy;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * releases read nothing else, so permits are taken here while one of them has a session.
  * Afterward, the entries count until they have expired.
  */
-final class LegacyWindow {
+public final class LegacyWindow {
 
 	private static final String MAP = "atomix:rate-limits";
 
@@ -68,7 +68,7 @@ final class LegacyWindow {
 	 * @param hasRoom tells whether a map with that many entries has room for a name of
 	 * that length
 	 */
-	LegacyWindow(Atomix atomix, int limit, Duration period, BiPredicate<Integer, Integer> hasRoom) {
+	public LegacyWindow(Atomix atomix, int limit, Duration period, BiPredicate<Integer, Integer> hasRoom) {
 		this.atomix = atomix;
 		this.scheduler = Schedulers.of(atomix);
 		this.limit = limit;
@@ -76,7 +76,7 @@ final class LegacyWindow {
 		this.hasRoom = hasRoom;
 	}
 
-	CompletableFuture<Taken> read(String name) {
+	public CompletableFuture<Taken> read(String name) {
 		return survey().thenCompose((survey) -> {
 			if (!survey.earlierRelease() && survey.entries() == 0) {
 				return CompletableFuture.completedFuture(new Taken(List.of(), Map.of(), false));
@@ -109,7 +109,7 @@ final class LegacyWindow {
 	 * @param wanted the most permits to take
 	 * @return how many were taken; zero if another node has changed the slot
 	 */
-	CompletableFuture<Integer> take(Taken taken, long wanted) {
+	public CompletableFuture<Integer> take(Taken taken, long wanted) {
 		int slot = choose(taken);
 		String key = taken.keys().get(slot);
 		int before = taken.in(slot);
@@ -147,9 +147,9 @@ final class LegacyWindow {
 	 * @param counts the permits by key
 	 * @param required whether new permits must be taken in this format too
 	 */
-	record Taken(List<String> keys, Map<String, Integer> counts, boolean required) {
+	public record Taken(List<String> keys, Map<String, Integer> counts, boolean required) {
 
-		long total() {
+		public long total() {
 			return this.counts.values().stream().mapToLong(Integer::longValue).sum();
 		}
 

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.boot.autoconfigure;
+package io.github.atomixspring.internal.spring.legacy;
 
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ import org.springframework.core.PriorityOrdered;
  * Applies the log levels that name packages of earlier releases to the packages that have
  * their code now. A level for the present name wins.
  */
-final class MovedLoggers implements BeanFactoryPostProcessor, PriorityOrdered {
+public final class MovedLoggers implements BeanFactoryPostProcessor, PriorityOrdered {
 
 	private static final String ROOT = "io.github.atomixspring.";
 

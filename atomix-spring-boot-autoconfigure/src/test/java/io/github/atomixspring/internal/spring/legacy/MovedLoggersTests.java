@@ -14,8 +14,9 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.boot.autoconfigure;
+package io.github.atomixspring.internal.spring.legacy;
 
+import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesCheckAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
