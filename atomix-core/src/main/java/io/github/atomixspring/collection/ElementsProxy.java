@@ -114,4 +114,9 @@ abstract class ElementsProxy<E> extends AbstractPrimitive implements Collection<
 		return copy().toArray(array);
 	}
 
+	@SuppressWarnings("unchecked")
+	static <T> T cast(Object object) {
+		return (T) object;
+	}
+
 }

@@ -259,9 +259,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<Void> clear() {
-		return this.operations
-			.expose(this.operations.submit(new MultimapMessages.Clear(this.operations.id()), Result.Done.class)
-				.thenApply((done) -> null));
+		return this.operations.perform(new MultimapMessages.Clear(this.operations.id()));
 	}
 
 	@Override

@@ -116,13 +116,12 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	@Override
 	public CompletableFuture<Boolean> offer(E element, Duration timeout) {
-		Objects.requireNonNull(timeout, "'timeout' must not be null");
-		if (timeout.isNegative() || timeout.isZero()) {
+		if (!Durations.allowsWaiting(timeout)) {
 			return offer(element);
 		}
 		byte[] encoded = encode(element);
 		return addOrWait(encoded, true,
-				() -> this.waits.exposePut(this.waits.put(encoded, Durations.bounded(timeout)), Optional::isPresent));
+				() -> this.waits.exposePut(this.waits.put(encoded, timeout), Optional::isPresent));
 	}
 
 	@Override
@@ -162,12 +161,10 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	@Override
 	public CompletableFuture<@Nullable E> poll(Duration timeout) {
-		Objects.requireNonNull(timeout, "'timeout' must not be null");
-		if (timeout.isNegative() || timeout.isZero()) {
+		if (!Durations.allowsWaiting(timeout)) {
 			return poll();
 		}
-		return this.waits.exposeTake(this.waits.take(Durations.bounded(timeout)),
-				(taken) -> taken.map(this::decodeTaken).orElse(null));
+		return this.waits.exposeTake(this.waits.take(timeout), (taken) -> taken.map(this::decodeTaken).orElse(null));
 	}
 
 	@Override
@@ -245,9 +242,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	@Override
 	public CompletableFuture<Void> clear() {
-		return this.operations
-			.expose(this.operations.submit(new QueueMessages.Clear(this.operations.id()), Result.Done.class)
-				.thenApply((done) -> null));
+		return this.operations.perform(new QueueMessages.Clear(this.operations.id()));
 	}
 
 	@Override

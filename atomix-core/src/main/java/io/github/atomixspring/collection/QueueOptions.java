@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
 
@@ -59,9 +60,7 @@ public record QueueOptions<E>(Codec<E> codec, int capacity, @Nullable Duration t
 		if (capacity <= 0 && capacity != NOT_CONFIGURED) {
 			throw new IllegalArgumentException("'capacity' must be positive, not " + capacity);
 		}
-		if (timeToLive != null && (timeToLive.isNegative() || timeToLive.isZero())) {
-			throw new IllegalArgumentException("'timeToLive' must be positive, not " + timeToLive);
-		}
+		Durations.checkPositive(timeToLive, "timeToLive");
 	}
 
 	/**

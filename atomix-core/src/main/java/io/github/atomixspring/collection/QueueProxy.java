@@ -110,11 +110,11 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 		Objects.requireNonNull(timeout, "'timeout' must not be null");
 		byte[] encoded = this.calls.encode(element);
 		checkInterrupt();
-		if (!isPositive(timeout)) {
+		if (!Durations.allowsWaiting(timeout)) {
 			return await(this.calls.offer(encoded));
 		}
 		return (!this.calls.isBounded() && await(this.calls.offer(encoded)))
-				|| this.waits.awaitPut(this.waits.put(encoded, Durations.bounded(timeout)));
+				|| this.waits.awaitPut(this.waits.put(encoded, timeout));
 	}
 
 	@Override
@@ -132,15 +132,11 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	public @Nullable E poll(Duration timeout) throws InterruptedException {
 		Objects.requireNonNull(timeout, "'timeout' must not be null");
 		checkInterrupt();
-		return isPositive(timeout) ? awaitElement(this.waits.take(Durations.bounded(timeout))) : poll();
+		return Durations.allowsWaiting(timeout) ? awaitElement(this.waits.take(timeout)) : poll();
 	}
 
 	private @Nullable E awaitElement(Wait<byte[]> wait) throws InterruptedException {
 		return this.waits.awaitTake(wait).map(this.calls::decodeTaken).orElse(null);
-	}
-
-	private static boolean isPositive(Duration timeout) {
-		return !timeout.isNegative() && !timeout.isZero();
 	}
 
 	@Override
@@ -322,11 +318,6 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	@Override
 	protected void onClosed(PrimitiveClosedException reason) {
 		this.waits.close(reason);
-	}
-
-	@SuppressWarnings("unchecked")
-	private static <T> T cast(Object object) {
-		return (T) object;
 	}
 
 }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Objects;
 
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +40,7 @@ public record SetOptions<E>(Codec<E> codec, @Nullable Duration timeToLive, ReadC
 	public SetOptions {
 		Objects.requireNonNull(codec, "'codec' must not be null");
 		Objects.requireNonNull(readConsistency, "'readConsistency' must not be null");
-		if (timeToLive != null && (timeToLive.isNegative() || timeToLive.isZero())) {
-			throw new IllegalArgumentException("'timeToLive' must be positive, not " + timeToLive);
-		}
+		Durations.checkPositive(timeToLive, "timeToLive");
 	}
 
 	/**

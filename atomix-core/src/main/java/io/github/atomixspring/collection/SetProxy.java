@@ -195,11 +195,6 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 		listener.onEvent(new SetEvent<>(name(), SetEvent.Type.RESYNC, null));
 	}
 
-	@SuppressWarnings("unchecked")
-	private static <T> T cast(Object object) {
-		return (T) object;
-	}
-
 	/**
 	 * The content of an element: none.
 	 */

@@ -109,9 +109,10 @@ final class Candidacies {
 	/**
 	 * Enters a candidate. Called in the mailbox.
 	 * @param candidate the name
-	 * @param caller is told the leadership
+	 * @return the leadership, once the candidate has entered
 	 */
-	void campaign(String candidate, CompletableFuture<Leadership> caller) {
+	CompletableFuture<Leadership> campaign(String candidate) {
+		CompletableFuture<Leadership> caller = new CompletableFuture<>();
 		Candidacy candidacy = this.candidacies.computeIfAbsent(candidate,
 				(name) -> new Candidacy(name, this.resignations.remove(name) != null));
 		boolean first = !candidacy.hasCallers();
@@ -127,6 +128,7 @@ final class Candidacies {
 						+ "' could not enter the election '" + this.id.name() + "' within " + timeout, null));
 			}
 		}));
+		return caller;
 	}
 
 	private void send(Candidacy candidacy) {

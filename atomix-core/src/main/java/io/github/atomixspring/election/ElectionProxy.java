@@ -133,7 +133,8 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	public boolean isLeader(String candidate) {
 		check(candidate);
 		checkOpen();
-		// Asked first, since the leadership is up to date once that is true.
+		// Asked first, since the leadership is up to date once that is true. Looked up
+		// again afterwards, in case the candidate was elected after it had resigned.
 		boolean mayLead = this.candidacies.mayLead(candidate);
 		ElectionMessages.Leadership leadership = this.known;
 		return mayLead && leadership != null && candidate.equals(leadership.leader())
@@ -172,16 +173,7 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	 */
 	CompletableFuture<Leadership> enter(String candidate) {
 		check(candidate);
-		CompletableFuture<Leadership> entered = new CompletableFuture<>();
-		mailbox().execute(() -> {
-			if (isClosed()) {
-				entered.completeExceptionally(closedException());
-			}
-			else {
-				this.candidacies.campaign(candidate, entered);
-			}
-		});
-		return entered;
+		return inMailbox(() -> this.candidacies.campaign(candidate));
 	}
 
 	/**
@@ -191,23 +183,11 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	 */
 	CompletableFuture<Void> leave(String candidate) {
 		check(candidate);
-		CompletableFuture<Void> left = new CompletableFuture<>();
-		mailbox().execute(() -> {
-			if (isClosed()) {
-				left.completeExceptionally(closedException());
-				return;
-			}
-			this.candidacies.resign(candidate).whenComplete((result, ex) -> {
-				if (ex != null) {
-					left.completeExceptionally(ex);
-				}
-				else {
-					left.complete(null);
-				}
-			});
+		return inMailbox(() -> {
+			CompletableFuture<?> resignation = this.candidacies.resign(candidate);
 			forgetUnlessWanted();
+			return resignation.thenApply((result) -> null);
 		});
-		return left;
 	}
 
 	/**

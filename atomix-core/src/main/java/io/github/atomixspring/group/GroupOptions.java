@@ -19,6 +19,7 @@ package io.github.atomixspring.group;
 import java.time.Duration;
 import java.util.Objects;
 
+import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +39,7 @@ public record GroupOptions(@Nullable Duration memberExpiration, ReadConsistency 
 
 	public GroupOptions {
 		Objects.requireNonNull(readConsistency, "'readConsistency' must not be null");
-		if (memberExpiration != null && (memberExpiration.isNegative() || memberExpiration.isZero())) {
-			throw new IllegalArgumentException("'memberExpiration' must be positive, not " + memberExpiration);
-		}
+		Durations.checkPositive(memberExpiration, "memberExpiration");
 	}
 
 	/**

@@ -99,16 +99,7 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 	 * @param persistent whether the member stays when the session ends
 	 */
 	CompletableFuture<LocalGroupMember> enter(String id, boolean persistent, Map<String, String> metadata) {
-		CompletableFuture<LocalGroupMember> entered = new CompletableFuture<>();
-		mailbox().execute(() -> {
-			if (isClosed()) {
-				entered.completeExceptionally(closedException());
-			}
-			else {
-				this.members.join(id, persistent, metadata, entered);
-			}
-		});
-		return entered;
+		return inMailbox(() -> this.members.join(id, persistent, metadata));
 	}
 
 	@Override

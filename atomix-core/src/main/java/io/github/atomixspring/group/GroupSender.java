@@ -27,6 +27,7 @@ import io.github.atomixspring.internal.protocol.GroupMessages.Send;
 import io.github.atomixspring.internal.protocol.GroupMessages.Sent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.proxy.Futures;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
@@ -69,18 +70,9 @@ final class GroupSender implements WaitList.Protocol<Sent> {
 	 * @return the answer
 	 */
 	CompletableFuture<Sent> send(String channel, ProducerOptions options, byte[] content) {
-		CompletableFuture<Sent> sent = new CompletableFuture<>();
 		// In the mailbox as the others, so that messages keep their order.
-		this.mailbox
-			.execute(() -> this.session.submit(command(0, channel, options, content)).whenComplete((result, ex) -> {
-				if (ex != null) {
-					sent.completeExceptionally(ex);
-				}
-				else {
-					sent.complete((Sent) result);
-				}
-			}));
-		return sent;
+		return Futures.startIn(this.mailbox, () -> this.session.submit(command(0, channel, options, content)))
+			.thenApply(Sent.class::cast);
 	}
 
 	/**

@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.proxy.Futures;
 import io.github.atomixspring.internal.proxy.ListenerSet;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -139,24 +140,15 @@ final class GroupWatch {
 	 * @return completes when there is one
 	 */
 	CompletableFuture<Void> begin() {
-		CompletableFuture<Void> begun = new CompletableFuture<>();
-		this.mailbox.execute(() -> {
+		return Futures.startIn(this.mailbox, () -> {
 			CompletableFuture<Void> attempt = this.loaded;
 			if (attempt == null) {
 				attempt = new CompletableFuture<>();
 				this.loaded = attempt;
 				listen(attempt);
 			}
-			attempt.whenComplete((nothing, ex) -> {
-				if (ex != null) {
-					begun.completeExceptionally(ex);
-				}
-				else {
-					begun.complete(null);
-				}
-			});
+			return attempt;
 		});
-		return begun;
 	}
 
 	private void listen(CompletableFuture<Void> attempt) {

@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.protocol.GroupMessages.Joined;
 import io.github.atomixspring.internal.protocol.GroupMessages.Member;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.proxy.Futures;
 import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.internal.runtime.LogThrottle;
@@ -101,22 +102,17 @@ final class LocalMembers {
 		this.failureLogs = new LogThrottle(TimeUnit.MINUTES.toNanos(1), session.scheduler()::nanoTime);
 	}
 
-	boolean contains(String member) {
-		return this.members.containsKey(member);
-	}
-
 	/**
 	 * Joins with a member. Called in the mailbox.
 	 * @param member the id
-	 * @param caller is told the member
+	 * @return the member, once it has entered
 	 */
-	void join(String member, boolean persistent, Map<String, String> metadata,
-			CompletableFuture<LocalGroupMember> caller) {
+	CompletableFuture<LocalGroupMember> join(String member, boolean persistent, Map<String, String> metadata) {
 		if (this.members.containsKey(member)) {
-			caller.completeExceptionally(new MemberExistsException(
+			return CompletableFuture.failedFuture(new MemberExistsException(
 					"The member '" + member + "' of the group '" + this.id.name() + "' joined through this node"));
-			return;
 		}
+		CompletableFuture<LocalGroupMember> caller = new CompletableFuture<>();
 		JoinedMember joined = new JoinedMember(this, member, persistent, metadata,
 				new MemberConsumers(this.session, this.id, this.mailbox, member), caller);
 		this.members.put(member, joined);
@@ -128,6 +124,7 @@ final class LocalMembers {
 						+ this.id.name() + "' within " + timeout, null));
 			}
 		}));
+		return caller;
 	}
 
 	private void send(JoinedMember member) {
@@ -205,16 +202,7 @@ final class LocalMembers {
 	 * @return completes when the cluster has done so
 	 */
 	CompletableFuture<Void> leave(JoinedMember member) {
-		CompletableFuture<Void> left = new CompletableFuture<>();
-		this.mailbox.execute(() -> takeOut(member).whenComplete((result, ex) -> {
-			if (ex != null) {
-				left.completeExceptionally(AtomixException.unwrap(ex));
-			}
-			else {
-				left.complete(null);
-			}
-		}));
-		return left;
+		return Futures.startIn(this.mailbox, () -> takeOut(member).thenApply((result) -> null));
 	}
 
 	private CompletableFuture<?> takeOut(JoinedMember member) {

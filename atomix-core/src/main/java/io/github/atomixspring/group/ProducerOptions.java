@@ -19,6 +19,7 @@ package io.github.atomixspring.group;
 import java.time.Duration;
 import java.util.Objects;
 
+import io.github.atomixspring.internal.proxy.Durations;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,9 +40,7 @@ public record ProducerOptions(Delivery delivery, @Nullable String member, Execut
 		if ((delivery == Delivery.DIRECT) != (member != null)) {
 			throw new IllegalArgumentException("'member' must be set for DIRECT, and only then");
 		}
-		if (timeout != null && (timeout.isNegative() || timeout.isZero())) {
-			throw new IllegalArgumentException("'timeout' must be positive, not " + timeout);
-		}
+		Durations.checkPositive(timeout, "timeout");
 	}
 
 	/**

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.protocol.Command;
@@ -29,6 +30,7 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.proxy.Futures;
 import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
@@ -68,7 +70,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	private final LongSupplier clock;
 
-	private final LossHandler lossHandler;
+	private final Consumer<Grant> lossHandler;
 
 	/**
 	 * The leases of those who wait, by number.
@@ -88,10 +90,11 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 * @param session the session of the node
 	 * @param id the lock
 	 * @param clock the clock of leases in nanoseconds
-	 * @param lossHandler is told of lost grants
+	 * @param lossHandler is told of each lost grant once, in the mailbox or on an
+	 * internal thread
 	 */
 	Acquisitions(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, LongSupplier clock,
-			LossHandler lossHandler) {
+			Consumer<Grant> lossHandler) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
@@ -154,31 +157,19 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 * @return completes when the cluster has done so
 	 */
 	CompletableFuture<Void> unlock(Grant grant) {
-		CompletableFuture<Void> unlocked = new CompletableFuture<>();
-		this.mailbox.execute(() -> {
-			switch (grant.state()) {
-				case HELD -> release(grant).whenComplete((result, ex) -> {
-					if (ex != null) {
-						unlocked.completeExceptionally(ex);
-					}
-					else {
-						unlocked.complete(null);
-					}
-				});
-				case LOST -> unlocked.completeExceptionally(lost(grant));
-				case RELEASED -> unlocked.completeExceptionally(new NotLockOwnerException(
-						"Lock '" + this.id.name() + "', fencing token " + grant.token() + ": was already released"));
-				default -> throw new IllegalStateException("Unknown state " + grant.state());
-			}
+		return Futures.startIn(this.mailbox, () -> switch (grant.state()) {
+			case HELD -> release(grant);
+			case LOST -> CompletableFuture.failedFuture(lost(grant));
+			case RELEASED -> CompletableFuture.failedFuture(new NotLockOwnerException(
+					"Lock '" + this.id.name() + "', fencing token " + grant.token() + ": was already released"));
 		});
-		return unlocked;
 	}
 
 	private CompletableFuture<Void> release(Grant grant) {
 		returned(grant.number(), grant);
 		return giveBack(grant).thenAccept((result) -> {
 			if (((LockMessages.Released) result).status() != LockMessages.Released.RELEASED) {
-				this.lossHandler.lost(grant);
+				this.lossHandler.accept(grant);
 				throw new LockLostException("Lock '" + this.id.name() + "', fencing token " + grant.token()
 						+ ": the cluster had already revoked it");
 			}
@@ -274,7 +265,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	private void lose(Grant grant, String reason) {
 		this.held.remove(grant.number());
 		grant.end(Grant.State.LOST, reason);
-		this.lossHandler.lost(grant);
+		this.lossHandler.accept(grant);
 	}
 
 	private void forfeit(Grant grant, String reason) {
@@ -349,19 +340,6 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	void close(PrimitiveClosedException reason) {
 		this.waits.close(reason);
 		List.copyOf(this.held.values()).forEach(this::release);
-	}
-
-	/**
-	 * Is told of lost grants.
-	 */
-	@FunctionalInterface
-	interface LossHandler {
-
-		/**
-		 * Called in the mailbox or on an internal thread, once for each lost grant.
-		 */
-		void lost(Grant grant);
-
 	}
 
 }

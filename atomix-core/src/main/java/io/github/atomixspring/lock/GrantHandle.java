@@ -18,6 +18,7 @@ package io.github.atomixspring.lock;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.session.PrimitiveSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,11 +29,14 @@ final class GrantHandle implements LockHandle {
 
 	private static final Logger logger = LoggerFactory.getLogger(GrantHandle.class);
 
+	private final PrimitiveSession session;
+
 	private final LockProxy lock;
 
 	private final Grant grant;
 
-	GrantHandle(LockProxy lock, Grant grant) {
+	GrantHandle(PrimitiveSession session, LockProxy lock, Grant grant) {
+		this.session = session;
 		this.lock = lock;
 		this.grant = grant;
 	}
@@ -49,14 +53,14 @@ final class GrantHandle implements LockHandle {
 
 	@Override
 	public CompletableFuture<Void> unlock() {
-		return this.lock.node().expose(this.lock.acquisitions().unlock(this.grant));
+		return this.session.expose(this.lock.acquisitions().unlock(this.grant));
 	}
 
 	@Override
 	public void close() {
 		if (this.grant.state() == Grant.State.HELD) {
 			try {
-				this.lock.node().await(this.lock.acquisitions().unlock(this.grant));
+				this.session.await(this.lock.acquisitions().unlock(this.grant));
 			}
 			catch (LockLostException | NotLockOwnerException ex) {
 				logger.debug("Lock '{}' needs no release: {}", this.lock.name(), ex.getMessage());

@@ -65,7 +65,6 @@ final class LockCalls implements AsyncDistributedLock {
 
 	@Override
 	public CompletableFuture<Optional<LockHandle>> tryLock(Duration timeout) {
-		Objects.requireNonNull(timeout, "'timeout' must not be null");
 		return expose(this.lock.begin(timeout, 0));
 	}
 
@@ -84,7 +83,7 @@ final class LockCalls implements AsyncDistributedLock {
 	}
 
 	private LockHandle handle(Grant grant) {
-		return new GrantHandle(this.lock, grant);
+		return new GrantHandle(this.operations.session(), this.lock, grant);
 	}
 
 	@Override

@@ -80,14 +80,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 	@Override
 	public void lock() {
 		if (!reenter()) {
-			Wait<Grant> acquisition = begin(true, 0);
-			try {
-				enter(await(acquisition.outcome()));
-			}
-			catch (RuntimeException ex) {
-				this.acquisitions.waits().withdraw(acquisition);
-				throw ex;
-			}
+			enter(this.acquisitions.waits().await(begin(true, 0)));
 		}
 	}
 
@@ -95,23 +88,13 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 	public void lockInterruptibly() throws InterruptedException {
 		checkInterrupt();
 		if (!reenter()) {
-			awaitInterruptibly(begin(true, 0));
+			enter(this.acquisitions.waits().awaitInterruptibly(begin(true, 0)));
 		}
 	}
 
 	@Override
 	public boolean tryLock() {
-		if (reenter()) {
-			return true;
-		}
-		Wait<Grant> acquisition = begin(false, 0);
-		try {
-			return enter(await(acquisition.outcome()));
-		}
-		catch (RuntimeException ex) {
-			this.acquisitions.waits().withdraw(acquisition);
-			throw ex;
-		}
+		return reenter() || enter(this.acquisitions.waits().await(begin(false, 0)));
 	}
 
 	@Override
@@ -132,17 +115,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 	private boolean tryLock(Duration timeout, long lease) throws InterruptedException {
 		Objects.requireNonNull(timeout, "'timeout' must not be null");
 		checkInterrupt();
-		return reenter() || awaitInterruptibly(begin(timeout, lease));
-	}
-
-	private boolean awaitInterruptibly(Wait<Grant> acquisition) throws InterruptedException {
-		try {
-			return enter(session().awaitInterruptibly(acquisition.outcome()));
-		}
-		catch (InterruptedException | RuntimeException ex) {
-			this.acquisitions.waits().withdraw(acquisition);
-			throw ex;
-		}
+		return reenter() || enter(this.acquisitions.waits().awaitInterruptibly(begin(timeout, lease)));
 	}
 
 	/**
@@ -152,10 +125,10 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 	 * @return the acquisition
 	 */
 	Wait<Grant> begin(Duration timeout, long lease) {
-		boolean wait = !timeout.isNegative() && !timeout.isZero();
+		boolean wait = Durations.allowsWaiting(timeout);
 		Wait<Grant> acquisition = begin(wait, lease);
 		if (wait) {
-			this.acquisitions.waits().limitAcquisition(acquisition, Durations.bounded(timeout));
+			this.acquisitions.waits().limitAcquisition(acquisition, timeout);
 		}
 		return acquisition;
 	}
@@ -308,13 +281,6 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 	 */
 	boolean closeIfUnused() {
 		return closeIf(() -> !isUsed());
-	}
-
-	/**
-	 * Returns the session for the handles.
-	 */
-	PrimitiveSession node() {
-		return session();
 	}
 
 	@Override

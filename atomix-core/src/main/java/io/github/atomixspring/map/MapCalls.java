@@ -573,9 +573,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	@Override
 	public CompletableFuture<Void> clear() {
-		return this.operations
-			.expose(this.operations.submit(new MapMessages.Clear(this.operations.id()), Result.Done.class)
-				.thenApply((done) -> null));
+		return this.operations.perform(new MapMessages.Clear(this.operations.id()));
 	}
 
 	@Override

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Objects;
 
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
 
@@ -50,9 +51,7 @@ public record MapOptions<K, V>(Codec<K> keyCodec, Codec<V> valueCodec, @Nullable
 		Objects.requireNonNull(keyCodec, "'keyCodec' must not be null");
 		Objects.requireNonNull(valueCodec, "'valueCodec' must not be null");
 		Objects.requireNonNull(readConsistency, "'readConsistency' must not be null");
-		if (timeToLive != null && (timeToLive.isNegative() || timeToLive.isZero())) {
-			throw new IllegalArgumentException("'timeToLive' must be positive, not " + timeToLive);
-		}
+		Durations.checkPositive(timeToLive, "timeToLive");
 		if (nearCacheEntries < 0) {
 			throw new IllegalArgumentException("'nearCacheEntries' must not be negative, not " + nearCacheEntries);
 		}

@@ -345,20 +345,8 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 		return this.views.entrySet();
 	}
 
-	/**
-	 * Returns an entry whose changes are written through.
-	 * @param entry the encoded entry
-	 */
-	final Map.Entry<K, V> liveEntry(KeyValue entry) {
-		return this.views.liveEntry(entry);
-	}
-
-	/**
-	 * Removes an entry.
-	 * @param entry the encoded entry
-	 */
-	final void removeEntry(KeyValue entry) {
-		this.views.remove(entry);
+	final MapViews<K, V> views() {
+		return this.views;
 	}
 
 	@Override

@@ -392,7 +392,7 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 
 	private PageIterator<KeyValue> pages() {
 		return new PageIterator<>((last) -> this.map.await(this.ranges.page(after(last), this.descending)),
-				this.map::removeEntry);
+				this.map.views()::remove);
 	}
 
 	private Range after(@Nullable KeyValue last) {
@@ -419,7 +419,7 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 
 		@Override
 		public Iterator<Map.Entry<K, V>> iterator() {
-			return pages().map(RangeView.this.map::liveEntry);
+			return pages().map(RangeView.this.map.views()::liveEntry);
 		}
 
 		@Override

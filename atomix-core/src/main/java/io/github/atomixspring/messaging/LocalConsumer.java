@@ -314,13 +314,6 @@ final class LocalConsumer {
 	}
 
 	/**
-	 * Called in the mailbox when events were missed.
-	 */
-	void resync() {
-		open();
-	}
-
-	/**
 	 * Called in the mailbox when the cluster has forgotten this consumer with all that it
 	 * has.
 	 */

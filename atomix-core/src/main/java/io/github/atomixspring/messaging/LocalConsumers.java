@@ -129,7 +129,7 @@ final class LocalConsumers {
 	 * Called in the mailbox when events were missed.
 	 */
 	void resync() {
-		List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::resync);
+		List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::open);
 	}
 
 	/**

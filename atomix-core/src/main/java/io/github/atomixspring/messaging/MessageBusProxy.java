@@ -200,26 +200,26 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 			this.localConsumers.onAssigned(assigned);
 		}
 		else if (event instanceof Replied replied) {
-			this.requests.ended(replied.request(), new Reply(replied.status(), replied.content()));
+			this.requests.waits().granted(replied.request(), new Reply(replied.status(), replied.content()));
 		}
 		else if (event instanceof Event.Destroyed) {
 			this.localConsumers.restart();
 		}
 		else if (event instanceof Event.Resync) {
 			this.localConsumers.resync();
-			this.requests.resync();
+			this.requests.waits().resync();
 		}
 	}
 
 	@Override
 	protected void handle(long id, SessionState state) {
-		this.requests.onState(state);
+		this.requests.waits().onState(state);
 		this.localConsumers.onState(id, state);
 	}
 
 	@Override
 	protected void onClosed(PrimitiveClosedException reason) {
-		this.requests.close(reason);
+		this.requests.waits().close(reason);
 		this.localConsumers.close(reason);
 	}
 
@@ -265,8 +265,7 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 		private <R> CompletableFuture<@Nullable R> start(String consumer, byte[] message, Codec<R> replyCodec) {
 			LongFunction<Command> request = request(consumer, message);
 			Function<Reply, @Nullable R> decoder = decoder(consumer, replyCodec);
-			return isClosed() ? CompletableFuture.failedFuture(closedException())
-					: MessageBusProxy.this.requests.start(request, decoder);
+			return ifOpen(() -> MessageBusProxy.this.requests.start(request, decoder));
 		}
 
 	}

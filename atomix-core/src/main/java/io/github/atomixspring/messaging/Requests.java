@@ -35,7 +35,6 @@ import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
-import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,7 +139,7 @@ final class Requests<E> {
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	Optional<E> await(LongFunction<Command> command, @Nullable Duration timeout) throws InterruptedException {
-		requirePositive(timeout);
+		Durations.checkPositive(timeout, "timeout");
 		if (Thread.interrupted()) {
 			throw new InterruptedException();
 		}
@@ -155,17 +154,11 @@ final class Requests<E> {
 		}
 	}
 
-	private static void requirePositive(@Nullable Duration timeout) {
-		if (timeout != null) {
-			Durations.positiveMillis(timeout, "timeout");
-		}
-	}
-
 	private Wait<E> begin(Question question, @Nullable Duration timeout) {
-		requirePositive(timeout);
+		Durations.checkPositive(timeout, "timeout");
 		Wait<E> wait = this.waits.begin(question);
 		if (timeout != null) {
-			this.waits.limit(wait, Durations.bounded(timeout));
+			this.waits.limit(wait, timeout);
 		}
 		return wait;
 	}
@@ -179,33 +172,10 @@ final class Requests<E> {
 	}
 
 	/**
-	 * Called in the mailbox when a request has ended.
-	 * @param request the number of the request
+	 * Returns the waits, which are to be told of the events and states of the primitive.
 	 */
-	void ended(long request, E end) {
-		this.waits.granted(request, end);
-	}
-
-	/**
-	 * Called in the mailbox when events were missed.
-	 */
-	void resync() {
-		this.waits.resync();
-	}
-
-	/**
-	 * Called in the mailbox for each state of the session.
-	 */
-	void onState(SessionState state) {
-		this.waits.onState(state);
-	}
-
-	/**
-	 * Called in the mailbox when the primitive is closed.
-	 * @param reason the exception for those who wait
-	 */
-	void close(PrimitiveClosedException reason) {
-		this.waits.close(reason);
+	WaitList<E> waits() {
+		return this.waits;
 	}
 
 	/**

@@ -195,12 +195,9 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	private CompletableFuture<Registration> add(ConsumerOptions options, TaskHandler<T> handler) {
 		Objects.requireNonNull(options, "'options' must not be null");
 		Objects.requireNonNull(handler, "'handler' must not be null");
-		if (isClosed()) {
-			return CompletableFuture.failedFuture(closedException());
-		}
-		return this.localConsumers.add(
+		return ifOpen(() -> this.localConsumers.add(
 				(number) -> new DeliveryMessages.Consume(id(), number, "", options.parallelism()),
-				session().callbackExecutor(), (delivery) -> handle(delivery, options.acknowledgement(), handler));
+				session().callbackExecutor(), (delivery) -> handle(delivery, options.acknowledgement(), handler)));
 	}
 
 	private void handle(Delivery delivery, Acknowledgement acknowledgement, TaskHandler<T> handler) {
@@ -287,7 +284,7 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 			this.localConsumers.onAssigned(assigned);
 		}
 		else if (event instanceof ReceiptMessages.Ended ended) {
-			this.requests.ended(ended.request(), ended.status());
+			this.requests.waits().granted(ended.request(), ended.status());
 		}
 		else if (event instanceof Event.Destroyed) {
 			recreate();
@@ -296,13 +293,13 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 		else if (event instanceof Event.Resync) {
 			recreate();
 			this.localConsumers.resync();
-			this.requests.resync();
+			this.requests.waits().resync();
 		}
 	}
 
 	@Override
 	protected void handle(long id, SessionState state) {
-		this.requests.onState(state);
+		this.requests.waits().onState(state);
 		this.localConsumers.onState(id, state);
 		if (state == SessionState.CONNECTED) {
 			catchUp();
@@ -311,7 +308,7 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	@Override
 	protected void onClosed(PrimitiveClosedException reason) {
-		this.requests.close(reason);
+		this.requests.waits().close(reason);
 		this.localConsumers.close(reason);
 	}
 
@@ -347,19 +344,18 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 		@Override
 		public CompletableFuture<Void> submitAndAwait(T task) {
 			LongFunction<Command> request = request(task);
-			return isClosed() ? CompletableFuture.failedFuture(closedException())
-					: TaskQueueProxy.this.requests.start(request, (status) -> {
-						requireDone(status);
-						return null;
-					});
+			return ifOpen(() -> TaskQueueProxy.this.requests.start(request, (status) -> {
+				requireDone(status);
+				return null;
+			}));
 		}
 
 		@Override
 		public CompletableFuture<Boolean> submitAndAwait(T task, Duration timeout) {
 			Objects.requireNonNull(timeout, "'timeout' must not be null");
 			LongFunction<Command> request = request(task);
-			return isClosed() ? CompletableFuture.failedFuture(closedException()) : TaskQueueProxy.this.requests
-				.start(request, timeout, (end) -> end.map(TaskQueueProxy.this::requireDone).orElse(false));
+			return ifOpen(() -> TaskQueueProxy.this.requests.start(request, timeout,
+					(end) -> end.map(TaskQueueProxy.this::requireDone).orElse(false)));
 		}
 
 		@Override

@@ -166,11 +166,11 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 			}
 		}
 		else if (event instanceof ReceiptMessages.Ended ended) {
-			this.requests.ended(ended.request(), ended.status());
+			this.requests.waits().granted(ended.request(), ended.status());
 		}
 		else if (event instanceof Event.Resync) {
 			this.acknowledgements.resync();
-			this.requests.resync();
+			this.requests.waits().resync();
 		}
 	}
 
@@ -184,13 +184,13 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 			this.leased.gapReached();
 			this.acknowledgements.reset();
 		}
-		this.requests.onState(state);
+		this.requests.waits().onState(state);
 	}
 
 	@Override
 	protected void onClosed(PrimitiveClosedException reason) {
 		this.leased.gapBegan();
-		this.requests.close(reason);
+		this.requests.waits().close(reason);
 	}
 
 	/**
@@ -206,23 +206,20 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 		@Override
 		public CompletableFuture<Void> publishAndAwait(T message) {
 			LongFunction<Command> request = request(message);
-			return isClosed() ? CompletableFuture.failedFuture(closedException())
-					: TopicProxy.this.requests.start(request, (status) -> null);
+			return ifOpen(() -> TopicProxy.this.requests.start(request, (status) -> null));
 		}
 
 		@Override
 		public CompletableFuture<Boolean> publishAndAwait(T message, Duration timeout) {
 			Objects.requireNonNull(timeout, "'timeout' must not be null");
 			LongFunction<Command> request = request(message);
-			return isClosed() ? CompletableFuture.failedFuture(closedException())
-					: TopicProxy.this.requests.start(request, timeout, Optional::isPresent);
+			return ifOpen(() -> TopicProxy.this.requests.start(request, timeout, Optional::isPresent));
 		}
 
 		@Override
 		public CompletableFuture<Registration> subscribe(TopicListener<T> listener) {
 			Objects.requireNonNull(listener, "'listener' must not be null");
-			return isClosed() ? CompletableFuture.failedFuture(closedException())
-					: session().expose(TopicProxy.this.feed.add(listener, TopicProxy.this::closedException));
+			return ifOpen(() -> session().expose(TopicProxy.this.feed.add(listener, TopicProxy.this::closedException)));
 		}
 
 		@Override

@@ -24,7 +24,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 import io.github.atomixspring.internal.protocol.BarrierMessages;
-import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -93,9 +92,7 @@ final class BarrierCalls implements AsyncDistributedCyclicBarrier {
 
 	@Override
 	public CompletableFuture<Void> reset() {
-		return this.operations
-			.expose(this.operations.submit(new BarrierMessages.Reset(this.operations.id()), Result.Done.class)
-				.thenApply((done) -> null));
+		return this.operations.perform(new BarrierMessages.Reset(this.operations.id()));
 	}
 
 	@Override

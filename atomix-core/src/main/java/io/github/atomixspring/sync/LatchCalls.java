@@ -17,7 +17,6 @@
 package io.github.atomixspring.sync;
 
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -54,13 +53,8 @@ final class LatchCalls implements AsyncDistributedCountDownLatch {
 
 	Wait<Boolean> begin(Duration timeout) {
 		Wait<Boolean> wait = begin();
-		this.waits.limit(wait, Durations.bounded(timeout));
+		this.waits.limit(wait, timeout);
 		return wait;
-	}
-
-	static boolean isWorthWaiting(Duration timeout) {
-		Objects.requireNonNull(timeout, "'timeout' must not be null");
-		return !timeout.isNegative() && !timeout.isZero();
 	}
 
 	@Override
@@ -70,15 +64,13 @@ final class LatchCalls implements AsyncDistributedCountDownLatch {
 
 	@Override
 	public CompletableFuture<Boolean> await(Duration timeout) {
-		return isWorthWaiting(timeout) ? this.waits.expose(begin(timeout), Optional::isPresent)
+		return Durations.allowsWaiting(timeout) ? this.waits.expose(begin(timeout), Optional::isPresent)
 				: this.operations.expose(count().thenApply((left) -> left == 0));
 	}
 
 	@Override
 	public CompletableFuture<Void> countDown() {
-		return this.operations
-			.expose(this.operations.submit(new LatchMessages.CountDown(this.operations.id()), Result.Number.class)
-				.thenApply((left) -> null));
+		return this.operations.perform(new LatchMessages.CountDown(this.operations.id()));
 	}
 
 	@Override

@@ -25,7 +25,7 @@ import io.github.atomixspring.internal.protocol.LatchMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
-import io.github.atomixspring.internal.proxy.Wait;
+import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -61,24 +61,14 @@ final class LatchProxy extends AbstractPrimitive implements DistributedCountDown
 	@Override
 	public void await() throws InterruptedException {
 		checkInterrupt();
-		await(this.calls.begin());
+		this.waits.awaitInterruptibly(this.calls.begin());
 	}
 
 	@Override
 	public boolean await(Duration timeout) throws InterruptedException {
-		boolean worthWaiting = LatchCalls.isWorthWaiting(timeout);
+		boolean worthWaiting = Durations.allowsWaiting(timeout);
 		checkInterrupt();
-		return worthWaiting ? await(this.calls.begin(timeout)) : getCount() == 0;
-	}
-
-	private boolean await(Wait<Boolean> wait) throws InterruptedException {
-		try {
-			return session().awaitInterruptibly(wait.outcome()).isPresent();
-		}
-		catch (InterruptedException | RuntimeException ex) {
-			this.waits.withdraw(wait);
-			throw ex;
-		}
+		return worthWaiting ? this.waits.awaitInterruptibly(this.calls.begin(timeout)).isPresent() : getCount() == 0;
 	}
 
 	@Override

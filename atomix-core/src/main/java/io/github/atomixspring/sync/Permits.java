@@ -34,6 +34,7 @@ import io.github.atomixspring.internal.protocol.SemaphoreMessages;
 import io.github.atomixspring.internal.protocol.SemaphoreMessages.Portion;
 import io.github.atomixspring.internal.proxy.CreationGate;
 import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.internal.proxy.Futures;
 import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
@@ -127,10 +128,10 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 	 * @return the acquisition
 	 */
 	Wait<PermitGrant> begin(int permits, Duration timeout) {
-		boolean queue = !timeout.isNegative() && !timeout.isZero();
+		boolean queue = Durations.allowsWaiting(timeout);
 		Wait<PermitGrant> acquisition = begin(permits, queue);
 		if (queue) {
-			this.waits.limitAcquisition(acquisition, Durations.bounded(timeout));
+			this.waits.limitAcquisition(acquisition, timeout);
 		}
 		return acquisition;
 	}
@@ -153,18 +154,15 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 	 * @return completes when the cluster has done so
 	 */
 	CompletableFuture<Void> release(int permits, Thread thread) {
-		CompletableFuture<Void> released = new CompletableFuture<>();
-		this.mailbox.execute(() -> {
+		return Futures.startIn(this.mailbox, () -> {
 			if (permits > this.ofThreads.permits()) {
-				released.completeExceptionally(new NotPermitHolderException("Semaphore '" + this.id.name()
+				return CompletableFuture.failedFuture(new NotPermitHolderException("Semaphore '" + this.id.name()
 						+ "': this node holds " + this.ofThreads.permits() + " permits and cannot release " + permits));
-				return;
 			}
 			Released parts = new Released();
 			this.ofThreads.take(permits, thread, parts::add);
-			relay(parts.submit(), released);
+			return parts.submit();
 		});
-		return released;
 	}
 
 	/**
@@ -173,32 +171,17 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 	 * @return completes when the cluster has done so
 	 */
 	CompletableFuture<Void> release(PermitGrant grant) {
-		CompletableFuture<Void> released = new CompletableFuture<>();
-		this.mailbox.execute(() -> {
+		return Futures.startIn(this.mailbox, () -> {
 			if (grant.left() == 0) {
-				released.completeExceptionally(new NotPermitHolderException(
+				return CompletableFuture.failedFuture(new NotPermitHolderException(
 						"Semaphore '" + this.id.name() + "': the permits of this handle were already released"));
 			}
-			else if (grant.isLost()) {
-				released.completeExceptionally(lost(grant.left(), grant.loss()));
+			if (grant.isLost()) {
+				return CompletableFuture.failedFuture(lost(grant.left(), grant.loss()));
 			}
-			else {
-				Released parts = new Released();
-				parts.add(grant, grant.left());
-				relay(parts.submit(), released);
-			}
-		});
-		return released;
-	}
-
-	private static void relay(CompletableFuture<Void> from, CompletableFuture<Void> to) {
-		from.whenComplete((nothing, ex) -> {
-			if (ex != null) {
-				to.completeExceptionally(ex);
-			}
-			else {
-				to.complete(null);
-			}
+			Released parts = new Released();
+			parts.add(grant, grant.left());
+			return parts.submit();
 		});
 	}
 

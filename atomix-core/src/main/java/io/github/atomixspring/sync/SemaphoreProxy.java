@@ -123,23 +123,11 @@ final class SemaphoreProxy extends AbstractPrimitive implements DistributedSemap
 	}
 
 	private Optional<PermitGrant> await(Wait<PermitGrant> acquisition) {
-		try {
-			return assign(await(acquisition.outcome()));
-		}
-		catch (RuntimeException ex) {
-			this.permits.waits().withdraw(acquisition);
-			throw ex;
-		}
+		return assign(this.permits.waits().await(acquisition));
 	}
 
 	private Optional<PermitGrant> awaitInterruptibly(Wait<PermitGrant> acquisition) throws InterruptedException {
-		try {
-			return assign(session().awaitInterruptibly(acquisition.outcome()));
-		}
-		catch (InterruptedException | RuntimeException ex) {
-			this.permits.waits().withdraw(acquisition);
-			throw ex;
-		}
+		return assign(this.permits.waits().awaitInterruptibly(acquisition));
 	}
 
 	private Optional<PermitGrant> assign(Optional<PermitGrant> grant) {

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
@@ -389,6 +390,22 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 		if (this.closed.get()) {
 			throw closedException();
 		}
+	}
+
+	/**
+	 * Starts an operation unless this instance was closed.
+	 * @return its result, or a failure if it was closed
+	 */
+	protected final <T extends @Nullable Object> CompletableFuture<T> ifOpen(Supplier<CompletableFuture<T>> operation) {
+		return isClosed() ? CompletableFuture.failedFuture(closedException()) : operation.get();
+	}
+
+	/**
+	 * Starts an operation in the mailbox, unless this instance was closed by then.
+	 */
+	protected final <T extends @Nullable Object> CompletableFuture<T> inMailbox(
+			Supplier<CompletableFuture<T>> operation) {
+		return Futures.startIn(this.mailbox, () -> ifOpen(operation));
 	}
 
 	/**

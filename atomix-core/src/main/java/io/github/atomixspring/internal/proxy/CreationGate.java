@@ -118,15 +118,6 @@ public final class CreationGate {
 				: this.session.submit(this.create);
 	}
 
-	static <T> void complete(CompletableFuture<T> future, @Nullable T value, @Nullable Throwable ex) {
-		if (ex != null) {
-			future.completeExceptionally(ex);
-		}
-		else {
-			future.complete(value);
-		}
-	}
-
 	private <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> operation) {
 		return operation.get().exceptionallyCompose((failure) -> {
 			if (!isMissing(failure)) {
@@ -197,7 +188,7 @@ public final class CreationGate {
 	private record WaitingOperation<T>(Supplier<CompletableFuture<T>> operation, CompletableFuture<T> result) {
 
 		void start(CreationGate gate) {
-			gate.start(this.operation).whenComplete((value, ex) -> complete(this.result, value, ex));
+			Futures.relay(gate.start(this.operation), this.result);
 		}
 
 	}

@@ -19,6 +19,8 @@ package io.github.atomixspring.internal.proxy;
 import java.time.Duration;
 import java.util.Objects;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Checks durations and turns them into the milliseconds of the protocol.
  */
@@ -42,10 +44,26 @@ public final class Durations {
 	 */
 	public static long positiveMillis(Duration duration, String name) {
 		Objects.requireNonNull(duration, () -> "'" + name + "' must not be null");
-		if (duration.isNegative() || duration.isZero()) {
+		checkPositive(duration, name);
+		return bounded(duration).plusNanos(999_999).toMillis();
+	}
+
+	/**
+	 * Checks that an optional duration is positive.
+	 * @param name the name of the parameter
+	 */
+	public static void checkPositive(@Nullable Duration duration, String name) {
+		if (duration != null && (duration.isNegative() || duration.isZero())) {
 			throw new IllegalArgumentException("'" + name + "' must be positive, not " + duration);
 		}
-		return bounded(duration).plusNanos(999_999).toMillis();
+	}
+
+	/**
+	 * Returns whether a timeout is positive. With any other, a caller does not wait.
+	 */
+	public static boolean allowsWaiting(Duration timeout) {
+		Objects.requireNonNull(timeout, "'timeout' must not be null");
+		return !timeout.isNegative() && !timeout.isZero();
 	}
 
 	/**

@@ -122,7 +122,7 @@ public final class OperationChannel implements WaitList.Gate {
 	}
 
 	private <T> CompletableFuture<T> passOutOfTurn(Supplier<CompletableFuture<T>> operation) {
-		return this.primitive.isClosed() ? start(operation) : whenCreated(() -> start(operation));
+		return this.primitive.ifOpen(() -> whenCreated(() -> this.primitive.ifOpen(operation)));
 	}
 
 	/**
@@ -149,11 +149,6 @@ public final class OperationChannel implements WaitList.Gate {
 		return passOutOfTurn(() -> session().query(query, consistency));
 	}
 
-	private <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> operation) {
-		return this.primitive.isClosed() ? CompletableFuture.failedFuture(this.primitive.closedException())
-				: operation.get();
-	}
-
 	private <T> CompletableFuture<T> whenCreated(Supplier<CompletableFuture<T>> operation) {
 		return (this.gate != null) ? this.gate.pass(operation) : operation.get();
 	}
@@ -165,15 +160,8 @@ public final class OperationChannel implements WaitList.Gate {
 	 */
 	@Override
 	public CompletableFuture<Result> submit(Command command, BooleanSupplier wanted) {
-		return whenCreated(() -> {
-			CompletableFuture<Result> answer = new CompletableFuture<>();
-			this.primitive.mailbox().execute(() -> {
-				if (wanted.getAsBoolean()) {
-					session().submit(command).whenComplete((result, ex) -> CreationGate.complete(answer, result, ex));
-				}
-			});
-			return answer;
-		});
+		return whenCreated(() -> Futures.startIn(this.primitive.mailbox(),
+				() -> (wanted.getAsBoolean()) ? session().submit(command) : new CompletableFuture<>()));
 	}
 
 	/**
@@ -197,6 +185,14 @@ public final class OperationChannel implements WaitList.Gate {
 	private CompletableFuture<Result> send(KeyedCommand keyed) {
 		return (this.caller == Caller.BLOCKING) ? session().submitAwaited(keyed.command(), keyed.migrated())
 				: session().submit(keyed.command(), keyed.migrated());
+	}
+
+	/**
+	 * Submits a command whose result tells its caller nothing.
+	 * @return the {@linkplain #expose exposed} future
+	 */
+	public CompletableFuture<Void> perform(Command command) {
+		return expose(submit(command, Result.class).thenApply((result) -> null));
 	}
 
 	/**

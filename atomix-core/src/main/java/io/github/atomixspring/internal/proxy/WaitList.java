@@ -183,7 +183,7 @@ public final class WaitList<T> {
 	}
 
 	private void after(Duration delay, Wait<T> wait, Runnable step) {
-		Registration timer = this.session.schedule(delay, () -> this.mailbox.execute(() -> {
+		Registration timer = this.session.schedule(Durations.bounded(delay), () -> this.mailbox.execute(() -> {
 			if (!wait.outcome().isDone()) {
 				step.run();
 			}
@@ -320,6 +320,33 @@ public final class WaitList<T> {
 		if (!wait.outcome().isDone()) {
 			abandon(wait);
 			wait.outcome().completeExceptionally(reason);
+		}
+	}
+
+	/**
+	 * Blocks until a wait has its outcome. If that fails, the wait is withdrawn. An
+	 * interrupt is kept as the flag of the thread.
+	 */
+	public Optional<T> await(Wait<T> wait) {
+		try {
+			return this.session.await(wait.outcome());
+		}
+		catch (RuntimeException ex) {
+			withdraw(wait);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Like {@link #await}, but an interrupt withdraws the wait too.
+	 */
+	public Optional<T> awaitInterruptibly(Wait<T> wait) throws InterruptedException {
+		try {
+			return this.session.awaitInterruptibly(wait.outcome());
+		}
+		catch (InterruptedException | RuntimeException ex) {
+			withdraw(wait);
+			throw ex;
 		}
 	}
 

@@ -139,10 +139,6 @@ final class Receipts {
 					new ReceiptMessages.Ended(this.service.id(), request.number(), status)));
 	}
 
-	boolean isEmpty() {
-		return this.waiters.isEmpty();
-	}
-
 	boolean hasSession(long session) {
 		return this.waiters.hasSession(session);
 	}
