@@ -56,9 +56,9 @@ final class NameTemplateCheck {
 		if (parameters.isEmpty()) {
 			return null;
 		}
-		NameTemplateCheck spelling = new NameTemplateCheck(parts,
+		NameTemplateCheck check = new NameTemplateCheck(parts,
 				parameters.stream().map(Pattern::quote).collect(Collectors.joining("|", "(?:", ")(?![\\w$])")));
-		return spelling.describeProblem(parameters, beans);
+		return check.describeProblem(parameters, beans);
 	}
 
 	private @Nullable String describeProblem(List<String> parameters, BeanFactory beans) {
