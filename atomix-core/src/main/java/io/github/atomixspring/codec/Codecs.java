@@ -19,8 +19,8 @@ package io.github.atomixspring.codec;
 import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 
 /**
@@ -71,15 +71,19 @@ public final class Codecs {
 	 * @return the codec
 	 */
 	public static <T> Codec<T> forType(Type type) {
-		// JsonCodecs would load Jackson, which these types do not need.
-		Codec<T> natural = findNatural(Objects.requireNonNull(type, "'type' must not be null"));
-		return (natural != null) ? natural : json(type);
+		return forType(type, Codecs::json);
 	}
 
+	/**
+	 * Returns the default codec of a type.
+	 * @param json is only asked for the types that need it, because it loads Jackson
+	 */
 	@SuppressWarnings("unchecked")
-	static <T> @Nullable Codec<T> findNatural(Type type) {
+	static <T> Codec<T> forType(Type type, Function<Type, Codec<T>> json) {
+		Objects.requireNonNull(type, "'type' must not be null");
 		Type plain = (type instanceof JavaType javaType && !javaType.hasGenericTypes()) ? javaType.getRawClass() : type;
-		return (Codec<T>) NATURAL.get(plain);
+		Codec<T> natural = (Codec<T>) NATURAL.get(plain);
+		return (natural != null) ? natural : json.apply(type);
 	}
 
 	/**

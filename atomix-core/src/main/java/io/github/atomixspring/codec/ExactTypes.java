@@ -19,8 +19,6 @@ package io.github.atomixspring.codec;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Executable;
-import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -31,7 +29,8 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -39,6 +38,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import tools.jackson.databind.JavaType;
@@ -102,8 +102,8 @@ final class ExactTypes {
 		// A type within itself could be nested too deeply to be read.
 		if (!isFree(raw) || Iterable.class.isAssignableFrom(raw) || Iterator.class.isAssignableFrom(raw)
 				|| Map.class.isAssignableFrom(raw) || Map.Entry.class.isAssignableFrom(raw)
-				|| Collection.class.isAssignableFrom(raw) || CharSequence.class.isAssignableFrom(raw)
-				|| Number.class.isAssignableFrom(raw) || !this.outer.add(type)) {
+				|| CharSequence.class.isAssignableFrom(raw) || Number.class.isAssignableFrom(raw)
+				|| !this.outer.add(type)) {
 			return false;
 		}
 		for (RecordComponent component : raw.getRecordComponents()) {
@@ -120,35 +120,15 @@ final class ExactTypes {
 	 * Returns whether no annotation of Jackson says anything about a type.
 	 */
 	private static boolean isFree(Class<?> type) {
-		if (isAnnotated(type)) {
-			return false;
-		}
-		for (AnnotatedElement field : type.getDeclaredFields()) {
-			if (isAnnotated(field)) {
-				return false;
-			}
-		}
-		for (Executable method : type.getDeclaredMethods()) {
-			if (isAnnotated(method)) {
-				return false;
-			}
-		}
+		List<AnnotatedElement> elements = new ArrayList<>(List.of(type));
+		Collections.addAll(elements, type.getDeclaredFields());
+		Collections.addAll(elements, type.getDeclaredMethods());
 		for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-			if (isAnnotated(constructor)) {
-				return false;
-			}
-			for (Parameter parameter : constructor.getParameters()) {
-				if (isAnnotated(parameter)) {
-					return false;
-				}
-			}
+			elements.add(constructor);
+			Collections.addAll(elements, constructor.getParameters());
 		}
-		for (Class<?> inherited : type.getInterfaces()) {
-			if (!isFree(inherited)) {
-				return false;
-			}
-		}
-		return true;
+		return elements.stream().noneMatch(ExactTypes::isAnnotated)
+				&& Stream.of(type.getInterfaces()).allMatch(ExactTypes::isFree);
 	}
 
 	private static boolean isAnnotated(AnnotatedElement element) {

@@ -79,8 +79,7 @@ public final class JsonCodecs {
 	 * @param type the type, which may be generic
 	 */
 	public <T> Codec<T> forType(Type type) {
-		Codec<T> natural = Codecs.findNatural(Objects.requireNonNull(type, "'type' must not be null"));
-		return (natural != null) ? natural : json(type);
+		return Codecs.forType(type, this::json);
 	}
 
 	/**

@@ -16,19 +16,18 @@
 
 package io.github.atomixspring.codec;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.UnsetFields;
 import io.github.atomixspring.internal.keyform.WrittenKey;
-import org.jspecify.annotations.Nullable;
+import io.github.atomixspring.internal.runtime.Sha256;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 
@@ -138,7 +137,7 @@ final class KeyWriter {
 	}
 
 	private static byte[] appendDigest(byte[] json, byte[] full) {
-		byte[] digest = sha256().digest(full);
+		byte[] digest = Sha256.of(full);
 		byte[] bytes = Arrays.copyOf(json, json.length + 1 + 4 * DIGEST_BYTES);
 		// A tab in this place would be the mark of IgnoredCase.
 		bytes[json.length] = ' ';
@@ -146,15 +145,6 @@ final class KeyWriter {
 			bytes[json.length + 1 + i] = DIGITS[(digest[i / 4] >> (2 * (i % 4))) & 3];
 		}
 		return bytes;
-	}
-
-	private static MessageDigest sha256() {
-		try {
-			return MessageDigest.getInstance("SHA-256");
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every Java runtime has SHA-256", ex);
-		}
 	}
 
 	/**
@@ -167,22 +157,14 @@ final class KeyWriter {
 			length--;
 		}
 		if (length < bytes.length) {
-			return new KeyForm(bytes, findUnsetOfVisible(key, Arrays.copyOf(bytes, length)));
+			Optional<KeyForm> visible = findForm(this.visibleFields, key, Arrays.copyOf(bytes, length));
+			return new KeyForm(bytes, visible.map(KeyForm::unset).orElse(null));
 		}
-		return this.unsetFields.stream()
-			.map((fields) -> fields.find(key, bytes))
-			.filter(Objects::nonNull)
-			.findFirst()
-			.orElseGet(() -> KeyForm.exact(bytes));
+		return findForm(this.unsetFields, key, bytes).orElseGet(() -> KeyForm.exact(bytes));
 	}
 
-	private @Nullable List<Integer> findUnsetOfVisible(Object key, byte[] visible) {
-		return this.visibleFields.stream()
-			.map((fields) -> fields.find(key, visible))
-			.filter(Objects::nonNull)
-			.findFirst()
-			.map(KeyForm::unset)
-			.orElse(null);
+	private static Optional<KeyForm> findForm(List<UnsetFields> ways, Object key, byte[] bytes) {
+		return ways.stream().map((fields) -> fields.find(key, bytes)).filter(Objects::nonNull).findFirst();
 	}
 
 	/**

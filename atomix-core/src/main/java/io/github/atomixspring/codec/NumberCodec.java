@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.codec;
 
+import java.math.BigInteger;
 import java.util.function.Function;
 
 /**
@@ -50,16 +51,7 @@ final class NumberCodec<N extends Number> implements Codec<N> {
 
 	@Override
 	public byte[] encode(N value) {
-		long number = this.type.cast(value).longValue();
-		int length = 1;
-		while (length < Long.BYTES && number >> (length * Byte.SIZE - 1) != number >> (Long.SIZE - 1)) {
-			length++;
-		}
-		byte[] bytes = new byte[length];
-		for (int i = 0; i < length; i++) {
-			bytes[i] = (byte) (number >> ((length - 1 - i) * Byte.SIZE));
-		}
-		return bytes;
+		return BigInteger.valueOf(this.type.cast(value).longValue()).toByteArray();
 	}
 
 	@Override
@@ -67,10 +59,7 @@ final class NumberCodec<N extends Number> implements Codec<N> {
 		if (bytes.length == 0 || bytes.length > Long.BYTES) {
 			throw new CodecException(bytes.length + " bytes are not a valid " + this, null);
 		}
-		long number = bytes[0];
-		for (int i = 1; i < bytes.length; i++) {
-			number = (number << Byte.SIZE) | (bytes[i] & 0xff);
-		}
+		long number = new BigInteger(bytes).longValue();
 		if (number < this.min || number > this.max) {
 			throw new CodecException("A number of " + bytes.length + " bytes is too large for " + this, null);
 		}

@@ -51,10 +51,6 @@ public final class KeyMigrationMessages {
 			values = List.copyOf(values);
 		}
 
-		public Migrate(PrimitiveId target, List<Migration> keys, List<Migration> values, Command command) {
-			this(target, keys, values, command, null);
-		}
-
 		/**
 		 * Returns whether the command is one of the same primitive, and a simple one.
 		 * @return whether it can be carried out
@@ -88,10 +84,6 @@ public final class KeyMigrationMessages {
 	public record Migration(byte[] former, byte[] present, boolean shared, @Nullable KeyForms forms) {
 		public Migration {
 			RequiredFields.check(former, present);
-		}
-
-		public Migration(byte[] former, byte[] present, boolean shared) {
-			this(former, present, shared, null);
 		}
 
 		/**

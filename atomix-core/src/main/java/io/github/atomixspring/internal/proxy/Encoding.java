@@ -59,7 +59,7 @@ public final class Encoding<T> {
 	/**
 	 * Writes keys for comparisons, which must not log what such a key would lose.
 	 */
-	private final Writer<T> keyWriter;
+	private final Function<T, byte[]> keyWriter;
 
 	private final @Nullable EvolvedCodec<T> evolved;
 
@@ -121,7 +121,7 @@ public final class Encoding<T> {
 				: content;
 	}
 
-	private byte[] encode(T value, Writer<T> writer) {
+	private byte[] encode(T value, Function<T, byte[]> writer) {
 		// In any case, since this refuses what would not come back.
 		byte[] bytes = write(value, writer);
 		if (this.evolved == null || this.session.keyMigrationVersion() != 0) {
@@ -171,7 +171,7 @@ public final class Encoding<T> {
 	 * @param written the others
 	 * @param writer what has written them
 	 */
-	private boolean isReadAs(byte[] stored, byte[] written, Writer<T> writer) {
+	private boolean isReadAs(byte[] stored, byte[] written, Function<T, byte[]> writer) {
 		try {
 			return Arrays.equals(write(decode(stored), writer), written);
 		}
@@ -449,7 +449,7 @@ public final class Encoding<T> {
 		// What cannot be read here is no value that anybody here can expect. What was
 		// written for one may have its former bytes.
 		return isReadAs(stored, written, this.codec::encode) || isSameKey(stored, written)
-				|| (this.evolved != null && isReadFormerly(stored, written, this.evolved));
+				|| (this.evolved != null && isReadAs(stored, written, this.evolved::encodeAsBefore));
 	}
 
 	/**
@@ -468,25 +468,6 @@ public final class Encoding<T> {
 		catch (CodecException ex) {
 			return false;
 		}
-	}
-
-	private boolean isReadFormerly(byte[] stored, byte[] written, EvolvedCodec<T> evolved) {
-		try {
-			return Arrays.equals(write(decode(stored), evolved::encodeAsBefore), written);
-		}
-		catch (CodecException ex) {
-			return false;
-		}
-	}
-
-	/**
-	 * Writes a value in one form.
-	 *
-	 * @param <T> the type of the values
-	 */
-	@FunctionalInterface
-	private interface Writer<T> extends Function<T, byte[]> {
-
 	}
 
 }

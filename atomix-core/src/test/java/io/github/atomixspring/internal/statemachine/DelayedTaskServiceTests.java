@@ -213,7 +213,8 @@ class DelayedTaskServiceTests {
 			Result unknown = ErrorCode.UNSUPPORTED
 				.failure(MessageCodec.unknown(Command.class, command.getClass()).getMessage());
 			assertThat(this.log.submit(session, command)).isEqualTo(unknown);
-			assertThat(this.log.submit(session, new KeyMigrationMessages.Migrate(QUEUE, List.of(), List.of(), command)))
+			assertThat(this.log.submit(session,
+					new KeyMigrationMessages.Migrate(QUEUE, List.of(), List.of(), command, null)))
 				.isEqualTo(unknown);
 		}
 	}

@@ -48,7 +48,7 @@ class KeyMigrationTests {
 
 	private static final PrimitiveId MAP = PrimitiveId.of(PrimitiveType.MAP, "m");
 
-	private static final Migration MIGRATION = new Migration(bytes("old"), bytes("new"), true);
+	private static final Migration MIGRATION = new Migration(bytes("old"), bytes("new"), true, null);
 
 	private final StateLog log = new StateLog();
 
@@ -64,7 +64,7 @@ class KeyMigrationTests {
 	}
 
 	private static Migrate migrate(Command command) {
-		return new Migrate(MAP, List.of(MIGRATION), List.of(), command);
+		return new Migrate(MAP, List.of(MIGRATION), List.of(), command, null);
 	}
 
 	private static Command refused() {
@@ -148,8 +148,8 @@ class KeyMigrationTests {
 
 	@Test
 	void ofTwoEntriesOfOneKeyTheLaterStays() {
-		Migration own = new Migration(bytes("old"), bytes("new"), false);
-		Command migrated = new Migrate(MAP, List.of(own), List.of(), refused());
+		Migration own = new Migration(bytes("old"), bytes("new"), false, null);
+		Command migrated = new Migrate(MAP, List.of(own), List.of(), refused(), null);
 		this.log.submit(this.session, put("new", 2, 5));
 		raise();
 		assertThat(((Result.Updated) this.log.submit(this.session, migrated)).old()).containsExactly(2);
