@@ -363,7 +363,7 @@ public final class RaftNode implements Consensus {
 	public @Nullable DivisionProgress progress(int partition) {
 		RaftServer.Division division = division(partition);
 		return (division != null && division.getInfo().isAlive())
-				? DivisionProgress.of(division, isCampaigning(division)) : null;
+				? DivisionStatus.progress(division, isCampaigning(division)) : null;
 	}
 
 	@Override
