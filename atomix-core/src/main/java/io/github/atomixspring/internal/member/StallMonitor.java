@@ -22,13 +22,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 
+import io.github.atomixspring.internal.consensus.DivisionProgress;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.ratis.DivisionProgress;
 import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.ratis.ReplicaEngine;
-import io.github.atomixspring.internal.ratis.Stall;
-import io.github.atomixspring.internal.ratis.StallDetector;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Poller;
 import io.github.atomixspring.internal.runtime.Scheduler;

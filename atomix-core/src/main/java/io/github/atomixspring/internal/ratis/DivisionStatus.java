@@ -26,8 +26,9 @@ import java.util.stream.Collectors;
 
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.consensus.Consensus;
+import io.github.atomixspring.internal.consensus.DivisionProgress;
+import io.github.atomixspring.internal.consensus.DivisionProgress.Voter;
 import io.github.atomixspring.internal.consensus.RaftStatus;
-import io.github.atomixspring.internal.ratis.DivisionProgress.Voter;
 import io.github.atomixspring.internal.ratis.log.RatisPeers;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;

@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.consensus.AppliedState;
 import io.github.atomixspring.internal.consensus.Consensus;
+import io.github.atomixspring.internal.consensus.DivisionProgress;
 import io.github.atomixspring.internal.consensus.LeadershipCheck;
 import io.github.atomixspring.internal.consensus.RaftGroups;
 import io.github.atomixspring.internal.consensus.RaftStatus;

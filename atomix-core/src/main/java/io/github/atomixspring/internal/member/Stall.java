@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.ratis;
+package io.github.atomixspring.internal.member;
 
 import org.jspecify.annotations.Nullable;
 

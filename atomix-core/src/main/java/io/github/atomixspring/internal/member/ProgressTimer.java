@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.ratis;
+package io.github.atomixspring.internal.member;
 
 /**
  * Measures how long a value that should advance has stayed the same. Not thread-safe.

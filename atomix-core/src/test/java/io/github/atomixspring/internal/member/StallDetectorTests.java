@@ -14,14 +14,15 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.ratis;
+package io.github.atomixspring.internal.member;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.Role;
-import io.github.atomixspring.internal.ratis.DivisionProgress.Voter;
-import io.github.atomixspring.internal.ratis.Stall.Remedy;
+import io.github.atomixspring.internal.consensus.DivisionProgress;
+import io.github.atomixspring.internal.consensus.DivisionProgress.Voter;
+import io.github.atomixspring.internal.member.Stall.Remedy;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.ratis;
+package io.github.atomixspring.internal.member;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,8 +24,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.Role;
-import io.github.atomixspring.internal.ratis.DivisionProgress.Voter;
-import io.github.atomixspring.internal.ratis.Stall.Remedy;
+import io.github.atomixspring.internal.consensus.DivisionProgress;
+import io.github.atomixspring.internal.consensus.DivisionProgress.Voter;
+import io.github.atomixspring.internal.member.Stall.Remedy;
 import org.jspecify.annotations.Nullable;
 
 /**
