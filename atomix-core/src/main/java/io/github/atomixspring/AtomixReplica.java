@@ -803,26 +803,26 @@ public final class AtomixReplica extends AbstractNode {
 		 */
 		AtomixReplica build(Function<ServerConfig, RaftMember> factory) {
 			checkRatisVersion();
-			RegistryNodeConfig elastic = (this.registry != null) ? new RegistryNodeConfig(this.registry, this.options,
-					this.leaveTimeout, this.backupDirectory, this.archive, this.persistence) : null;
+			RegistryNodeConfig registryConfig = (this.registry != null) ? new RegistryNodeConfig(this.registry,
+					this.options, this.leaveTimeout, this.backupDirectory, this.archive, this.persistence) : null;
 			List<Member> all = knownMembers();
 			Member self = thisMember(all);
 			Scheduler scheduler = Scheduler.system(self.id());
-			Path directory = (elastic != null)
+			Path directory = (registryConfig != null)
 					? RegistryNodeConfig.directoryIn(this.storageDirectory, scheduler.randomUuid())
 					: Objects.requireNonNullElse(this.storageDirectory, Path.of("data", "atomix"));
 			String bind = (this.bindHost != null) ? this.bindHost : self.host();
 			clusterName(ServerConfig.storedName(clusterName(), directory));
-			TlsConfig tls = (elastic != null) ? tlsForAnyHost() : tls();
+			TlsConfig tls = (registryConfig != null) ? tlsForAnyHost() : tls();
 			AutomaticTls automaticTls = null;
-			if (elastic != null && tls == null && !this.insecure && AutomaticTls.isNeededFor(bind)) {
-				automaticTls = new AutomaticTls(elastic.registry(), clusterName(), self.id(), KeyRole.MEMBER,
+			if (registryConfig != null && tls == null && !this.insecure && AutomaticTls.isNeededFor(bind)) {
+				automaticTls = new AutomaticTls(registryConfig.registry(), clusterName(), self.id(), KeyRole.MEMBER,
 						scheduler);
 				tls = automaticTls.config();
 			}
 			ServerConfig server = new ServerConfig(clusterName(), self, all, directory, bind, sessionTimeout(),
 					this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure, tls, partitions(),
-					this.minFreeSpace, this.maxHeapUse, this.single, elastic, scheduler);
+					this.minFreeSpace, this.maxHeapUse, this.single, registryConfig, scheduler);
 			return new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()), automaticTls);
 		}
 

@@ -46,6 +46,7 @@ import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.github.atomixspring.election.LeadershipEvent;
 import io.github.atomixspring.group.GroupEvent;
 import io.github.atomixspring.group.PartitionEvent;
+import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import org.junit.jupiter.api.Test;
@@ -173,6 +174,18 @@ class ArchitectureTests {
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("org.apache.ratis..")
+			.check(CLASSES);
+	}
+
+	@Test
+	void onlyTheClassThatAssemblesAMemberKnowsItsServer() {
+		noClasses().that()
+			.resideOutsideOfPackage(INTERNAL + ".ratis..")
+			.and()
+			.doNotHaveSimpleName("RunningMember")
+			.should()
+			.dependOnClassesThat()
+			.belongToAnyOf(RaftNode.class)
 			.check(CLASSES);
 	}
 

@@ -103,13 +103,13 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 		Member self = Member.parse(name + "=" + address);
 		// The node uses neither the directory nor the blocking stores of its
 		// configuration.
-		RegistryNodeConfig elastic = new RegistryNodeConfig(null, cluster.settings.registry(), cluster.leaveTimeout,
+		RegistryNodeConfig registry = new RegistryNodeConfig(null, cluster.settings.registry(), cluster.leaveTimeout,
 				null, null, cluster.persistence);
 		this.enablesPersistence = Boolean.TRUE.equals(cluster.persistence.enabled());
 		ServerConfig config = new ServerConfig(Settings.CLUSTER, self, List.of(self), Path.of(name), self.host(),
 				cluster.settings.sessionTimeout(), Settings.ELECTION_TIMEOUT, 100_000, Map.of(), true, null, 1, 0, 90,
-				false, elastic, this.process);
-		this.node = new RegistryNode(config, elastic, this.engine, this.disk, cluster.registry.connect(this),
+				false, registry, this.process);
+		this.node = new RegistryNode(config, registry, this.engine, this.disk, cluster.registry.connect(this),
 				cluster.archive.connect(this), this, Supplier::get);
 		this.supervisor = new Supervisor<>(config, this);
 		then(this.node.start(), () -> {
@@ -125,7 +125,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 	}
 
 	@Override
-	public ServerModel start(@Nullable RaftGroups groups, FailureListener failures) {
+	public ServerModel startServer(@Nullable RaftGroups groups, FailureListener failures) {
 		return new ServerModel(this, groups);
 	}
 

@@ -22,6 +22,7 @@ import java.util.function.Function;
 
 import io.github.atomixspring.internal.consensus.AppliedState;
 import io.github.atomixspring.internal.consensus.Consensus;
+import io.github.atomixspring.internal.consensus.DivisionProgress;
 import io.github.atomixspring.internal.consensus.RaftGroups;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.peer.PeerInfo;
@@ -114,6 +115,31 @@ final class ServerModel implements Consensus {
 	@Override
 	public void close() {
 		closeGroups();
+	}
+
+	@Override
+	public long lastIndex(int partition) {
+		return (this.peer != null) ? this.peer.log.lastIndex() : -1;
+	}
+
+	@Override
+	public long snapshotIndex(int partition) {
+		throw new UnsupportedOperationException("Fixed members are not simulated");
+	}
+
+	@Override
+	public long commitIndexOf(int partition, String other) {
+		throw new UnsupportedOperationException("Fixed members are not simulated");
+	}
+
+	@Override
+	public @Nullable DivisionProgress progress(int partition) {
+		throw new UnsupportedOperationException("The stall monitor is not simulated");
+	}
+
+	@Override
+	public boolean isWriting(int partition) {
+		throw new UnsupportedOperationException("The stall monitor is not simulated");
 	}
 
 }

@@ -21,12 +21,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.ratis.RaftNode;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a Raft server, which has a group for each partition or none at all. It
- * cannot be started again. {@link RaftNode} implements it with Ratis.
+ * cannot be started again.
  */
 public interface Consensus extends ServerHandle {
 
@@ -42,6 +41,36 @@ public interface Consensus extends ServerHandle {
 	 * @return the nanoseconds, or {@link Long#MAX_VALUE} if no leader is known
 	 */
 	long heartbeatAge(int partition);
+
+	/**
+	 * Returns the index of the last entry in the log of a partition. May wait for the
+	 * lock of the log.
+	 * @return the index, or -1 if the log is empty or its group is not open
+	 */
+	long lastIndex(int partition);
+
+	/**
+	 * Returns the index of the latest snapshot of a partition, or -1.
+	 */
+	long snapshotIndex(int partition);
+
+	/**
+	 * Returns the commit index that another peer last reported for a partition, or -1.
+	 */
+	long commitIndexOf(int partition, String peer);
+
+	/**
+	 * Returns the progress of the log and of the followers. May wait for the lock of the
+	 * log.
+	 * @return the progress, or null if the group is not open or is being reconfigured
+	 */
+	@Nullable DivisionProgress progress(int partition);
+
+	/**
+	 * Returns whether the thread that writes the log of a partition is still running.
+	 * @return false only if it is known to have stopped
+	 */
+	boolean isWriting(int partition);
 
 	/**
 	 * Opens the groups of all partitions on a server that has none.

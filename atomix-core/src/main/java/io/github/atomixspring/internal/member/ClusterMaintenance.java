@@ -20,10 +20,9 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.peer.NodeMetadata;
-import io.github.atomixspring.internal.ratis.RaftNode;
-import io.github.atomixspring.internal.ratis.SilentFollowers;
 import io.github.atomixspring.internal.runtime.Interval;
 
 /**
@@ -50,8 +49,6 @@ final class ClusterMaintenance {
 
 	private final StrayPeerRemover strays;
 
-	private final SilentFollowers silentFollowers;
-
 	private final Interval timer;
 
 	private final Interval watermarkTimer;
@@ -66,12 +63,11 @@ final class ClusterMaintenance {
 		this.digests = new DigestChecks(context);
 		this.balancer = new LeaderBalancer(context);
 		this.strays = new StrayPeerRemover(context, changer);
-		this.silentFollowers = new SilentFollowers(context.config().self().id(), context.scheduler());
 		this.timer = context.interval(TimeUnit.SECONDS.toNanos(1));
 		this.watermarkTimer = context.interval(TimeUnit.SECONDS.toNanos(10));
 	}
 
-	void advance(RaftNode server) {
+	void advance(Consensus server) {
 		RaftStatus first = server.status(0);
 		if (first == null || !this.timer.isDue()) {
 			return;
@@ -88,7 +84,6 @@ final class ClusterMaintenance {
 		this.digests.advance(server);
 		this.balancer.advance(server, this.context.engines().size());
 		this.strays.advance(server);
-		this.silentFollowers.advance(server);
 		this.health.advance(server, first);
 	}
 

@@ -23,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
-import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.storage.CommitWatermark;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.slf4j.Logger;
@@ -49,7 +48,7 @@ final class CommitWatermarks {
 	 * Checks that a log that was just opened still has all that was committed.
 	 * @throws StorageException if it has lost its end
 	 */
-	void check(RaftNode server, int partition) {
+	void check(Consensus server, int partition) {
 		CommitWatermark watermark = CommitWatermark
 			.read(this.storage.groupDirectory(this.storage.metadata(), partition));
 		watermark.check(Math.max(server.lastIndex(partition), server.snapshotIndex(partition)));

@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.PendingRejoin;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.ChangeReply;
@@ -38,7 +39,6 @@ import io.github.atomixspring.internal.peer.JoinRole;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -98,7 +98,7 @@ final class ConfigurationChanger {
 	 * lead it.
 	 */
 	CompletableFuture<ChangeReply> perform(ChangeRequest request) {
-		RaftNode server = this.view.server();
+		Consensus server = this.view.server();
 		RaftStatus status = this.view.raftStatus(request.partition());
 		NodeMetadata metadata = this.storage.metadata();
 		if (!metadata.belongsTo(request.cluster(), request.clusterId())) {
@@ -125,7 +125,7 @@ final class ConfigurationChanger {
 		return (request.kind() == ChangeRequest.ADD_LISTENER) ? member.asListener() : member;
 	}
 
-	private CompletableFuture<ChangeReply> add(RaftNode leader, List<PeerInfo> peers, ChangeRequest request,
+	private CompletableFuture<ChangeReply> add(Consensus leader, List<PeerInfo> peers, ChangeRequest request,
 			Member member) {
 		for (PeerInfo peer : peers) {
 			boolean same = peer.node().equals(member.id());
@@ -145,7 +145,7 @@ final class ConfigurationChanger {
 			.thenCompose((reply) -> reply);
 	}
 
-	private CompletableFuture<ChangeReply> add(RaftNode leader, ChangeRequest request, Member member,
+	private CompletableFuture<ChangeReply> add(Consensus leader, ChangeRequest request, Member member,
 			NodeDescription answer) {
 		String mismatch = ClusterFormation.checkIdentity(this.config, member, answer);
 		if (mismatch != null) {
@@ -172,7 +172,7 @@ final class ConfigurationChanger {
 		return admit(leader, 0, member, added);
 	}
 
-	private CompletableFuture<ChangeReply> admit(RaftNode leader, int partition, Member member, PeerInfo added) {
+	private CompletableFuture<ChangeReply> admit(Consensus leader, int partition, Member member, PeerInfo added) {
 		return outcome("adds " + member + " to partition " + partition,
 				this.admission.admit(leader, partition, member, added));
 	}
@@ -193,7 +193,7 @@ final class ConfigurationChanger {
 	/**
 	 * Adds a member of the first partition to another partition.
 	 */
-	private CompletableFuture<ChangeReply> addToOtherPartition(RaftNode leader, List<PeerInfo> peers,
+	private CompletableFuture<ChangeReply> addToOtherPartition(Consensus leader, List<PeerInfo> peers,
 			ChangeRequest request) {
 		RaftStatus first = this.view.raftStatus(0);
 		PeerInfo added = (first != null) ? find(first.peers(), request) : null;
@@ -205,7 +205,7 @@ final class ConfigurationChanger {
 				: admit(leader, request.partition(), this.memberList.member(added), added);
 	}
 
-	private CompletableFuture<ChangeReply> promote(RaftNode leader, List<PeerInfo> peers, ChangeRequest request) {
+	private CompletableFuture<ChangeReply> promote(Consensus leader, List<PeerInfo> peers, ChangeRequest request) {
 		PeerInfo peer = find(peers, request);
 		if (peer == null) {
 			return notInConfiguration(peers, request);
@@ -235,7 +235,7 @@ final class ConfigurationChanger {
 			.thenCompose(Function.identity());
 	}
 
-	private CompletableFuture<ChangeReply> demote(RaftNode leader, List<PeerInfo> peers, ChangeRequest request) {
+	private CompletableFuture<ChangeReply> demote(Consensus leader, List<PeerInfo> peers, ChangeRequest request) {
 		PeerInfo peer = find(peers, request);
 		if (peer == null) {
 			// A demoted member rejoins the other partitions after the first one.
@@ -246,7 +246,7 @@ final class ConfigurationChanger {
 						() -> withListeners(request.partition(), () -> demote(leader, peer, request)));
 	}
 
-	private CompletableFuture<ChangeReply> demote(RaftNode leader, PeerInfo peer, ChangeRequest request) {
+	private CompletableFuture<ChangeReply> demote(Consensus leader, PeerInfo peer, ChangeRequest request) {
 		return requestRejoin(peer, JoinRole.LISTENER)
 			.thenCompose((notified) -> (notified.outcome() == ChangeReply.DONE)
 					? commit("takes the vote of node '" + request.node() + "' in partition " + request.partition(),
@@ -306,7 +306,7 @@ final class ConfigurationChanger {
 		return ChangeReply.refused("there is no member '" + request.node() + "': the members are " + nodes(peers));
 	}
 
-	private CompletableFuture<ChangeReply> remove(RaftNode leader, List<PeerInfo> peers, ChangeRequest request) {
+	private CompletableFuture<ChangeReply> remove(Consensus leader, List<PeerInfo> peers, ChangeRequest request) {
 		PeerInfo peer = find(peers, request);
 		if (peer == null) {
 			return (request.repeated() || request.partition() > 0) ? reply(ChangeReply.done())
@@ -325,7 +325,7 @@ final class ConfigurationChanger {
 	 * If the voter is this member, it transfers the leadership and asks for a retry.
 	 * @param remedy what the operator can do if there would be no majority
 	 */
-	private CompletableFuture<ChangeReply> removeVoter(RaftNode leader, List<PeerInfo> peers, ChangeRequest request,
+	private CompletableFuture<ChangeReply> removeVoter(Consensus leader, List<PeerInfo> peers, ChangeRequest request,
 			String remedy, Supplier<CompletableFuture<ChangeReply>> change) {
 		List<PeerInfo> remaining = peers.stream()
 			.filter((peer) -> !peer.listener() && !peer.node().equals(request.node()))
@@ -375,7 +375,7 @@ final class ConfigurationChanger {
 		});
 	}
 
-	private static CompletableFuture<ChangeReply> transferLeadership(RaftNode leader, int partition) {
+	private static CompletableFuture<ChangeReply> transferLeadership(Consensus leader, int partition) {
 		return leader.transferLeadership(partition, null, TRANSFER_TIMEOUT_MILLIS)
 			.thenApply((done) -> ChangeReply.again("the leadership is being handed over"))
 			.exceptionally((ex) -> ChangeReply.again("the leadership cannot be handed over: " + ex.getMessage()));

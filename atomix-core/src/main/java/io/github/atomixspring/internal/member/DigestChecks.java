@@ -18,8 +18,8 @@ package io.github.atomixspring.internal.member;
 
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
-import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.runtime.Interval;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +41,7 @@ final class DigestChecks {
 		this.timer = context.interval(TimeUnit.MINUTES.toNanos(1));
 	}
 
-	void advance(RaftNode server) {
+	void advance(Consensus server) {
 		if (!this.timer.isDue()) {
 			return;
 		}

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NodeState;
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.PendingRejoin;
 import io.github.atomixspring.internal.consensus.RaftGroups;
 import io.github.atomixspring.internal.net.calls.ChangeReply;
@@ -41,8 +42,6 @@ import io.github.atomixspring.internal.net.calls.ReturnRequest;
 import io.github.atomixspring.internal.peer.JoinRole;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.ratis.RaftNode;
-import io.github.atomixspring.internal.ratis.RestartPolicy;
 import io.github.atomixspring.internal.ratis.log.GroupDirectory;
 import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.internal.storage.StorageDirectory;
@@ -143,13 +142,15 @@ final class FixedMembership implements Membership {
 		Member self = this.context.config().self();
 		List<PeerInfo> initial = metadata.peers().stream().map(this.context.memberList()::current).toList();
 		if (metadata.phase() == NodeMetadata.Phase.JOINING && self.listener() && metadata.role() != JoinRole.VOTER) {
-			initial = RaftNode.peersOfNewListener(metadata.peer(), self.address());
+			// Started without any peers, a listener would have the role of a follower
+			// until its next restart. Needed up to Ratis 3.3.0.
+			initial = List.of(new PeerInfo(metadata.peer(), self.address(), true));
 		}
 		return new RaftGroups(Objects.requireNonNull(metadata.clusterId()), metadata.partitions(), initial);
 	}
 
 	@Override
-	public void started(RaftNode server) {
+	public void started(Consensus server) {
 		NodeMetadata metadata = this.context.storage().metadata();
 		showPhase(metadata);
 		if (metadata.clusterId() != null) {
@@ -166,7 +167,7 @@ final class FixedMembership implements Membership {
 		this.context.view().set(state, null);
 	}
 
-	private void serve(RaftNode server) {
+	private void serve(Consensus server) {
 		StorageDirectory storage = this.context.storage();
 		if (!storage.metadata().started()) {
 			GroupDirectory.forceAll(storage);
@@ -182,15 +183,15 @@ final class FixedMembership implements Membership {
 	}
 
 	@Override
-	public @Nullable String reasonToRestart(RaftNode server) {
+	public @Nullable String reasonToRestart() {
 		if (this.rejoin.isDue()) {
 			return (this.rejoin.role() == JoinRole.VOTER) ? "gets a vote" : "is a listener now";
 		}
-		return RestartPolicy.reason(server, this.context.engines());
+		return null;
 	}
 
 	@Override
-	public boolean advance(RaftNode server) throws IOException {
+	public boolean advance(Consensus server) throws IOException {
 		NodeMetadata.Phase phase = this.context.storage().metadata().phase();
 		switch (phase) {
 			case NEW -> findCluster(server);
@@ -205,7 +206,7 @@ final class FixedMembership implements Membership {
 		return this.news;
 	}
 
-	private void findCluster(RaftNode server) throws IOException {
+	private void findCluster(Consensus server) throws IOException {
 		NodeMetadata metadata = this.finder.advance();
 		if (metadata != null) {
 			// The decision must be durable before another member can learn of it.
@@ -218,7 +219,7 @@ final class FixedMembership implements Membership {
 	}
 
 	@Override
-	public void stopping(RaftNode server) {
+	public void stopping(Consensus server) {
 		this.watermarks.advance(server);
 	}
 

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.PendingRejoin;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.ChangeReply;
@@ -34,7 +35,6 @@ import io.github.atomixspring.internal.net.calls.ReturnRequest;
 import io.github.atomixspring.internal.peer.JoinRole;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +78,7 @@ final class JoinHandler {
 			return done(JoinReply.no(PeerRequestHandler.versionMismatch(this.config, "node '" + request.node() + "'",
 					request.version())));
 		}
-		RaftNode server = this.view.server();
+		Consensus server = this.view.server();
 		RaftStatus status = this.view.raftStatus(request.partition());
 		NodeMetadata metadata = this.storage.metadata();
 		if (!metadata.belongsTo(request.cluster(), request.clusterId())) {
@@ -146,7 +146,7 @@ final class JoinHandler {
 	/**
 	 * Adds a member of the first partition to another partition.
 	 */
-	private CompletableFuture<JoinReply> addToOtherPartition(RaftNode server, JoinRequest request) {
+	private CompletableFuture<JoinReply> addToOtherPartition(Consensus server, JoinRequest request) {
 		RaftStatus first = this.view.raftStatus(0);
 		PeerInfo peer = (first != null)
 				? first.peers().stream().filter((other) -> other.id().equals(request.peer())).findFirst().orElse(null)
@@ -157,7 +157,7 @@ final class JoinHandler {
 						+ request.node() + "' is a member"));
 	}
 
-	private CompletableFuture<JoinReply> verifyAndAdmit(RaftNode server, Member member, JoinRequest request,
+	private CompletableFuture<JoinReply> verifyAndAdmit(Consensus server, Member member, JoinRequest request,
 			boolean listener) {
 		// Only the incarnation that really runs at the configured address is added.
 		return this.client.describe(member, this.view.request(), VERIFY_TIMEOUT).thenCompose((answer) -> {
@@ -190,7 +190,7 @@ final class JoinHandler {
 		}
 		switch (request.role()) {
 			case JoinRole.VOTER -> {
-				RaftNode server = this.view.server();
+				Consensus server = this.view.server();
 				if (server == null) {
 					return ChangeReply.again("node '" + metadata.node() + "' is starting its server");
 				}
@@ -213,7 +213,7 @@ final class JoinHandler {
 	/**
 	 * Returns whether any partition may count on the vote of this member.
 	 */
-	private boolean hasVote(RaftNode server) {
+	private boolean hasVote(Consensus server) {
 		return IntStream.range(0, this.config.partitions())
 			.mapToObj(server::status)
 			.anyMatch((status) -> status != null && !status.isListener());

@@ -29,11 +29,11 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
-import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.runtime.BackOff;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.Scheduler;
@@ -94,7 +94,7 @@ final class LeaderBalancer {
 	/**
 	 * Begins a transfer if one is due and none is in progress.
 	 */
-	void advance(RaftNode server, int partitions) {
+	void advance(Consensus server, int partitions) {
 		CompletableFuture<Boolean> last = this.running;
 		if (last != null) {
 			if (!last.isDone()) {
@@ -122,7 +122,7 @@ final class LeaderBalancer {
 		}
 	}
 
-	private static List<@Nullable String> leaders(RaftNode server, int partitions) {
+	private static List<@Nullable String> leaders(Consensus server, int partitions) {
 		List<@Nullable String> leaders = new ArrayList<>();
 		for (int partition = 0; partition < partitions; partition++) {
 			RaftStatus status = server.status(partition);
@@ -135,7 +135,7 @@ final class LeaderBalancer {
 	 * Asks the other voters for their health, and transfers one partition.
 	 * @return whether the transfer has succeeded or was not needed
 	 */
-	private CompletableFuture<Boolean> balance(RaftNode server, List<@Nullable String> leaders) {
+	private CompletableFuture<Boolean> balance(Consensus server, List<@Nullable String> leaders) {
 		List<CompletableFuture<@Nullable NodeDescription>> answers = new ArrayList<>();
 		for (Member member : this.memberList.members()) {
 			if (!member.id().equals(this.self) && !member.listener()) {
@@ -162,7 +162,7 @@ final class LeaderBalancer {
 		});
 	}
 
-	private CompletableFuture<Boolean> transfer(RaftNode server, Move move, NodeDescription receiver) {
+	private CompletableFuture<Boolean> transfer(Consensus server, Move move, NodeDescription receiver) {
 		RaftStatus status = server.status(move.partition());
 		if (status == null || !status.leaderReady() || !status.contains(receiver.peer())) {
 			return CompletableFuture.completedFuture(true);

@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.cluster.NotLeadingException;
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.ratis.RaftNode;
 
 /**
  * Transfers the leadership of this member to the member that an operator names.
@@ -79,7 +79,7 @@ final class LeadershipTransfers {
 			return CompletableFuture.failedFuture(new IllegalArgumentException(
 					"There is no partition " + partition + ": the cluster has " + count + ", the first one is 0"));
 		}
-		RaftNode current = this.view.server();
+		Consensus current = this.view.server();
 		RaftStatus status = this.view.raftStatus(partition);
 		String self = this.config.self().id();
 		if (current == null || status == null || !status.isLeader()) {

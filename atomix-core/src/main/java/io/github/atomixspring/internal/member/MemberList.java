@@ -23,10 +23,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +41,7 @@ final class MemberList {
 
 	private final StorageDirectory storage;
 
-	private volatile @Nullable RaftNode node;
+	private volatile @Nullable Consensus node;
 
 	private volatile Supplier<List<Member>> source = this::known;
 
@@ -50,7 +50,7 @@ final class MemberList {
 		this.storage = storage;
 	}
 
-	void setServer(@Nullable RaftNode current) {
+	void setServer(@Nullable Consensus current) {
 		this.node = current;
 	}
 
@@ -73,7 +73,7 @@ final class MemberList {
 		if (metadata.phase() != NodeMetadata.Phase.FORMED) {
 			return this.config.members();
 		}
-		RaftNode current = this.node;
+		Consensus current = this.node;
 		RaftStatus status = (current != null) ? current.status(0) : null;
 		// The peers in the metadata may lag behind the Raft configuration.
 		List<PeerInfo> peers = (status != null) ? status.peers() : List.of();

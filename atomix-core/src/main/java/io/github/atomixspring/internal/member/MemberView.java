@@ -31,6 +31,7 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.EngineStatus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.DescribeRequest;
@@ -38,7 +39,6 @@ import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.peer.NodeMetadata;
-import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.ratis.ReplicaEngine;
 import io.github.atomixspring.internal.registry.RegistryNodeStatus;
 import io.github.atomixspring.internal.storage.Headroom;
@@ -66,7 +66,7 @@ final class MemberView {
 
 	private volatile Condition condition = new Condition(NodeState.STOPPED, null, null, false);
 
-	private volatile @Nullable RaftNode server;
+	private volatile @Nullable Consensus server;
 
 	private volatile @Nullable String stall;
 
@@ -89,10 +89,10 @@ final class MemberView {
 	/**
 	 * Sets the state of a node with a registry.
 	 */
-	void set(RegistryNodeStatus elastic) {
-		this.condition = new Condition(elastic.state(), elastic.problem(), (elastic.voter()) ? null
-				: new PartitionStatus(0, Role.NONE, elastic.leader(), 0, NO_INDEX, NO_INDEX, NO_INDEX, NO_INDEX, null),
-				elastic.awaitsLeader());
+	void set(RegistryNodeStatus status) {
+		this.condition = new Condition(status.state(), status.problem(), (status.voter()) ? null
+				: new PartitionStatus(0, Role.NONE, status.leader(), 0, NO_INDEX, NO_INDEX, NO_INDEX, NO_INDEX, null),
+				status.awaitsLeader());
 	}
 
 	/**
@@ -113,7 +113,7 @@ final class MemberView {
 		this.warning = problem;
 	}
 
-	void setServer(@Nullable RaftNode current) {
+	void setServer(@Nullable Consensus current) {
 		this.server = current;
 		this.memberList.setServer(current);
 	}
@@ -121,7 +121,7 @@ final class MemberView {
 	/**
 	 * Returns the present server, or null while none runs.
 	 */
-	@Nullable RaftNode server() {
+	@Nullable Consensus server() {
 		return this.server;
 	}
 
@@ -129,7 +129,7 @@ final class MemberView {
 	 * Returns a fresh status of a partition, or null while no server has its group open.
 	 */
 	@Nullable RaftStatus raftStatus(int partition) {
-		RaftNode current = this.server;
+		Consensus current = this.server;
 		return (current != null) ? current.status(partition) : null;
 	}
 
@@ -183,7 +183,7 @@ final class MemberView {
 				problem, this.memberList.members(), partitions, this.headroom.storage(), this.headroom.memory());
 	}
 
-	private static PartitionStatus status(int partition, EngineStatus engineStatus, @Nullable RaftNode server,
+	private static PartitionStatus status(int partition, EngineStatus engineStatus, @Nullable Consensus server,
 			boolean awaitsLeader) {
 		RaftStatus status = (server != null) ? server.status(partition) : null;
 		if (server == null || status == null || !status.isAlive()) {

@@ -17,18 +17,37 @@
 package io.github.atomixspring.internal.member;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftGroups;
-import io.github.atomixspring.internal.ratis.RaftNode;
+import io.github.atomixspring.internal.net.calls.ChangeReply;
+import io.github.atomixspring.internal.net.calls.ChangeRequest;
+import io.github.atomixspring.internal.net.calls.DescribeRequest;
+import io.github.atomixspring.internal.net.calls.Gossip;
+import io.github.atomixspring.internal.net.calls.JoinReply;
+import io.github.atomixspring.internal.net.calls.JoinRequest;
+import io.github.atomixspring.internal.net.calls.ReturnRequest;
+import io.github.atomixspring.internal.registry.LeaderFinder;
 import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.registry.PersistenceStatus;
+import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a member into its cluster, keeps it there, and takes it out. One thread at a
- * time calls the methods that are declared here, except for {@link #leave()}.
+ * Brings a member into its cluster, keeps it there, and takes it out. It also answers the
+ * requests of other members and of operators that depend on whether the members are fixed
+ * or found by a registry.
+ * <p>
+ * One thread at a time calls the methods from {@link #start()} to {@link #closed()},
+ * except for {@link #leave()}. Those that follow are thread-safe and do not block.
  */
-interface Membership extends MembershipRequests {
+interface Membership {
 
 	/**
 	 * Called once, before the first server is started.
@@ -47,19 +66,19 @@ interface Membership extends MembershipRequests {
 	/**
 	 * Called when a server has started.
 	 */
-	void started(RaftNode server);
+	void started(Consensus server);
 
 	/**
 	 * Returns why a working server must be restarted, or null.
 	 */
-	@Nullable String reasonToRestart(RaftNode server);
+	@Nullable String reasonToRestart();
 
 	/**
 	 * Does the periodic work that is due.
 	 * @return whether the member is steady, as for {@link Supervised#advance}
 	 * @throws IOException if the server can no longer take part
 	 */
-	boolean advance(RaftNode server) throws IOException;
+	boolean advance(Consensus server) throws IOException;
 
 	/**
 	 * Returns what fires when there is new work for {@link #advance}.
@@ -76,7 +95,7 @@ interface Membership extends MembershipRequests {
 	/**
 	 * Called when the member stops, before its last server is closed.
 	 */
-	default void stopping(RaftNode server) {
+	default void stopping(Consensus server) {
 	}
 
 	/**
@@ -89,6 +108,72 @@ interface Membership extends MembershipRequests {
 	 * Called when the last server has released the directory.
 	 */
 	default void closed() {
+	}
+
+	/**
+	 * Called when another node has asked this member to describe itself.
+	 */
+	default void describedTo(DescribeRequest request) {
+	}
+
+	/**
+	 * Adds the incarnation that asks to the cluster, if this member leads.
+	 */
+	CompletableFuture<JoinReply> join(JoinRequest request);
+
+	/**
+	 * Performs a change that another member has forwarded, if this member leads.
+	 */
+	CompletableFuture<ChangeReply> change(ChangeRequest request);
+
+	/**
+	 * Prepares this member to rejoin in another role, as the leader asks.
+	 */
+	ChangeReply rejoin(ReturnRequest request);
+
+	/**
+	 * Answers the gossip of another node.
+	 * @throws IllegalArgumentException if this node has no registry
+	 */
+	Gossip gossip(Gossip caller);
+
+	/**
+	 * Changes the members as an operator asks, on whichever members lead.
+	 * @param timeout how long to retry
+	 * @return completes when all partitions have committed the change
+	 */
+	CompletableFuture<Void> changeMembers(MemberChange change, Duration timeout);
+
+	/**
+	 * Writes to the registry that the voters that do not answer are gone.
+	 */
+	CompletableFuture<Void> forceTakeover();
+
+	/**
+	 * Announces that this member will be stopped soon.
+	 * @param obstacles is told again and again why operations would only delay the stop,
+	 * or null if they may wait as usual
+	 */
+	default void expectStop(Consumer<@Nullable String> obstacles) {
+	}
+
+	/**
+	 * Returns what finds the leader by gossip, on a node with a registry.
+	 */
+	default Optional<LeaderFinder> leaderFinder() {
+		return Optional.empty();
+	}
+
+	default Optional<RegistryStatus> registryStatus() {
+		return Optional.empty();
+	}
+
+	default Optional<PersistenceStatus> persistenceStatus() {
+		return Optional.empty();
+	}
+
+	default Optional<Path> lastAutomaticBackup() {
+		return Optional.empty();
 	}
 
 }

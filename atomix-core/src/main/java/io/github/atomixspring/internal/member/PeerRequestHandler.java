@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.BackupException;
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.BackupReply;
 import io.github.atomixspring.internal.net.calls.BackupRequest;
@@ -44,7 +45,6 @@ import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.peer.GroupIds;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.slf4j.Logger;
@@ -69,11 +69,11 @@ final class PeerRequestHandler implements NodeService.Handler {
 
 	private final PartitionLeaderClient backups;
 
-	private final MembershipRequests membership;
+	private final Membership membership;
 
 	private final LogThrottle warnings;
 
-	PeerRequestHandler(MemberContext context, MembershipRequests membership, FeatureLevelUpgrader levels,
+	PeerRequestHandler(MemberContext context, Membership membership, FeatureLevelUpgrader levels,
 			PartitionLeaderClient backups) {
 		this.config = context.config();
 		this.storage = context.storage();
@@ -119,7 +119,7 @@ final class PeerRequestHandler implements NodeService.Handler {
 	@Override
 	public CommitReply commit(CommitRequest request) {
 		int partition = partitionOf(request.group());
-		RaftNode server = this.view.server();
+		Consensus server = this.view.server();
 		return new CommitReply(
 				(server != null && partition >= 0) ? server.commitIndexOf(partition, request.peer()) : -1);
 	}

@@ -36,11 +36,11 @@ import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.net.session.Connector;
 import io.github.atomixspring.internal.net.session.Links;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.ratis.Engine;
-import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.ratis.ReplicaEngine;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.storage.Headroom;
@@ -117,8 +117,10 @@ public final class RaftMember implements AutoCloseable {
 		this.lock.lock();
 		try {
 			if (this.running == null) {
-				this.running = RunningMember.start(this.config, this.engines, this.filter, this.metrics,
+				RunningMember run = new RunningMember(this.config, this.engines, this.filter, this.metrics,
 						new Headroom(this.config, this.space, this.heap));
+				run.start();
+				this.running = run;
 			}
 		}
 		finally {
@@ -284,7 +286,7 @@ public final class RaftMember implements AutoCloseable {
 		return membership().map((current) -> current.changeMembers(change, timeout)).orElseGet(this::stopped);
 	}
 
-	private Optional<MembershipRequests> membership() {
+	private Optional<Membership> membership() {
 		return Optional.ofNullable(this.running).map(RunningMember::membership);
 	}
 
@@ -355,8 +357,7 @@ public final class RaftMember implements AutoCloseable {
 	 * Creates a connector for this member's session with a partition.
 	 */
 	public Connector connector(int partition) {
-		return new ReplicaConnector(this.engines.get(partition),
-				() -> membership().flatMap(MembershipRequests::leaderFinder),
+		return new ReplicaConnector(this.engines.get(partition), () -> membership().flatMap(Membership::leaderFinder),
 				new Links(this.config.self().id(), partition, this.config.tls()));
 	}
 
@@ -365,9 +366,9 @@ public final class RaftMember implements AutoCloseable {
 	 * @return the status, or none if the members are fixed
 	 */
 	public Optional<RegistryStatus> registryStatus() {
-		return membership().flatMap(MembershipRequests::registryStatus)
-			.or(() -> Optional.ofNullable(this.config.elastic())
-				.map((elastic) -> RegistryNodeConfig.stopped(elastic.registry().toString())));
+		return membership().flatMap(Membership::registryStatus)
+			.or(() -> Optional.ofNullable(this.config.registry())
+				.map((registry) -> RegistryNodeConfig.stopped(registry.registry().toString())));
 	}
 
 	/**
@@ -375,8 +376,8 @@ public final class RaftMember implements AutoCloseable {
 	 * @return the status, or none if the members are fixed
 	 */
 	public Optional<PersistenceStatus> persistenceStatus() {
-		return membership().flatMap(MembershipRequests::persistenceStatus)
-			.or(() -> Optional.ofNullable(this.config.elastic()).map(RegistryNodeConfig::persistenceWhileStopped));
+		return membership().flatMap(Membership::persistenceStatus)
+			.or(() -> Optional.ofNullable(this.config.registry()).map(RegistryNodeConfig::persistenceWhileStopped));
 	}
 
 	/**
@@ -384,15 +385,15 @@ public final class RaftMember implements AutoCloseable {
 	 * @return the file, or none if there is none or it has been moved away
 	 */
 	public Optional<Path> lastAutomaticBackup() {
-		return membership().flatMap(MembershipRequests::lastAutomaticBackup).filter(Files::exists);
+		return membership().flatMap(Membership::lastAutomaticBackup).filter(Files::exists);
 	}
 
 	/**
 	 * Writes to the registry that the voters that do not answer are gone.
 	 */
 	public CompletableFuture<Void> forceTakeover() {
-		return membership().map(MembershipRequests::forceTakeover)
-			.orElseGet(() -> (this.config.elastic() != null) ? stopped() : FixedMembership.noRegistry());
+		return membership().map(Membership::forceTakeover)
+			.orElseGet(() -> (this.config.registry() != null) ? stopped() : FixedMembership.noRegistry());
 	}
 
 	/**
@@ -413,7 +414,7 @@ public final class RaftMember implements AutoCloseable {
 	/**
 	 * Returns the present Raft server, or null if there is none.
 	 */
-	@Nullable RaftNode server() {
+	@Nullable Consensus server() {
 		RunningMember current = this.running;
 		return (current != null) ? current.view().server() : null;
 	}

@@ -30,6 +30,7 @@ import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.archive.AsyncArchive;
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftGroups;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.ChangeReply;
@@ -38,10 +39,8 @@ import io.github.atomixspring.internal.net.calls.Gossip;
 import io.github.atomixspring.internal.net.calls.JoinReply;
 import io.github.atomixspring.internal.net.calls.JoinRequest;
 import io.github.atomixspring.internal.net.calls.ReturnRequest;
-import io.github.atomixspring.internal.ratis.RaftNode;
-import io.github.atomixspring.internal.ratis.RestartPolicy;
-import io.github.atomixspring.internal.ratis.SilentFollowers;
 import io.github.atomixspring.internal.ratis.log.DirectoryLogStorage;
+import io.github.atomixspring.internal.ratis.log.StateHandoff;
 import io.github.atomixspring.internal.registry.AsyncRegistry;
 import io.github.atomixspring.internal.registry.LeaderFinder;
 import io.github.atomixspring.internal.registry.RegistryNode;
@@ -60,7 +59,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The membership of a server that finds its cluster by a registry. It connects the
- * {@link RegistryNode} to the Ratis server.
+ * {@link RegistryNode} to the Raft server.
  */
 final class RegistryMembership implements Membership {
 
@@ -86,25 +85,23 @@ final class RegistryMembership implements Membership {
 
 	private final RegistryNode registryNode;
 
-	private final SilentFollowers silentFollowers;
-
 	private final DigestChecks digests;
 
 	private final Interval watchTimer;
 
 	private final Interval snapshotTimer;
 
-	RegistryMembership(MemberContext context, RegistryNodeConfig elastic, FeatureLevelUpgrader levels) {
+	RegistryMembership(MemberContext context, RegistryNodeConfig registry, StateHandoff handoff,
+			FeatureLevelUpgrader levels) {
 		this.context = context;
 		this.self = context.config().self().id();
-		this.logStorage = new DirectoryLogStorage(context.config(), context.storage(),
-				context.engines().get(0).handoff(), elastic.backupDirectory());
-		ClusterArchive archive = elastic.archive();
-		this.registryNode = new RegistryNode(context.config(), elastic, context.engines().get(0), this.logStorage,
-				AsyncRegistry.of(elastic.registry(), this.self, context.scheduler()), (archive != null)
+		this.logStorage = new DirectoryLogStorage(context.config(), context.storage(), handoff,
+				registry.backupDirectory());
+		ClusterArchive archive = registry.archive();
+		this.registryNode = new RegistryNode(context.config(), registry, context.engines().get(0), this.logStorage,
+				AsyncRegistry.of(registry.registry(), this.self, context.scheduler()), (archive != null)
 						? AsyncArchive.of(archive, context.config().cluster(), this.self, context.scheduler()) : null,
 				context.client(), levels::exclusively);
-		this.silentFollowers = new SilentFollowers(this.self, context.scheduler());
 		this.digests = new DigestChecks(context);
 		context.memberList().follow(this.registryNode::voters);
 		this.watchTimer = context.interval(TimeUnit.SECONDS.toNanos(1));
@@ -122,23 +119,22 @@ final class RegistryMembership implements Membership {
 	}
 
 	@Override
-	public void started(RaftNode server) {
+	public void started(Consensus server) {
 		this.registryNode.started(server);
 		this.context.view().set(NodeState.FORMING, null);
 	}
 
 	@Override
-	public @Nullable String reasonToRestart(RaftNode server) {
+	public @Nullable String reasonToRestart() {
 		return (this.registryNode.mustStartAgain()) ? "has to rejoin, because the cluster has continued without it,"
-				: RestartPolicy.reason(server, this.context.engines());
+				: null;
 	}
 
 	@Override
-	public boolean advance(RaftNode server) throws IOException {
+	public boolean advance(Consensus server) throws IOException {
 		RegistryNodeStatus status = this.registryNode.advance(server);
 		this.context.view().set(status);
 		if (this.watchTimer.isDue()) {
-			this.silentFollowers.advance(server);
 			this.digests.advance(server);
 			keepLogShort(server);
 		}
@@ -151,7 +147,7 @@ final class RegistryMembership implements Membership {
 	}
 
 	// Each new voter replays the log while the rollout waits for it.
-	private void keepLogShort(RaftNode server) {
+	private void keepLogShort(Consensus server) {
 		RaftStatus status = server.status(0);
 		if (status != null && status.leader() != null
 				&& status.appliedIndex() - this.context.engines().get(0).status().snapshotIndex() > MAX_REPLAYED_ENTRIES

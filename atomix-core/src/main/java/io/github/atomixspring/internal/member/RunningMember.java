@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.member;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,12 +28,21 @@ import java.util.stream.IntStream;
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.consensus.Consensus;
+import io.github.atomixspring.internal.consensus.FailureListener;
+import io.github.atomixspring.internal.consensus.RaftGroups;
 import io.github.atomixspring.internal.net.calls.NodeClient;
+import io.github.atomixspring.internal.net.calls.NodeService;
 import io.github.atomixspring.internal.net.server.OwnCertificate;
+import io.github.atomixspring.internal.net.server.PortServices;
+import io.github.atomixspring.internal.ratis.FileMonitor;
+import io.github.atomixspring.internal.ratis.PartitionDivisions;
 import io.github.atomixspring.internal.ratis.RaftNode;
-import io.github.atomixspring.internal.ratis.RaftNodeFactory;
 import io.github.atomixspring.internal.ratis.ReplicaEngine;
+import io.github.atomixspring.internal.ratis.VoteGuard;
+import io.github.atomixspring.internal.ratis.log.StateHandoff;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
+import io.github.atomixspring.internal.runtime.Poller;
+import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.metrics.RaftMetrics;
@@ -42,101 +52,213 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run of a member, from its start to its stop. It assembles the parts, and starts and
- * stops them in order.
+ * One run of a member, from its start to its stop. The constructor assembles the parts,
+ * {@link #start()} starts them, and the {@link Supervisor} then calls the methods of
+ * {@link Supervised} in the order in which they stand here. No other class of this
+ * package knows that the server is a {@link RaftNode}.
  */
-final class RunningMember {
+final class RunningMember implements Supervised<RaftNode> {
 
 	private static final Logger logger = LoggerFactory.getLogger(RunningMember.class);
 
 	private static final long STOP_TIMEOUT = TimeUnit.SECONDS.toNanos(10);
 
-	private final MemberContext context;
+	private final Signal threadDeaths = new Signal();
+
+	private final ServerConfig config;
+
+	private final List<ReplicaEngine> engines;
+
+	private final RaftMetrics metrics;
+
+	private final Headroom headroom;
+
+	private final StorageDirectory storage;
+
+	private final NodeClient client;
+
+	private final MemberView view;
 
 	private final FeatureLevelUpgrader levels;
+
+	private final PeerMonitor peers;
 
 	private final Membership membership;
 
 	private final Backups backups;
 
+	private final LeadershipTransfers transfers;
+
+	private final PortServices services;
+
+	private final VoteGuard votes;
+
+	private final SpaceMonitor space;
+
+	private final FileMonitor files;
+
 	private final Supervisor<RaftNode> supervisor;
 
 	private final StallMonitor stallMonitor;
 
-	private RunningMember(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter,
-			StorageDirectory storage, RaftMetrics metrics, Headroom headroom) {
-		NodeClient client = new NodeClient(config.self().id(), config.tls(), config.scheduler());
-		MemberList memberList = new MemberList(config, storage);
-		MemberView view = new MemberView(config, engines, storage, memberList, client, headroom);
-		this.context = new MemberContext(config, engines, storage, memberList, client, view);
-		this.levels = new FeatureLevelUpgrader(this.context);
+	/**
+	 * Locks the directory and assembles a member, which must be started next.
+	 * @param filter decides which messages reach the member, or null if all do
+	 * @throws AtomixException if its host, its certificate or its directory is unusable
+	 */
+	RunningMember(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter, RaftMetrics metrics,
+			Headroom headroom) {
+		config.checkBindHost();
+		OwnCertificate.check(config);
+		this.config = config;
+		this.engines = engines;
+		this.metrics = metrics;
+		this.headroom = headroom;
+
+		// What all parts share.
+		this.storage = StorageDirectory.open(config.directory(), config.cluster(), config.self().id(),
+				config.partitions(), config.scheduler()::randomUuid);
+		this.client = new NodeClient(config.self().id(), config.tls(), config.scheduler());
+		MemberList memberList = new MemberList(config, this.storage);
+		this.view = new MemberView(config, engines, this.storage, memberList, this.client, headroom);
+		MemberContext context = new MemberContext(config, engines, this.storage, memberList, this.client, this.view);
+
+		// How the member takes part in its cluster.
+		this.levels = new FeatureLevelUpgrader(context);
 		for (int partition = 0; partition < engines.size(); partition++) {
 			int number = partition;
 			engines.get(partition).foundedBy(() -> this.levels.prepare(number));
 		}
-		PeerMonitor peers = new PeerMonitor(memberList, view, client::describe, config.scheduler());
-		RegistryNodeConfig elastic = config.elastic();
-		this.membership = (elastic != null) ? new RegistryMembership(this.context, elastic, this.levels)
-				: new FixedMembership(this.context, this.levels, peers);
-		PartitionLeaderClient backupCalls = new PartitionLeaderClient(this.context, this.levels);
+		this.peers = new PeerMonitor(memberList, this.view, this.client::describe, config.scheduler());
+		StateHandoff handoff = engines.get(0).handoff();
+		RegistryNodeConfig registry = config.registry();
+		this.membership = (registry != null) ? new RegistryMembership(context, registry, handoff, this.levels)
+				: new FixedMembership(context, this.levels, this.peers);
+
+		// What it does for operators and other members.
+		PartitionLeaderClient backupCalls = new PartitionLeaderClient(context, this.levels);
 		this.backups = new Backups(config, engines, backupCalls);
-		RaftNodeFactory servers = new RaftNodeFactory(config, engines, storage, headroom, client,
-				new PeerRequestHandler(this.context, this.membership, this.levels, backupCalls), filter, metrics);
-		this.supervisor = new Supervisor<>(config,
-				new SupervisedMember(this.context, this.membership, servers, this.levels, headroom, peers));
-		this.stallMonitor = new StallMonitor(config, view, engines, this.supervisor::stalled);
+		this.transfers = new LeadershipTransfers(context);
+		this.services = new PortServices(engines.stream().map(ReplicaEngine::acceptor).toList(),
+				new NodeService(new PeerRequestHandler(context, this.membership, this.levels, backupCalls)), filter);
+
+		// What watches over its servers.
+		this.votes = new VoteGuard(this.storage::groupDirectory);
+		this.space = new SpaceMonitor(context, headroom, this.peers, this.levels);
+		this.files = new FileMonitor(this.storage, config.logDurability(), handoff, config.scheduler());
+		this.supervisor = new Supervisor<>(config, this);
+		this.stallMonitor = new StallMonitor(config, this.view, engines, this.supervisor::stalled);
 	}
 
 	/**
-	 * Starts a member, which may still have to find or form its cluster.
-	 * @param filter decides which messages reach the member, or null if all do
+	 * Starts the member, which may still have to find or form its cluster.
 	 * @throws AtomixException if it cannot start; everything is closed then
 	 */
-	static RunningMember start(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter,
-			RaftMetrics metrics, Headroom headroom) {
-		config.checkBindHost();
-		OwnCertificate.check(config);
-		StorageDirectory storage = StorageDirectory.open(config.directory(), config.cluster(), config.self().id(),
-				config.partitions(), config.scheduler()::randomUuid);
-		RunningMember member = new RunningMember(config, engines, filter, storage, metrics, headroom);
+	void start() {
 		boolean started = false;
 		try {
-			config.checkPort();
-			member.membership.start();
-			member.supervisor.start();
+			this.config.checkPort();
+			this.membership.start();
+			this.supervisor.start();
 			started = true;
 		}
 		finally {
 			if (!started) {
-				member.supervisor.halt();
-				member.release(config.scheduler().nanoTime() + STOP_TIMEOUT);
+				this.supervisor.halt();
+				release(this.config.scheduler().nanoTime() + STOP_TIMEOUT);
 			}
 		}
-		warnOfEvenSize(config);
-		member.stallMonitor.start();
-		return member;
+		warnOfEvenSize();
+		this.stallMonitor.start();
 	}
 
-	private static void warnOfEvenSize(ServerConfig config) {
-		int size = config.voters().size();
+	private void warnOfEvenSize() {
+		int size = this.config.voters().size();
 		if (size > 1 && size % 2 == 0) {
 			logger.warn(
 					"Cluster '{}' has {} members and tolerates the failure of {}, which is no more than with "
 							+ "{} members. Use an odd number of members",
-					config.cluster(), size, (size - 1) / 2, size - 1);
+					this.config.cluster(), size, (size - 1) / 2, size - 1);
 		}
 	}
 
-	MemberView view() {
-		return this.context.view();
+	@Override
+	public void subscribe(Poller poller) {
+		this.threadDeaths.subscribe(poller::wake);
+		this.peers.news().subscribe(poller::wake);
+		this.membership.changes().subscribe(poller::wake);
+		for (ReplicaEngine engine : this.engines) {
+			engine.events().changes().subscribe(poller::wake);
+			// Writes can use up the headroom within a second.
+			engine.events().writes().subscribe(poller::stayAwake);
+		}
 	}
 
-	MembershipRequests membership() {
+	@Override
+	public @Nullable RaftGroups prepare() {
+		this.files.repairDirectory();
+		this.headroom.measure();
+		return this.membership.prepare();
+	}
+
+	@Override
+	public RaftNode startServer(@Nullable RaftGroups groups, FailureListener failures) throws IOException {
+		return RaftNode.start(this.config, this.storage.metadata().peer(), groups,
+				new PartitionDivisions(this.engines, this.storage, this.headroom, failures), this.services, this.client,
+				this.votes, this.metrics);
+	}
+
+	@Override
+	public void attach(RaftNode server) {
+		server.whenThreadDies(this.threadDeaths::fire);
+		this.view.setServer(server);
+		this.membership.started(server);
+	}
+
+	@Override
+	public @Nullable String reasonToRestart(RaftNode server) {
+		String reason = this.membership.reasonToRestart();
+		if (reason != null) {
+			return reason;
+		}
+		return (server.isDemoted()) ? "is a listener now" : this.files.check(server);
+	}
+
+	@Override
+	public boolean advance(RaftNode server) throws IOException {
+		server.maintain();
+		this.space.check(server, this.engines.size());
+		boolean steady = this.membership.advance(server);
+		this.levels.advance();
+		return steady && this.headroom.shortage() == null;
+	}
+
+	@Override
+	public void idle() {
+		this.headroom.measure();
+	}
+
+	@Override
+	public void detach() {
+		this.engines.forEach(ReplicaEngine::stop);
+		this.view.setServer(null);
+	}
+
+	@Override
+	public void report(NodeState state, String problem) {
+		this.view.set(state, problem);
+	}
+
+	MemberView view() {
+		return this.view;
+	}
+
+	Membership membership() {
 		return this.membership;
 	}
 
 	LeadershipTransfers transfers() {
-		return new LeadershipTransfers(this.context);
+		return this.transfers;
 	}
 
 	FeatureLevelUpgrader levels() {
@@ -157,11 +279,11 @@ final class RunningMember {
 		if (!transferTimeout.isZero()) {
 			this.membership.leave();
 		}
-		long deadline = this.context.scheduler().nanoTime() + STOP_TIMEOUT;
+		long deadline = this.config.scheduler().nanoTime() + STOP_TIMEOUT;
 		this.supervisor.halt();
 		this.stallMonitor.close();
 		this.supervisor.awaitHalted(deadline);
-		RaftNode server = view().server();
+		Consensus server = this.view.server();
 		if (server != null) {
 			this.membership.stopping(server);
 			if (!transferTimeout.isZero()) {
@@ -175,14 +297,13 @@ final class RunningMember {
 	private void transferLeadership(Consensus server, long millis) {
 		try {
 			CompletableFuture
-				.allOf(IntStream.range(0, this.context.engines().size())
+				.allOf(IntStream.range(0, this.engines.size())
 					.mapToObj((partition) -> server.transferLeadership(partition, null, millis))
 					.toArray(CompletableFuture<?>[]::new))
 				.get(millis, TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException | TimeoutException | RuntimeException ex) {
-			logger.debug("Leadership of node '{}' was not handed over: {}", this.context.config().self().id(),
-					ex.toString());
+			logger.debug("Leadership of node '{}' was not handed over: {}", this.config.self().id(), ex.toString());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -192,12 +313,12 @@ final class RunningMember {
 	private void release(long deadline) {
 		this.supervisor.awaitClosed(deadline);
 		this.membership.stopped();
-		this.context.engines().forEach((engine) -> engine.events().unsubscribeAll());
-		this.context.client().close();
-		view().set(NodeState.STOPPED, null);
+		this.engines.forEach((engine) -> engine.events().unsubscribeAll());
+		this.client.close();
+		this.view.set(NodeState.STOPPED, null);
 		// The directory stays locked until Ratis has closed its files.
 		this.supervisor.whenClosed(() -> {
-			this.context.storage().close();
+			this.storage.close();
 			this.membership.closed();
 		});
 	}

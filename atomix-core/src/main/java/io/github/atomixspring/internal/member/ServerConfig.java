@@ -63,12 +63,12 @@ import org.slf4j.LoggerFactory;
  * @param maxHeapUse the percentage of the heap up to which the member accepts writes, or
  * 0 or 100 for no limit
  * @param single whether this member forms a cluster alone even if other nodes list it
- * @param elastic the settings of the registry, or null if the members are fixed
+ * @param registry the settings of the registry, or null if the members are fixed
  */
 public record ServerConfig(String cluster, Member self, List<Member> members, Path directory, String bindHost,
 		Duration sessionTimeout, @Nullable Duration electionTimeout, long snapshotThreshold,
 		Map<String, String> raftProperties, boolean insecure, @Nullable TlsConfig tls, int partitions,
-		long minFreeSpace, int maxHeapUse, boolean single, @Nullable RegistryNodeConfig elastic,
+		long minFreeSpace, int maxHeapUse, boolean single, @Nullable RegistryNodeConfig registry,
 		Scheduler scheduler) implements MemberConfig {
 
 	/**
@@ -204,7 +204,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 
 	@Override
 	public int bindPort() {
-		int configured = (this.elastic != null) ? this.elastic.options().port() : 0;
+		int configured = (this.registry != null) ? this.registry.options().port() : 0;
 		return (configured != 0) ? configured : this.self.port();
 	}
 
@@ -213,11 +213,11 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	 * registry.
 	 */
 	List<Member> listed() {
-		return (this.elastic != null) ? List.of() : this.members;
+		return (this.registry != null) ? List.of() : this.members;
 	}
 
 	LogDurability logDurability() {
-		return (this.elastic != null) ? LogDurability.TEMPORARY : LogDurability.DURABLE;
+		return (this.registry != null) ? LogDurability.TEMPORARY : LogDurability.DURABLE;
 	}
 
 	List<Member> others() {

@@ -24,12 +24,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.storage.Headroom;
 import org.slf4j.Logger;
@@ -88,12 +88,11 @@ final class SpaceMonitor {
 	/**
 	 * Measures this member, and polls the other voters if that is due.
 	 */
-	void check(RaftNode server, int partitions) {
+	void check(Consensus server, int partitions) {
 		this.headroom.measure();
 		if (!this.timer.isDue() && !this.hasNews.getAndSet(false)) {
 			return;
 		}
-		server.compactLogs();
 		List<Integer> led = IntStream.range(0, partitions)
 			.filter((partition) -> leads(server, partition))
 			.boxed()
@@ -127,12 +126,12 @@ final class SpaceMonitor {
 		});
 	}
 
-	private static boolean leads(RaftNode server, int partition) {
+	private static boolean leads(Consensus server, int partition) {
 		RaftStatus status = server.status(partition);
 		return status != null && status.leaderReady();
 	}
 
-	private void decide(RaftNode server, List<Integer> led, List<PeerInfo> others,
+	private void decide(Consensus server, List<Integer> led, List<PeerInfo> others,
 			Map<String, NodeDescription> answers) {
 		int majority = (others.size() + 1) / 2 + 1;
 		List<NodeDescription> withRoom = new ArrayList<>();
@@ -164,7 +163,7 @@ final class SpaceMonitor {
 				: Admission.ALL);
 	}
 
-	private void transferLeadership(RaftNode server, int partition, List<NodeDescription> withRoom) {
+	private void transferLeadership(Consensus server, int partition, List<NodeDescription> withRoom) {
 		NodeDescription successor = withRoom.stream()
 			.max(Comparator.comparingLong((answer) -> answer.lastIndex(partition)))
 			.orElseThrow();

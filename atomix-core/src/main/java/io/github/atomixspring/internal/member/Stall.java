@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  * @param problem what is wrong; the text stays the same for as long as the stall lasts
  * @param successor the peer that should become the leader, or null
  */
-public record Stall(Remedy remedy, String problem, @Nullable String successor) {
+record Stall(Remedy remedy, String problem, @Nullable String successor) {
 
 	/**
 	 * What the member can do about a stall.
 	 */
-	public enum Remedy {
+	enum Remedy {
 
 		/**
 		 * The member can only report the problem.

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Only time that the caller has observed counts, so a process that was paused suspects
  * nobody. Not thread-safe.
  */
-public final class StallDetector {
+final class StallDetector {
 
 	/**
 	 * This and the following limits are multiples of the unit. A disk counts as slow if
@@ -95,7 +95,7 @@ public final class StallDetector {
 	 * takes
 	 * @param directory the directory of the member, for messages
 	 */
-	public StallDetector(long unit, String directory) {
+	StallDetector(long unit, String directory) {
 		this.unit = unit;
 		this.directory = directory;
 	}
@@ -103,7 +103,7 @@ public final class StallDetector {
 	/**
 	 * Resets the timers after the server was restarted.
 	 */
-	public void restarted() {
+	void restarted() {
 		this.campaign = new ProgressTimer();
 		this.flush = new ProgressTimer();
 		this.commit = new ProgressTimer();
@@ -118,7 +118,7 @@ public final class StallDetector {
 	 * @param sinceAppend the nanoseconds since the last entry was appended
 	 * @return the stall, or null if there is none
 	 */
-	public @Nullable Stall observe(DivisionProgress progress, long elapsed, long sinceAppend) {
+	@Nullable Stall observe(DivisionProgress progress, long elapsed, long sinceAppend) {
 		long waited = elapsed;
 		if (!this.wasPending && progress.isPending()) {
 			// An older append is not the cause, so the time is unknown.

@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.DivisionProgress;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.ratis.ReplicaEngine;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Poller;
@@ -56,7 +56,7 @@ final class StallMonitor implements AutoCloseable {
 
 	private final MemberView view;
 
-	private final BiConsumer<RaftNode, String> failed;
+	private final BiConsumer<Consensus, String> failed;
 
 	private final List<ReplicaEngine> engines;
 
@@ -70,7 +70,7 @@ final class StallMonitor implements AutoCloseable {
 
 	private final EventLoop loop;
 
-	private @Nullable RaftNode watchedServer;
+	private @Nullable Consensus watchedServer;
 
 	private @Nullable String watchedGroup;
 
@@ -86,7 +86,7 @@ final class StallMonitor implements AutoCloseable {
 	 * @param failed takes a server that must be replaced, and the reason
 	 */
 	StallMonitor(ServerConfig config, MemberView view, List<ReplicaEngine> engines,
-			BiConsumer<RaftNode, String> failed) {
+			BiConsumer<Consensus, String> failed) {
 		this.self = config.self().id();
 		this.view = view;
 		this.engines = engines;
@@ -123,7 +123,7 @@ final class StallMonitor implements AutoCloseable {
 		long elapsed = Math.min(now - this.lastCheck, (this.idle) ? this.unit : 2 * this.interval);
 		this.lastCheck = now;
 		this.idle = false;
-		RaftNode server = this.view.server();
+		Consensus server = this.view.server();
 		try {
 			resetIfReplaced(server);
 			report((server != null) ? check(server, elapsed) : null);
@@ -136,7 +136,7 @@ final class StallMonitor implements AutoCloseable {
 	}
 
 	// A takeover gives the same server another group.
-	private void resetIfReplaced(@Nullable RaftNode server) {
+	private void resetIfReplaced(@Nullable Consensus server) {
 		RaftStatus first = (server != null) ? server.status(0) : null;
 		String group = (first != null) ? first.group() : null;
 		if (server != this.watchedServer || !Objects.equals(group, this.watchedGroup)) {
@@ -146,7 +146,7 @@ final class StallMonitor implements AutoCloseable {
 		}
 	}
 
-	private @Nullable String check(RaftNode server, long elapsed) {
+	private @Nullable String check(Consensus server, long elapsed) {
 		String problem = null;
 		boolean pending = false;
 		for (int partition = 0; partition < this.detectors.size(); partition++) {
@@ -168,12 +168,12 @@ final class StallMonitor implements AutoCloseable {
 	}
 
 	// An election may follow. Heartbeats come at least twice in a unit.
-	private boolean missesHeartbeats(RaftNode server, int partition) {
+	private boolean missesHeartbeats(Consensus server, int partition) {
 		long age = server.heartbeatAge(partition);
 		return age != Long.MAX_VALUE && age > this.unit / 2 + this.interval;
 	}
 
-	private void remedy(RaftNode server, int partition, Stall stall, String text) {
+	private void remedy(Consensus server, int partition, Stall stall, String text) {
 		switch (stall.remedy()) {
 			case NONE -> {
 			}

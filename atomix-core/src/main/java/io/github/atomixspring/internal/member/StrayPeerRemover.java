@@ -25,13 +25,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.ChangeReply;
 import io.github.atomixspring.internal.net.calls.ChangeRequest;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,7 @@ final class StrayPeerRemover {
 	/**
 	 * Begins a removal if a check is due and none is in progress.
 	 */
-	void advance(RaftNode server) {
+	void advance(Consensus server) {
 		CompletableFuture<Void> last = this.running;
 		if ((last != null && !last.isDone()) || this.config.partitions() < 2 || !this.timer.isDue()) {
 			return;

@@ -49,7 +49,7 @@ public interface Supervised<S extends ServerHandle> {
 	 * @param failures told when the server cannot go on
 	 * @throws IOException if it cannot start; it is closed then
 	 */
-	S start(@Nullable RaftGroups groups, FailureListener failures) throws IOException;
+	S startServer(@Nullable RaftGroups groups, FailureListener failures) throws IOException;
 
 	/**
 	 * Begins to use a server that has started.

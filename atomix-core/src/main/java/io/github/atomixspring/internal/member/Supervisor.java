@@ -98,7 +98,8 @@ public final class Supervisor<S extends ServerHandle> {
 		RaftGroups groups = this.member.prepare();
 		S started;
 		try {
-			started = this.member.start(groups, (reason, cause) -> failed(current, new Failure(reason, cause, 0)));
+			started = this.member.startServer(groups,
+					(reason, cause) -> failed(current, new Failure(reason, cause, 0)));
 		}
 		catch (IOException | RuntimeException ex) {
 			Failure reported = this.failure.getAndSet(null);
@@ -117,7 +118,7 @@ public final class Supervisor<S extends ServerHandle> {
 	/**
 	 * Has a server replaced that makes no progress. Called by any thread.
 	 */
-	void stalled(S source, String reason) {
+	void stalled(ServerHandle source, String reason) {
 		int current = this.generation;
 		if (this.server == source) {
 			// The pause gives the other members time to elect one of themselves.

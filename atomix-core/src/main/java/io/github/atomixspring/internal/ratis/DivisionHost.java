@@ -23,7 +23,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
 
 /**
- * The side of a partition's engine that Ratis uses. Only {@link RaftNodeFactory} calls
+ * The side of a partition's engine that Ratis uses. Only {@link PartitionDivisions} calls
  * it.
  */
 public interface DivisionHost {

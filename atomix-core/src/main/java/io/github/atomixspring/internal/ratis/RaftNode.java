@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.consensus.AppliedState;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.DivisionProgress;
@@ -49,6 +50,7 @@ import io.github.atomixspring.internal.ratis.patch.RaftThreads;
 import io.github.atomixspring.internal.ratis.replication.Replication;
 import io.github.atomixspring.internal.ratis.replication.ReplicationRpcType;
 import io.github.atomixspring.internal.ratis.replication.VoteRecorder;
+import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.primitive.AtomixException;
@@ -102,6 +104,10 @@ public final class RaftNode implements Consensus {
 
 	private final Scheduler scheduler;
 
+	private final SilentFollowers silentFollowers;
+
+	private final Interval maintenanceTimer;
+
 	private final ClientId clientId = ClientId.randomId();
 
 	/**
@@ -118,6 +124,8 @@ public final class RaftNode implements Consensus {
 		this.replication = replication;
 		this.server = server;
 		this.threads = threads;
+		this.silentFollowers = new SilentFollowers(PeerInfo.nodeOf(server.getId().toString()), scheduler);
+		this.maintenanceTimer = new Interval(TimeUnit.SECONDS.toNanos(1), scheduler::nanoTime);
 	}
 
 	/**
@@ -134,7 +142,7 @@ public final class RaftNode implements Consensus {
 	 * @return the server
 	 * @throws IOException if the server cannot start
 	 */
-	static RaftNode start(MemberConfig config, String peer, @Nullable RaftGroups initial, Divisions divisions,
+	public static RaftNode start(MemberConfig config, String peer, @Nullable RaftGroups initial, Divisions divisions,
 			PortServices services, NodeClient client, VoteRecorder votes, RaftMetrics metrics) throws IOException {
 		disableExit();
 		pinClassLoader();
@@ -258,16 +266,6 @@ public final class RaftNode implements Consensus {
 		}
 	}
 
-	/**
-	 * Returns the initial peers of a listener that waits to be added: only itself.
-	 * Started without any peers, it would have the role of a follower until its next
-	 * restart. Needed up to Ratis 3.3.0.
-	 * @param peer the id of the listener
-	 */
-	public static List<PeerInfo> peersOfNewListener(String peer, String address) {
-		return List.of(new PeerInfo(peer, address, true));
-	}
-
 	@Override
 	public void openGroups(RaftGroups opened) throws IOException {
 		addGroups(RatisPeers.toRaftGroups(opened));
@@ -323,29 +321,21 @@ public final class RaftNode implements Consensus {
 		this.threads.deaths().subscribe(listener);
 	}
 
-	/**
-	 * Returns the index of the last entry in the log of a partition. May wait for the
-	 * lock of the log.
-	 * @return the index, or -1 if the log is empty or its group is not open
-	 */
+	@Override
 	public long lastIndex(int partition) {
 		RaftServer.Division division = division(partition);
 		TermIndex last = (division != null) ? division.getRaftLog().getLastEntryTermIndex() : null;
 		return (last != null) ? last.getIndex() : -1;
 	}
 
-	/**
-	 * Returns the index of the latest snapshot of a partition, or -1.
-	 */
+	@Override
 	public long snapshotIndex(int partition) {
 		RaftServer.Division division = division(partition);
 		SnapshotInfo snapshot = (division != null) ? division.getStateMachine().getLatestSnapshot() : null;
 		return (snapshot != null) ? snapshot.getIndex() : -1;
 	}
 
-	/**
-	 * Returns the commit index that another peer last reported for a partition, or -1.
-	 */
+	@Override
 	public long commitIndexOf(int partition, String peer) {
 		RaftServer.Division division = division(partition);
 		return (division != null) ? division.getCommitInfos()
@@ -356,11 +346,7 @@ public final class RaftNode implements Consensus {
 			.orElse(-1) : -1;
 	}
 
-	/**
-	 * Returns the progress of the log and of the followers. May wait for the lock of the
-	 * log.
-	 * @return the progress, or null if the group is not open or is being reconfigured
-	 */
+	@Override
 	public @Nullable DivisionProgress progress(int partition) {
 		RaftServer.Division division = division(partition);
 		return (division != null && division.getInfo().isAlive())
@@ -434,15 +420,37 @@ public final class RaftNode implements Consensus {
 	}
 
 	/**
-	 * Compacts the logs that are due for it. Should be called about once a second; does
-	 * not block.
+	 * Compacts the logs that are due for it, and logs which followers have fallen silent.
+	 * Called by one thread at a time, at least once a second. Does not block.
 	 */
-	public void compactLogs() {
-		for (RaftServer.Division division : divisions()) {
+	public void maintain() {
+		if (!this.maintenanceTimer.isDue()) {
+			return;
+		}
+		List<RaftServer.Division> open = divisions();
+		for (RaftServer.Division division : open) {
 			if (division.getStateMachine() instanceof RatisStateMachine stateMachine) {
 				stateMachine.compact();
 			}
 		}
+		this.silentFollowers.advance(open);
+	}
+
+	/**
+	 * Returns whether this voter has become a listener, which takes a new server. Ratis
+	 * demotes a running voter only in the configuration. It keeps the role of a follower,
+	 * and closes its division at its next election timeout. Needed up to Ratis 3.3.0.
+	 */
+	public boolean isDemoted() {
+		boolean hasVoterRole = false;
+		for (int partition = 0; partition < this.groups.size(); partition++) {
+			RaftStatus status = status(partition);
+			if (status == null || !status.isSettled() || !status.isListener()) {
+				return false;
+			}
+			hasVoterRole |= status.role() != Role.LISTENER;
+		}
+		return hasVoterRole;
 	}
 
 	@Override
@@ -476,11 +484,12 @@ public final class RaftNode implements Consensus {
 	}
 
 	/**
-	 * Returns whether the log worker of a partition is still running. After an
-	 * {@link Error}, its pool thread stays alive but idle, so this inspects the thread's
-	 * stack. Needed up to Ratis 3.3.0.
-	 * @return false only if the worker is known to have stopped
+	 * {@inheritDoc}
+	 * <p>
+	 * After an {@link Error}, the pool thread of the log worker stays alive but idle, so
+	 * this inspects the thread's stack. Needed up to Ratis 3.3.0.
 	 */
+	@Override
 	public boolean isWriting(int partition) {
 		RaftServer.Division division = division(partition);
 		return division == null || RaftThreads.isIn(division.getMemberId() + "-SegmentedRaftLogWorker",
@@ -628,7 +637,7 @@ public final class RaftNode implements Consensus {
 	/**
 	 * Makes the state machines of divisions, and names their partitions.
 	 */
-	interface Divisions extends StateMachine.Registry {
+	public interface Divisions extends StateMachine.Registry {
 
 		/**
 		 * Lets the engine of a partition serve its division.

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * Logs when a Raft leader gets no response from a follower, and when it does again. Not
  * thread-safe.
  */
-public final class SilentFollowers {
+final class SilentFollowers {
 
 	private static final Logger logger = LoggerFactory.getLogger(SilentFollowers.class);
 
@@ -54,7 +54,7 @@ public final class SilentFollowers {
 
 	private final Map<RaftPeerId, Silence> silences = new HashMap<>();
 
-	public SilentFollowers(String node, Scheduler scheduler) {
+	SilentFollowers(String node, Scheduler scheduler) {
 		this.scheduler = scheduler;
 		this.node = node;
 	}
@@ -62,10 +62,10 @@ public final class SilentFollowers {
 	/**
 	 * Finds the silent followers of the divisions that lead, and logs what has changed.
 	 */
-	public void advance(RaftNode server) {
+	void advance(List<RaftServer.Division> divisions) {
 		Map<RaftPeerId, Silence> before = new HashMap<>(this.silences);
 		this.silences.clear();
-		for (RaftServer.Division division : server.divisions()) {
+		for (RaftServer.Division division : divisions) {
 			for (RaftPeer peer : silentFollowers(division)) {
 				Silence silence = before.getOrDefault(peer.getId(), new Silence(peer));
 				if (this.silences.putIfAbsent(peer.getId(), silence) == null) {

@@ -42,7 +42,7 @@ public final class VoteGuard implements VoteRecorder {
 	 * Creates a guard.
 	 * @param directories returns the directory of a group
 	 */
-	VoteGuard(Function<String, Path> directories) {
+	public VoteGuard(Function<String, Path> directories) {
 		this.directories = directories;
 	}
 

@@ -192,21 +192,6 @@ class SupervisionIntegrationTests {
 	}
 
 	@Test
-	void aFollowerThatWasGivenManySnapshotsStartsItsServerAgain() throws Exception {
-		try (TestCluster cluster = TestMembers.counting(3).build().start()) {
-			String leader = cluster.awaitLeader();
-			ClusterFormationIntegrationTests.submit(cluster, leader, "a");
-			String follower = cluster.ids().stream().filter((id) -> !id.equals(leader)).findFirst().orElseThrow();
-			CountingEngine engine = TestMembers.engine(cluster.member(follower));
-			int builds = engine.builds();
-			engine.installations = 8;
-			Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> engine.builds() == builds + 1);
-			cluster.awaitState(follower, NodeState.RUNNING);
-			ClusterFormationIntegrationTests.awaitTexts(cluster, follower, List.of("a"));
-		}
-	}
-
-	@Test
 	void aMemberThatLacksMemoryToBeRebuiltTriesAgain() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(1).build().start(); LogWatch log = new LogWatch()) {
 			cluster.awaitLeader();

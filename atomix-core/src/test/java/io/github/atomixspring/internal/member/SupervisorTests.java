@@ -167,7 +167,7 @@ class SupervisorTests {
 		}
 
 		@Override
-		public Server start(@Nullable RaftGroups groups, FailureListener failures) throws IOException {
+		public Server startServer(@Nullable RaftGroups groups, FailureListener failures) throws IOException {
 			this.events.add("start");
 			if (this.startFailure != null) {
 				throw this.startFailure;

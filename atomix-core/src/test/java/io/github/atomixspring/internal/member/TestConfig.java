@@ -145,7 +145,7 @@ public final class TestConfig {
 		return new ServerConfig(this.base.cluster(), this.base.self(), this.base.members(), this.base.directory(),
 				this.bindHost, this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties,
 				this.insecure, this.tls, this.partitions, this.minFreeSpace, this.maxHeapUse, this.single,
-				this.base.elastic(), this.scheduler);
+				this.base.registry(), this.scheduler);
 	}
 
 }

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.ratis;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.FailureListener;
 import io.github.atomixspring.internal.consensus.LogDurability;
 import io.github.atomixspring.internal.gateway.DivisionListener;
@@ -139,8 +140,8 @@ public final class TestEngines {
 	/**
 	 * Returns the division of the first partition, or null if there is none.
 	 */
-	public static RaftServer.@Nullable Division division(@Nullable RaftNode server) {
-		return (server != null) ? server.division() : null;
+	public static RaftServer.@Nullable Division division(@Nullable Consensus server) {
+		return (server instanceof RaftNode node) ? node.division() : null;
 	}
 
 	/**

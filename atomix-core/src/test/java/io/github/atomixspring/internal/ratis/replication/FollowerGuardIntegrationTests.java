@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.ratis.replication;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,6 +141,17 @@ class FollowerGuardIntegrationTests {
 		late.finish();
 		assertThat(reply.join().getResult()).isEqualTo(AppendResult.SUCCESS);
 		assertThat(last()).isEqualTo(TermIndex.valueOf(next.term, late.previous.getIndex() + 1));
+	}
+
+	// Ratis would keep the context forever if a snapshot replaced the entry.
+	@Test
+	void entryThatIsNotAppliedLeavesNoTransactionContext() throws ReflectiveOperationException {
+		TermIndex appended = new Leader(Transport.WIRE).append();
+		Method method = this.follower.getClass().getDeclaredMethod("getTransactionContextMapForTesting");
+		method.setAccessible(true);
+		Map<?, ?> contexts = (Map<?, ?>) method.invoke(this.follower);
+		Awaitility.await().until(() -> !contexts.containsKey(appended));
+		assertThat(this.follower.getInfo().getLastAppliedIndex()).isLessThan(appended.getIndex());
 	}
 
 	@Test
