@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.consensus;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.gateway.Gateway;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -43,20 +42,18 @@ public final class PartitionLevels {
 	 * Finds the clients that would get wrong answers at the next feature level.
 	 * @return completes with a text that names them, or with null if there is none
 	 */
-	public CompletableFuture<@Nullable String> findOldClients() {
-		return (this.engine.level() + 1 == FeatureLevel.KEY_MIGRATION) ? this.gateway.legacyClients().findHoldouts()
-				: CompletableFuture.completedFuture(null);
+	public CompletableFuture<@Nullable String> findHoldouts() {
+		return this.gateway.legacyClients().findHoldouts(this.engine.level() + 1);
 	}
 
 	/**
 	 * Appends the next feature level to the log, unless there are
-	 * {@linkplain #findOldClients() old clients}. All members must support the level.
+	 * {@linkplain #findHoldouts() holdouts}. All members must support the level.
 	 * @return the level after the entry was applied; fails if that is not known
 	 */
 	public CompletableFuture<Integer> raise(int next) {
-		CompletableFuture<@Nullable String> oldClients = (next == FeatureLevel.KEY_MIGRATION)
-				? this.gateway.legacyClients().prepareRaise() : CompletableFuture.completedFuture(null);
-		return oldClients.thenCompose(
+		CompletableFuture<@Nullable String> holdouts = this.gateway.legacyClients().prepareRaise(next);
+		return holdouts.thenCompose(
 				(found) -> (found != null) ? CompletableFuture.failedFuture(new UnavailableException(found, null))
 						: this.gateway.append(new LogEntry.Raise(next), Integer.BYTES, ReplicatedState::level));
 	}

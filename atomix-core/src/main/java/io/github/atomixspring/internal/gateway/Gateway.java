@@ -60,7 +60,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 
 	private final GatewayCounts counts = new GatewayCounts();
 
-	private final LegacyClients legacyClients = new LegacyClients(this);
+	private final LegacyClients legacyClients;
 
 	private final GatewayInfo info;
 
@@ -84,6 +84,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	 */
 	public Gateway(GatewayInfo info, Scheduler scheduler, Duration leaderWait) {
 		this.info = info;
+		this.legacyClients = new LegacyClients(info::keyMigrationVersion, (answer) -> append(null, 0, answer));
 		this.nanoClock = scheduler::nanoTime;
 		this.loop = scheduler.newEventLoop("atomix-gateway-" + info.node());
 		this.batcher = new EntryBatcher(info, this.loop, this.nanoClock, this.counts, this::endTenure);

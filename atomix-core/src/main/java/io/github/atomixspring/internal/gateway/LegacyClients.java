@@ -24,6 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -34,6 +36,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
+import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +60,9 @@ public final class LegacyClients {
 
 	private static final int MAX_NAMES = 10;
 
-	private final Gateway gateway;
+	private final LongSupplier keyMigrationVersion;
+
+	private final Leader leader;
 
 	/**
 	 * For each session that has connected to this leader, whether its client runs the
@@ -72,12 +77,17 @@ public final class LegacyClients {
 	 */
 	private volatile boolean raising;
 
-	LegacyClients(Gateway gateway) {
-		this.gateway = gateway;
+	/**
+	 * Creates the register of one partition.
+	 * @param keyMigrationVersion returns 0 until the level is raised
+	 */
+	public LegacyClients(LongSupplier keyMigrationVersion, Leader leader) {
+		this.keyMigrationVersion = keyMigrationVersion;
+		this.leader = leader;
 	}
 
 	void sessionBound(long session, boolean firstRelease) {
-		if (this.gateway.info().keyMigrationVersion() == 0) {
+		if (this.keyMigrationVersion.getAsLong() == 0) {
 			this.legacy.put(session, firstRelease);
 		}
 	}
@@ -87,7 +97,7 @@ public final class LegacyClients {
 	}
 
 	boolean areRestricted() {
-		return this.raising || this.gateway.info().keyMigrationVersion() != 0;
+		return this.raising || this.keyMigrationVersion.getAsLong() != 0;
 	}
 
 	/**
@@ -101,19 +111,17 @@ public final class LegacyClients {
 	}
 
 	/**
-	 * Finds the sessions that hold the level back.
+	 * Finds the sessions that hold a level back.
 	 * @return completes with null if there is none, or else with a text that names them;
 	 * fails if this member does not lead
 	 */
-	public CompletableFuture<@Nullable String> findHoldouts() {
-		return findHoldouts(true);
+	public CompletableFuture<@Nullable String> findHoldouts(int next) {
+		return (next == FeatureLevel.KEY_MIGRATION) ? inspect(true) : CompletableFuture.completedFuture(null);
 	}
 
-	private CompletableFuture<@Nullable String> findHoldouts(boolean alsoUnknown) {
-		return this.gateway
-			.append(null, 0,
-					(state) -> describe(((Result.Sessions) state.read(new Query.ListSessions())).sessions(),
-							alsoUnknown))
+	private CompletableFuture<@Nullable String> inspect(boolean alsoUnknown) {
+		return this.leader.inspect(
+				(state) -> describe(((Result.Sessions) state.read(new Query.ListSessions())).sessions(), alsoUnknown))
 			.<@Nullable String>thenApply((found) -> found.orElse(null));
 	}
 
@@ -123,9 +131,12 @@ public final class LegacyClients {
 	 * includes those whose sessions have not connected to this leader yet.
 	 * @return completes with null if the level may be raised
 	 */
-	public CompletableFuture<@Nullable String> prepareRaise() {
+	public CompletableFuture<@Nullable String> prepareRaise(int next) {
+		if (next != FeatureLevel.KEY_MIGRATION) {
+			return CompletableFuture.completedFuture(null);
+		}
 		this.raising = true;
-		return findHoldouts(false);
+		return inspect(false);
 	}
 
 	private Optional<String> describe(List<Result.SessionInfo> open, boolean alsoUnknown) {
@@ -148,6 +159,20 @@ public final class LegacyClients {
 			.distinct()
 			.limit(MAX_NAMES)
 			.collect(Collectors.joining(", "));
+	}
+
+	/**
+	 * Looks at the state of the leader.
+	 */
+	@FunctionalInterface
+	public interface Leader {
+
+		/**
+		 * Makes an answer from the state after all entries that were appended so far.
+		 * @return the answer; fails if this member does not lead
+		 */
+		CompletableFuture<Optional<String>> inspect(Function<ReplicatedState, Optional<String>> answer);
+
 	}
 
 }

@@ -141,7 +141,7 @@ final class FeatureLevelUpgrader {
 		for (int partition : own) {
 			// An old member also has an old session, and the message should name it as a
 			// member.
-			lacking = lacking.thenCombine(this.engines.get(partition).levels().findOldClients(),
+			lacking = lacking.thenCombine(this.engines.get(partition).levels().findHoldouts(),
 					(member, client) -> (member != null) ? member : client);
 		}
 		lacking.thenCompose((lack) -> {

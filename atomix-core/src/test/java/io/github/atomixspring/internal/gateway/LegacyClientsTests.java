@@ -67,19 +67,23 @@ class LegacyClientsTests {
 	void anOldClientHoldsTheLevelBackAndUsesEverythingUntilItLeaves() {
 		TestLink.open(this.member, "new");
 		TestLink old = openOld();
-		assertThat(this.member.join(this.clients.prepareRaise())).startsWith("the client 'old' runs a release");
+		assertThat(this.member.join(this.clients.prepareRaise(FeatureLevel.KEY_MIGRATION)))
+			.startsWith("the client 'old' runs a release");
 		old.submit(1, PUT);
 		assertThat(old.result(1)).isNotInstanceOf(Result.Failure.class);
 		old.send(new ClientFrame.Close(old.session()));
 		old.next(ServerFrame.Expired.class);
-		assertThat(this.member.join(this.clients.findHoldouts())).isNull();
+		assertThat(this.member.join(this.clients.findHoldouts(FeatureLevel.KEY_MIGRATION))).isNull();
 	}
 
 	@Test
 	void aSessionThatHasNotComeToThisLeaderMayBeOld() {
 		this.member.join(this.gateway.append(new LogEntry.Open("token", "absent", 60_000), 0, ReplicatedState::level));
-		assertThat(this.member.join(this.clients.findHoldouts())).startsWith("the client 'absent' has a session");
-		assertThat(this.member.join(this.clients.prepareRaise())).as("it is restricted when it comes").isNull();
+		assertThat(this.member.join(this.clients.findHoldouts(FeatureLevel.KEY_MIGRATION)))
+			.startsWith("the client 'absent' has a session");
+		assertThat(this.member.join(this.clients.prepareRaise(FeatureLevel.KEY_MIGRATION)))
+			.as("it is restricted when it comes")
+			.isNull();
 	}
 
 	@Test
@@ -100,10 +104,19 @@ class LegacyClientsTests {
 
 	@Test
 	void anOldClientThatComesWhileTheLevelIsBeingRaisedIsRestrictedAlready() {
-		assertThat(this.member.join(this.clients.prepareRaise())).isNull();
+		assertThat(this.member.join(this.clients.prepareRaise(FeatureLevel.KEY_MIGRATION))).isNull();
 		TestLink old = openOld();
 		old.submit(1, PUT);
 		assertThat(old.result(1)).isInstanceOf(Result.Failure.class);
+	}
+
+	@Test
+	void anOldClientHoldsNoOtherLevelBack() {
+		TestLink old = openOld();
+		assertThat(this.member.join(this.clients.findHoldouts(FeatureLevel.RESTORE))).isNull();
+		assertThat(this.member.join(this.clients.prepareRaise(FeatureLevel.RESTORE))).isNull();
+		old.submit(1, PUT);
+		assertThat(old.result(1)).isNotInstanceOf(Result.Failure.class);
 	}
 
 	private void raise(int level) {
