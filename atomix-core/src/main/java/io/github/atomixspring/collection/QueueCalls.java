@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
@@ -73,6 +74,17 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 		this.options = options;
 	}
 
+	/**
+	 * Returns the settings that all nodes must agree on.
+	 */
+	static List<Setting> settings(QueueOptions<?> options) {
+		List<Setting> settings = new ArrayList<>(Durations.timeToLiveSettings(options.timeToLive()));
+		if (options.capacity() != QueueOptions.UNBOUNDED) {
+			settings.add(new Setting(Setting.CAPACITY, Integer.toString(options.capacity())));
+		}
+		return List.copyOf(settings);
+	}
+
 	int capacity() {
 		return this.options.capacity();
 	}
@@ -110,8 +122,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	}
 
 	private CompletableFuture<Boolean> offer(List<byte[]> elements) {
-		return this.operations
-			.flag(new QueueMessages.Offer(this.operations.id(), elements, Configurations.queue(this.options)));
+		return this.operations.flag(new QueueMessages.Offer(this.operations.id(), elements, settings(this.options)));
 	}
 
 	@Override

@@ -65,10 +65,10 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	 * @param onClose called when the instance is closed
 	 */
 	QueueProxy(PrimitiveSession session, String name, QueueOptions<E> options, Runnable onClose) {
-		super(session, PrimitiveType.QUEUE, name, Configurations.queue(options), onClose);
+		super(session, PrimitiveType.QUEUE, name, QueueCalls.settings(options), onClose);
 		options.configuredCapacity().ifPresent(this::chooseCapacity);
 		this.encoding = new Encoding<>(options.codec(), "an element of the queue '" + name + "'", session);
-		this.waits = new QueueWaitLists(session, id(), mailbox(), operations(), Configurations.queue(options));
+		this.waits = new QueueWaitLists(session, id(), mailbox(), operations(), QueueCalls.settings(options));
 		this.calls = new QueueCalls<>(operations(), this.feed, this.waits, this.encoding, options);
 		this.async = new QueueCalls<>(operations().forUsers(), this.feed, this.waits, this.encoding, options);
 	}

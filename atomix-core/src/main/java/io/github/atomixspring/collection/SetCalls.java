@@ -74,7 +74,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 		this.operations = operations;
 		this.feed = feed;
 		this.encoding = encoding;
-		this.defaultTimeToLive = Configurations.millis(options.timeToLive());
+		this.defaultTimeToLive = Durations.optionalMillis(options.timeToLive(), "timeToLive");
 		this.consistency = options.readConsistency();
 		encoding.locateWith((element) -> locateToWrite(List.of(element)).thenApply((located) -> located.get(0)));
 	}

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -58,7 +59,7 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 	 * @param onClose called when the instance is closed
 	 */
 	SetProxy(PrimitiveSession session, String name, SetOptions<E> options, Runnable onClose) {
-		super(session, PrimitiveType.SET, name, Configurations.timeToLive(options.timeToLive()), onClose);
+		super(session, PrimitiveType.SET, name, Durations.timeToLiveSettings(options.timeToLive()), onClose);
 		this.encoding = new Encoding<>(options.codec(), "an element of the set '" + name + "'", session);
 		this.calls = new SetCalls<>(operations().blocking(), this.feed, this.encoding, options);
 		this.async = new SetCalls<>(operations().forUsers(), this.feed, this.encoding, options);

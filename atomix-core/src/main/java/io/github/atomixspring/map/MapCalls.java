@@ -107,7 +107,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		this.keys = keys;
 		this.values = values;
 		this.caching = caching;
-		this.defaultTimeToLive = defaultTimeToLive(options);
+		this.defaultTimeToLive = Durations.optionalMillis(options.timeToLive(), "timeToLive");
 		this.consistency = options.readConsistency();
 		keys.locateWith((key) -> locateToWrite(List.of(key)).thenApply((located) -> located.get(0)));
 	}
@@ -125,16 +125,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		this.caching = calls.caching;
 		this.defaultTimeToLive = calls.defaultTimeToLive;
 		this.consistency = calls.consistency;
-	}
-
-	/**
-	 * Returns the time to live of entries that are written without one.
-	 * @param options the options of the map
-	 * @return the milliseconds, or zero for no limit
-	 */
-	static long defaultTimeToLive(MapOptions<?, ?> options) {
-		Duration timeToLive = options.timeToLive();
-		return (timeToLive != null) ? Durations.positiveMillis(timeToLive, "timeToLive") : 0;
 	}
 
 	/**

@@ -19,7 +19,6 @@ package io.github.atomixspring.map;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,8 +33,8 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.Result.Updated;
-import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
@@ -79,18 +78,13 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 	 * @param onClose called when the instance is closed
 	 */
 	MapProxy(PrimitiveSession session, PrimitiveType type, String name, MapOptions<K, V> options, Runnable onClose) {
-		super(session, type, name, configuration(options), onClose);
+		super(session, type, name, Durations.timeToLiveSettings(options.timeToLive()), onClose);
 		this.keys = new Encoding<>(options.keyCodec(), "a key of the map '" + name + "'", session);
 		this.values = new Encoding<>(options.valueCodec(), "a value of the map '" + name + "'", session);
 		this.caching = (options.nearCacheEntries() > 0) ? newCaching(options) : null;
 		this.calls = new MapCalls<>(operations().blocking(), this.feed, this.keys, this.values, this.caching, options);
 		this.async = new MapCalls<>(this.calls, operations().forUsers());
 		this.views = new MapViews<>(this, this.calls);
-	}
-
-	private static List<Setting> configuration(MapOptions<?, ?> options) {
-		long timeToLive = MapCalls.defaultTimeToLive(options);
-		return (timeToLive != 0) ? List.of(new Setting(Setting.TIME_TO_LIVE, Long.toString(timeToLive))) : List.of();
 	}
 
 	private NearCaching<K> newCaching(MapOptions<K, V> options) {

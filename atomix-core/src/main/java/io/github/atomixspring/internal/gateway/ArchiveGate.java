@@ -24,18 +24,16 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.Deleting;
 import io.github.atomixspring.internal.protocol.ErrorCode;
-import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Releasing;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
-import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -239,7 +237,8 @@ public final class ArchiveGate {
 	ServerFrame.@Nullable Barriers forDelivery(long index, long session, List<ApplyResult.Access> accesses,
 			ApplyResult.Delivery delivery) {
 		ArchivePolicy current = activePolicy();
-		if (current == null || forPrimitive(index, null) == 0) {
+		long ofAny = (current != null) ? forPrimitive(current, index, null) : 0;
+		if (current == null || ofAny == 0) {
 			return null;
 		}
 		boolean claims = false;
@@ -247,24 +246,19 @@ public final class ArchiveGate {
 		for (NumberedEvent event : delivery.events()) {
 			PrimitiveId source = event.event().source();
 			// A resync has no source, and shows no data.
-			events.add((source != null) ? forPrimitive(index, source) : 0);
-			claims |= isClaim(source);
+			events.add((source != null) ? forPrimitive(current, index, source) : 0);
+			claims |= source != null && source.isClaim();
 		}
 		List<Long> results = new ArrayList<>(Collections.nCopies(delivery.results().size(), 0L));
 		for (ApplyResult.Access access : accesses) {
 			if (access.session() == session) {
+				PrimitiveId primitive = access.primitive();
 				results.set(access.result(),
-						Math.max(results.get(access.result()), forPrimitive(index, access.primitive())));
-				claims |= isClaim(access.primitive());
+						Math.max(results.get(access.result()), forPrimitive(current, index, primitive)));
+				claims |= primitive != null && primitive.isClaim();
 			}
 		}
-		return new ServerFrame.Barriers(events, results, (claims) ? forPrimitive(index, null) : 0);
-	}
-
-	private static boolean isClaim(@Nullable PrimitiveId primitive) {
-		return primitive != null
-				&& (primitive.type() == PrimitiveType.LOCK.code() || primitive.type() == PrimitiveType.ELECTION.code()
-						|| primitive.type() == PrimitiveType.SEMAPHORE.code());
+		return new ServerFrame.Barriers(events, results, (claims) ? ofAny : 0);
 	}
 
 	/**
@@ -281,15 +275,25 @@ public final class ArchiveGate {
 	 */
 	long forPrimitive(long index, @Nullable PrimitiveId primitive) {
 		ArchivePolicy current = activePolicy();
-		Durability durability = (current != null) ? durability(current, primitive) : Durability.TRANSIENT;
-		if (current == null || !durability.mayWait()) {
+		return (current != null) ? forPrimitive(current, index, primitive) : 0;
+	}
+
+	private long forPrimitive(ArchivePolicy current, long index, @Nullable PrimitiveId primitive) {
+		return forChange(current, Math.min(index, this.changes.of(primitive)), primitive);
+	}
+
+	/**
+	 * Returns the barrier of a change of a primitive.
+	 * @param index the index of the change
+	 */
+	private long forChange(ArchivePolicy current, long index, @Nullable PrimitiveId primitive) {
+		Durability durability = durability(current, primitive);
+		if (!durability.mayWait()) {
 			return 0;
 		}
-		long barrier = Math.min(index, this.changes.of(primitive));
 		ArchiveProgress known = this.progress;
-		if (durability == Durability.ASYNC && known != null && known.lag() <= current.maxLag()) {
-			barrier = Math.min(barrier, known.baseline());
-		}
+		long barrier = (durability == Durability.ASYNC && known != null && known.lag() <= current.maxLag())
+				? Math.min(index, known.baseline()) : index;
 		return (barrier > passed()) ? barrier : 0;
 	}
 
@@ -304,22 +308,15 @@ public final class ArchiveGate {
 	}
 
 	private boolean holdsWrites(PrimitiveId primitive) {
-		if (this.bestEffort.contains(primitive)) {
-			return forPrimitive(Long.MAX_VALUE, primitive) > 0;
-		}
-		ArchivePolicy current = Objects.requireNonNull(this.policy);
-		ArchiveProgress known = this.progress;
-		Durability durability = current.durability(primitive);
-		return (durability == Durability.ASYNC && known != null)
-				? known.lag() > current.maxLag() || known.baseline() > passed() : durability.mayWait();
+		// A write would be the latest change, unless such changes are not tracked.
+		long change = (this.bestEffort.contains(primitive)) ? this.changes.of(primitive) : Long.MAX_VALUE;
+		return forChange(Objects.requireNonNull(this.policy), change, primitive) > 0;
 	}
 
 	// A refused release would leave a permit or a task with a session that is done with
 	// it, and a refused creation would keep a new proxy from reading.
 	private static boolean isBookkeeping(Command command) {
-		boolean deletes = command instanceof Command.Destroy || command instanceof TaskMessages.Withdraw
-				|| command instanceof TaskMessages.Delete || command instanceof GroupMessages.Remove;
-		return (command instanceof Releasing && !deletes) || command instanceof Command.Create;
+		return (command instanceof Releasing && !(command instanceof Deleting)) || command instanceof Command.Create;
 	}
 
 	boolean isActive() {

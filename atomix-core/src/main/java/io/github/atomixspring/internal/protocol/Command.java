@@ -133,7 +133,7 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	 * Deletes a primitive. Answers {@link Result.Flag}: whether it existed.
 	 */
 	@Kind(2)
-	record Destroy(PrimitiveId target) implements Command, Releasing {
+	record Destroy(PrimitiveId target) implements Command, Deleting {
 		public Destroy {
 			RequiredFields.check(target);
 		}

@@ -75,7 +75,7 @@ public final class GroupMessages {
 	 * @param member the id of the member
 	 */
 	@Kind(92)
-	public record Remove(PrimitiveId target, String member) implements Command, Releasing {
+	public record Remove(PrimitiveId target, String member) implements Command, Deleting {
 		public Remove {
 			RequiredFields.check(target, member);
 		}

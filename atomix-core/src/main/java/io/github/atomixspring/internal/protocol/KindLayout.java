@@ -65,7 +65,7 @@ final class KindLayout implements Layout {
 		writer.beginArray();
 		writer.writeText(Objects.requireNonNull(layout.kind(), "The record has no kind"));
 		writer.beginArray();
-		layout.writeComponents(writer, value);
+		layout.writeComponents(writer, value, layout.length(value));
 		writer.writeBreak();
 		writer.writeBreak();
 	}

@@ -46,6 +46,15 @@ public record PrimitiveId(int type, String name) implements Comparable<Primitive
 		return new PrimitiveId(type.code(), name);
 	}
 
+	/**
+	 * Returns whether this is a lock, an election or a semaphore, which a session holds
+	 * to the exclusion of others.
+	 */
+	public boolean isClaim() {
+		return this.type == PrimitiveType.LOCK.code() || this.type == PrimitiveType.ELECTION.code()
+				|| this.type == PrimitiveType.SEMAPHORE.code();
+	}
+
 	@Override
 	public int compareTo(PrimitiveId other) {
 		int byType = Integer.compare(this.type, other.type);

@@ -90,17 +90,21 @@ final class RecordLayout implements Layout {
 
 	@Override
 	public void write(CborWriter writer, Object value) {
-		writer.beginArray(length(value));
-		writeComponents(writer, value);
+		int length = length(value);
+		writer.beginArray(length);
+		writeComponents(writer, value, length);
 	}
 
-	void writeComponents(CborWriter writer, Object value) {
-		for (int i = 0, length = length(value); i < length; i++) {
+	void writeComponents(CborWriter writer, Object value, int length) {
+		for (int i = 0; i < length; i++) {
 			this.layouts[i].writeNullable(writer, component(value, i));
 		}
 	}
 
-	private int length(Object value) {
+	/**
+	 * Returns how many components of a value are written.
+	 */
+	int length(Object value) {
 		int all = this.fields.length;
 		return (this.omitsLastIfNull && component(value, all - 1) == null) ? all - 1 : all;
 	}

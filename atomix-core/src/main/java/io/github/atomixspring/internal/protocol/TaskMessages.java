@@ -115,7 +115,7 @@ public final class TaskMessages {
 	 * {@link Result.Flag}: whether there was one that had never been delivered.
 	 */
 	@Kind(201)
-	public record Withdraw(PrimitiveId target, String key) implements Command, Releasing {
+	public record Withdraw(PrimitiveId target, String key) implements Command, Deleting {
 		public Withdraw {
 			RequiredFields.check(target, key);
 		}
@@ -268,7 +268,7 @@ public final class TaskMessages {
 	 * @param id the id of the task, or {@link #ALL_DEAD}
 	 */
 	@Kind(204)
-	public record Delete(PrimitiveId target, long id) implements Command, Releasing {
+	public record Delete(PrimitiveId target, long id) implements Command, Deleting {
 		public Delete {
 			RequiredFields.check(target);
 		}

@@ -17,8 +17,10 @@
 package io.github.atomixspring.internal.proxy;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 
+import io.github.atomixspring.internal.protocol.Setting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,21 @@ public final class Durations {
 		Objects.requireNonNull(duration, () -> "'" + name + "' must not be null");
 		checkPositive(duration, name);
 		return bounded(duration).plusNanos(999_999).toMillis();
+	}
+
+	/**
+	 * Like {@link #positiveMillis}, but returns 0 if there is no duration.
+	 */
+	public static long optionalMillis(@Nullable Duration duration, String name) {
+		return (duration != null) ? positiveMillis(duration, name) : 0;
+	}
+
+	/**
+	 * Returns the settings with which a primitive gets a default time to live, if any.
+	 */
+	public static List<Setting> timeToLiveSettings(@Nullable Duration timeToLive) {
+		long millis = optionalMillis(timeToLive, "timeToLive");
+		return (millis != 0) ? List.of(new Setting(Setting.TIME_TO_LIVE, Long.toString(millis))) : List.of();
 	}
 
 	/**

@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.Setting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,14 @@ abstract class CellService extends Service {
 
 	final Cells cells() {
 		return this.cells;
+	}
+
+	/**
+	 * Returns the time to live of a write, which is that of the primitive if it names
+	 * none.
+	 */
+	final long timeToLive(long ofWrite) {
+		return (ofWrite != 0) ? ofWrite : Math.max(0, setting(Setting.TIME_TO_LIVE, 0));
 	}
 
 	@Override

@@ -148,12 +148,8 @@ final class Cells {
 		if (old == null) {
 			this.index.add(key.form());
 		}
-		if (old != null && old.deadline != 0) {
-			context.stopTimer(this.service.id(), key, old.deadline);
-		}
-		if (cell.deadline != 0) {
-			context.startTimer(this.service.id(), cell.key, cell.deadline);
-		}
+		forget(old, context);
+		this.service.startTimer(cell.key, cell.deadline, context);
 		this.service.publish(new EntryChanged(this.service.id(), EntryChanged.WRITTEN, key.content(),
 				(old != null) ? old.value : null, value, cell.version, cell.key.forms()), context);
 		return cell.version;
@@ -163,9 +159,7 @@ final class Cells {
 		Cell old = this.cells.remove(key);
 		if (old != null) {
 			this.index.remove(old.key.form());
-			if (old.deadline != 0) {
-				context.stopTimer(this.service.id(), key, old.deadline);
-			}
+			this.service.stopTimer(key, old.deadline, context);
 			this.service.publish(new EntryChanged(this.service.id(), kind, key.content(), old.value, null, old.version,
 					old.key.forms()), context);
 		}
@@ -189,9 +183,7 @@ final class Cells {
 			forget(other, context);
 			Cell moved = new Cell(present, old.value, old.version, old.deadline);
 			store(moved);
-			if (moved.deadline != 0) {
-				context.startTimer(this.service.id(), present, moved.deadline);
-			}
+			this.service.startTimer(present, moved.deadline, context);
 			moved(moved, moved.value, context);
 		}
 		else if (migration.shared()) {
@@ -206,8 +198,8 @@ final class Cells {
 	}
 
 	private void forget(@Nullable Cell cell, Context context) {
-		if (cell != null && cell.deadline != 0) {
-			context.stopTimer(this.service.id(), cell.key, cell.deadline);
+		if (cell != null) {
+			this.service.stopTimer(cell.key, cell.deadline, context);
 		}
 	}
 
@@ -232,9 +224,7 @@ final class Cells {
 
 	void stopTimers(Context context) {
 		for (Cell cell : this.cells.values()) {
-			if (cell.deadline != 0) {
-				context.stopTimer(this.service.id(), cell.key, cell.deadline);
-			}
+			this.service.stopTimer(cell.key, cell.deadline, context);
 		}
 	}
 
@@ -275,9 +265,7 @@ final class Cells {
 			Entry entry = part.entries().get(i);
 			Bytes key = Bytes.of(KeyForms.at(part.forms(), i, entry.key()));
 			store(new Cell(key, entry.value(), entry.version(), entry.deadline()));
-			if (entry.deadline() != 0) {
-				context.startTimer(this.service.id(), key, entry.deadline());
-			}
+			this.service.startTimer(key, entry.deadline(), context);
 		}
 	}
 

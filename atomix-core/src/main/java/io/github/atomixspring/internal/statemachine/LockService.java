@@ -114,16 +114,14 @@ final class LockService extends Service {
 		Holder granted = new Holder(request, context.nextNumber(), lease, deadline(lease, context));
 		this.grantTime = (context.level() >= FeatureLevel.LOCK_AGES) ? new GrantTime(context.time()) : null;
 		this.holder = granted;
-		if (granted.deadline != 0) {
-			context.startTimer(id(), Bytes.of(granted.token), granted.deadline);
-		}
+		startTimer(Bytes.of(granted.token), granted.deadline, context);
 		return granted;
 	}
 
 	private void vacate(Context context) {
 		Holder old = this.holder;
-		if (old != null && old.deadline != 0) {
-			context.stopTimer(id(), Bytes.of(old.token), old.deadline);
+		if (old != null) {
+			stopTimer(Bytes.of(old.token), old.deadline, context);
 		}
 		this.holder = null;
 		this.grantTime = null;
@@ -164,9 +162,7 @@ final class LockService extends Service {
 	void destroy(Context context) {
 		if (this.holder != null) {
 			Request request = this.holder.request;
-			if (this.holder.deadline != 0) {
-				context.stopTimer(id(), Bytes.of(this.holder.token), this.holder.deadline);
-			}
+			stopTimer(Bytes.of(this.holder.token), this.holder.deadline, context);
 			context.send(request.session(), new LockMessages.Lost(id(), request.number(), this.holder.token));
 		}
 		this.waiters.forEach(
@@ -248,9 +244,7 @@ final class LockService extends Service {
 		if (held != null) {
 			this.holder = new Holder(new Request(held.session(), held.acquisition()), held.token(), held.lease(),
 					held.deadline());
-			if (held.deadline() != 0) {
-				context.startTimer(id(), Bytes.of(held.token()), held.deadline());
-			}
+			startTimer(Bytes.of(held.token()), held.deadline(), context);
 		}
 		for (Claim claim : lock.waiters()) {
 			this.waiters.add(new Request(claim.session(), claim.acquisition()), claim.lease());

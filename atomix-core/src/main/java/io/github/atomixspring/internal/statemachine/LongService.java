@@ -20,7 +20,6 @@ import java.util.Iterator;
 import java.util.List;
 
 import io.github.atomixspring.internal.protocol.Command;
-import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.LongMessages;
@@ -75,7 +74,7 @@ final class LongService extends Service {
 	@Override
 	Result.@Nullable Failure refusal(Command write) {
 		if (write instanceof LongMessages.Set set) {
-			return (set.timeToLive() < 0) ? ErrorCode.ILLEGAL.failure("The time to live must not be negative") : null;
+			return Cells.refusal(set.timeToLive());
 		}
 		return (write instanceof LongMessages.Add) ? null : super.refusal(write);
 	}
@@ -93,13 +92,9 @@ final class LongService extends Service {
 	}
 
 	private void setDeadline(long newDeadline, Context context) {
-		if (this.deadline != 0) {
-			context.stopTimer(id(), Bytes.EMPTY, this.deadline);
-		}
+		stopTimer(Bytes.EMPTY, this.deadline, context);
 		this.deadline = newDeadline;
-		if (newDeadline != 0) {
-			context.startTimer(id(), Bytes.EMPTY, newDeadline);
-		}
+		startTimer(Bytes.EMPTY, newDeadline, context);
 	}
 
 	@Override

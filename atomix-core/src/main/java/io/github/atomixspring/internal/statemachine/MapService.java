@@ -22,13 +22,11 @@ import java.util.NavigableMap;
 
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
-import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.internal.statemachine.Cells.Cell;
 import org.jspecify.annotations.Nullable;
@@ -54,8 +52,9 @@ class MapService extends CellService {
 					timeToLive(update.timeToLive()), update.condition(), update.wantOld(), context);
 		}
 		if (command instanceof MapMessages.PutAll putAll) {
-			if (putAll.timeToLive() < 0) {
-				return ErrorCode.ILLEGAL.failure("The time to live must not be negative");
+			Result.Failure refusal = Cells.refusal(putAll.timeToLive());
+			if (refusal != null) {
+				return refusal;
 			}
 			for (int i = 0; i < putAll.entries().size(); i++) {
 				KeyValue entry = putAll.entries().get(i);
@@ -75,10 +74,6 @@ class MapService extends CellService {
 	Result.@Nullable Failure refusal(Command write) {
 		return (write instanceof MapMessages.Update update) ? Cells.refusal(update.timeToLive(), update.condition())
 				: super.refusal(write);
-	}
-
-	private long timeToLive(long timeToLive) {
-		return (timeToLive != 0) ? timeToLive : Math.max(0, setting(Setting.TIME_TO_LIVE, 0));
 	}
 
 	@Override

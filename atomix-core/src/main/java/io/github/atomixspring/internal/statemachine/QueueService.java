@@ -340,9 +340,7 @@ final class QueueService extends Service {
 	}
 
 	private void stopTimer(Element element, Context context) {
-		if (element.deadline != 0) {
-			context.stopTimer(id(), element.timer(), element.deadline);
-		}
+		stopTimer(element.timer(), element.deadline, context);
 	}
 
 	@Override
@@ -504,9 +502,7 @@ final class QueueService extends Service {
 
 	private void restore(Element element, Context context) {
 		this.elements.put(element.position, element);
-		if (element.deadline != 0) {
-			context.startTimer(id(), element.timer(), element.deadline);
-		}
+		startTimer(element.timer(), element.deadline, context);
 	}
 
 	/**

@@ -296,6 +296,24 @@ abstract class Service {
 	}
 
 	/**
+	 * Starts a timer of this primitive, unless the deadline is 0, which stands for none.
+	 */
+	final void startTimer(Bytes key, long deadline, Context context) {
+		if (deadline != 0) {
+			context.startTimer(this.id, key, deadline);
+		}
+	}
+
+	/**
+	 * Stops what {@link #startTimer} has started.
+	 */
+	final void stopTimer(Bytes key, long deadline, Context context) {
+		if (deadline != 0) {
+			context.stopTimer(this.id, key, deadline);
+		}
+	}
+
+	/**
 	 * Tells the listeners and those who hold something here that the primitive is
 	 * destroyed.
 	 * @param context the rest of the state

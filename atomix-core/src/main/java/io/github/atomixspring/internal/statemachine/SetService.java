@@ -28,7 +28,6 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.SetMessages;
-import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.statemachine.Cells.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +82,7 @@ final class SetService extends CellService {
 		if (refusal != null) {
 			return refusal;
 		}
-		long effective = (timeToLive != 0) ? timeToLive : Math.max(0, setting(Setting.TIME_TO_LIVE, 0));
+		long effective = timeToLive(timeToLive);
 		int before = cells().map().size();
 		for (int i = 0; i < elements.size(); i++) {
 			Bytes key = resolve(KeyForms.at(forms, i, elements.get(i)));

@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.statemachine;
 import java.util.List;
 
 import io.github.atomixspring.internal.protocol.Command;
-import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
@@ -54,8 +53,7 @@ final class ValueService extends CellService {
 	Result read(Query query, Context context) {
 		if (query instanceof ValueMessages.Get) {
 			Cell cell = cells().map().get(Bytes.EMPTY);
-			return new Result.Entries((cell != null)
-					? List.of(new KeyValue(cell.key().content(), cell.value(), cell.version())) : List.of());
+			return new Result.Entries((cell != null) ? List.of(MapService.entry(cell)) : List.of());
 		}
 		return misfit(query);
 	}

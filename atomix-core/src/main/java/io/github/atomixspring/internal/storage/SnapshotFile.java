@@ -40,6 +40,7 @@ import java.util.NoSuchElementException;
 
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.MessageCodec;
+import io.github.atomixspring.internal.runtime.Sha256;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,7 @@ public final class SnapshotFile {
 	 */
 	public static byte[] write(Path target, int level, Iterator<SnapshotPart> parts, FreeSpace room)
 			throws IOException {
-		MessageDigest md5 = newDigest("MD5");
+		MessageDigest md5 = newMd5();
 		replace(target, (stream) -> write(new DigestOutputStream(stream, md5), level, parts, room));
 		return md5.digest();
 	}
@@ -164,7 +165,7 @@ public final class SnapshotFile {
 	 */
 	public static ReplicatedState read(InputStream stream, int known) throws IOException {
 		try {
-			DigestInputStream digesting = new DigestInputStream(stream, sha256());
+			DigestInputStream digesting = new DigestInputStream(stream, Sha256.newDigest());
 			DataInputStream input = new DataInputStream(digesting);
 			if (input.readInt() != MAGIC) {
 				throw new IOException("it does not begin like a snapshot");
@@ -202,7 +203,7 @@ public final class SnapshotFile {
 	 * @return the digest in hexadecimal digits
 	 */
 	public static String digest(Iterator<SnapshotPart> parts) {
-		MessageDigest digest = sha256();
+		MessageDigest digest = Sha256.newDigest();
 		try (DataOutputStream output = new DataOutputStream(
 				new DigestOutputStream(OutputStream.nullOutputStream(), digest))) {
 			while (parts.hasNext()) {
@@ -217,13 +218,9 @@ public final class SnapshotFile {
 		return HexFormat.of().formatHex(digest.digest(), 0, 16);
 	}
 
-	private static MessageDigest sha256() {
-		return newDigest("SHA-256");
-	}
-
-	private static MessageDigest newDigest(String algorithm) {
+	private static MessageDigest newMd5() {
 		try {
-			return MessageDigest.getInstance(algorithm);
+			return MessageDigest.getInstance("MD5");
 		}
 		catch (NoSuchAlgorithmException ex) {
 			throw new IllegalStateException(ex);
@@ -270,7 +267,7 @@ public final class SnapshotFile {
 		 * @param level the feature level of the state
 		 */
 		public Encoder(OutputStream stream, int level, Iterator<SnapshotPart> parts) throws IOException {
-			this.digesting = new DigestOutputStream(stream, sha256());
+			this.digesting = new DigestOutputStream(stream, Sha256.newDigest());
 			this.output = new DataOutputStream(this.digesting);
 			this.parts = parts;
 			this.output.writeInt(MAGIC);
