@@ -125,7 +125,7 @@ public final class DetachedCommands implements LinkAcceptor {
 			public void received(ServerFrame frame) {
 				if (frame instanceof ServerFrame.Welcome) {
 					DetachedLink.this.commands
-						.send(new ClientFrame.Open(UUID.randomUUID().toString(), "detached", LONG_LIFE));
+						.send(new ClientFrame.Open(UUID.randomUUID().toString(), "detached", LONG_LIFE, 0));
 				}
 				else if (frame instanceof ServerFrame.Opened opened) {
 					opened(opened.session());

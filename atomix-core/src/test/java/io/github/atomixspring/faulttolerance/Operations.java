@@ -72,7 +72,7 @@ public final class Operations {
 
 	public static CompletableFuture<ValueResult> mapGet(PrimitiveSession session, String key) {
 		return session
-			.query(new MapMessages.Get(map(), List.of(key.getBytes(StandardCharsets.UTF_8))),
+			.query(new MapMessages.Get(map(), List.of(key.getBytes(StandardCharsets.UTF_8)), null),
 					ReadConsistency.LINEARIZABLE)
 			.thenApply(Operations::single);
 	}

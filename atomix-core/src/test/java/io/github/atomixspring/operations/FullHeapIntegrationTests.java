@@ -219,7 +219,7 @@ class FullHeapIntegrationTests {
 			Link link = connector.connect(openings);
 			link.send(new ClientFrame.Hello(1, "upgrade", null, "many", 1, true));
 			for (int i = 1; i <= 100_000; i++) {
-				link.send(new ClientFrame.Open("token-" + i, "many", TimeUnit.MINUTES.toMillis(10)));
+				link.send(new ClientFrame.Open("token-" + i, "many", TimeUnit.MINUTES.toMillis(10), 0));
 				int least = i - 500;
 				if (i % 500 == 0) {
 					Awaitility.await().atMost(TIMEOUT).until(() -> openings.opened.get() >= least);

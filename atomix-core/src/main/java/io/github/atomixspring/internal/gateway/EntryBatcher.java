@@ -368,6 +368,10 @@ final class EntryBatcher {
 		this.endTenure.accept(batch.tenure());
 	}
 
+	/**
+	 * Appends an entry. Once it is committed, it reaches {@code ReplicatedState.apply} on
+	 * each member.
+	 */
 	private void append(Batch batch) {
 		LeaderTenure current = batch.tenure();
 		byte[] bytes = batch.encode(current.clock().stamp());

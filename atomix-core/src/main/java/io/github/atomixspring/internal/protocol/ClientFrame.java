@@ -67,10 +67,6 @@ public sealed interface ClientFrame {
 			RequiredFields.check(token, node);
 		}
 
-		public Open(String token, String node, long timeout) {
-			this(token, node, timeout, 0);
-		}
-
 	}
 
 	/**

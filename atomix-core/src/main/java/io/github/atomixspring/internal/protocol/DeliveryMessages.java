@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Messages by which work is handed to consumers: tasks, and requests of the message bus.
+ * {@code TaskService} and {@code BusService} send the events to {@code LocalConsumers}.
  */
 public final class DeliveryMessages {
 

@@ -19,7 +19,8 @@ package io.github.atomixspring.internal.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of locks.
+ * Messages of locks. {@code Acquisitions} sends the commands and receives the events, and
+ * {@code LockService} applies the commands.
  */
 public final class LockMessages {
 

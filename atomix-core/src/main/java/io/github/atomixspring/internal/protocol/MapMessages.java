@@ -22,7 +22,7 @@ import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of maps.
+ * Messages of maps. {@code MapCalls} sends them, and {@code MapService} applies them.
  */
 public final class MapMessages {
 
@@ -126,10 +126,6 @@ public final class MapMessages {
 		public Get {
 			RequiredFields.check(target);
 			keys = List.copyOf(keys);
-		}
-
-		public Get(PrimitiveId target, List<byte[]> keys) {
-			this(target, keys, null);
 		}
 
 	}

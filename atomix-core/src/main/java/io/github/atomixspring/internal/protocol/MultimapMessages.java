@@ -124,10 +124,6 @@ public final class MultimapMessages {
 			RequiredFields.check(target);
 		}
 
-		public Size(PrimitiveId target, byte @Nullable [] key) {
-			this(target, key, null);
-		}
-
 	}
 
 	/**
@@ -143,10 +139,6 @@ public final class MultimapMessages {
 			@Nullable KeyForms forms) implements Query {
 		public Contains {
 			RequiredFields.check(target);
-		}
-
-		public Contains(PrimitiveId target, byte @Nullable [] key, byte @Nullable [] value) {
-			this(target, key, value, null);
 		}
 
 	}

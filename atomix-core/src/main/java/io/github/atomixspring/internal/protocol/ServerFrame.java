@@ -101,10 +101,6 @@ public sealed interface ServerFrame {
 	@Kind(5)
 	record Opened(long session, long lease, int level) implements ServerFrame {
 
-		public Opened(long session, long lease) {
-			this(session, lease, 0);
-		}
-
 	}
 
 	/**

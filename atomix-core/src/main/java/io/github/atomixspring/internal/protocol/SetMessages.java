@@ -99,10 +99,6 @@ public final class SetMessages {
 			elements = List.copyOf(elements);
 		}
 
-		public Get(PrimitiveId target, List<byte[]> elements) {
-			this(target, elements, null);
-		}
-
 	}
 
 	/**
@@ -116,10 +112,6 @@ public final class SetMessages {
 		public Contains {
 			RequiredFields.check(target);
 			elements = List.copyOf(elements);
-		}
-
-		public Contains(PrimitiveId target, List<byte[]> elements) {
-			this(target, elements, null);
 		}
 
 	}

@@ -21,7 +21,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of task queues.
+ * Messages of task queues. {@code TaskSubmissions} and {@code LocalConsumer} send them,
+ * and {@code TaskService} applies them.
  */
 public final class TaskMessages {
 

@@ -322,7 +322,8 @@ final class PendingOperations {
 	}
 
 	/**
-	 * Sends the commands and queries that flow control allows.
+	 * Sends the commands and queries that flow control allows. They reach
+	 * {@code GatewayLink.send} at the leader.
 	 */
 	void sendPending() {
 		if (!this.connection.isReady()) {

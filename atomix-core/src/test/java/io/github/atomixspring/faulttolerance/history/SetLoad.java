@@ -57,7 +57,7 @@ final class SetLoad extends RecordedLoad<Input, ValueResult> {
 		CompletableFuture<Result> result = switch (kind) {
 			case ADD -> session.submit(new SetMessages.Add(SET, elements, 0));
 			case REMOVE -> session.submit(new SetMessages.Remove(SET, elements));
-			case CONTAINS -> session.query(new SetMessages.Contains(SET, elements), ReadConsistency.LINEARIZABLE);
+			case CONTAINS -> session.query(new SetMessages.Contains(SET, elements, null), ReadConsistency.LINEARIZABLE);
 		};
 		return result.thenApply((flag) -> ValueResult.of(((Result.Flag) flag).value()));
 	}

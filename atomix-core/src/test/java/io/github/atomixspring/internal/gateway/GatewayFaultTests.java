@@ -195,7 +195,7 @@ class GatewayFaultTests {
 
 		private void handle(Link current, ServerFrame frame) {
 			if (frame instanceof ServerFrame.Welcome) {
-				current.send((this.session == 0) ? new ClientFrame.Open(this.token, "client", 600_000)
+				current.send((this.session == 0) ? new ClientFrame.Open(this.token, "client", 600_000, 0)
 						: new ClientFrame.Resume(this.session, 0));
 				return;
 			}

@@ -79,7 +79,7 @@ class GatewayFlowTests {
 		FrameHandler reader = new WireLinkService(List.of(this.gateway), System::nanoTime)
 			.accept(new Greeting(Greeting.SESSION, 0, "client"), sink);
 		reader.received(MessageCodec.CLIENT_FRAME.encode(HELLO));
-		reader.received(MessageCodec.CLIENT_FRAME.encode(new ClientFrame.Open("r", "client", 60_000)));
+		reader.received(MessageCodec.CLIENT_FRAME.encode(new ClientFrame.Open("r", "client", 60_000, 0)));
 		take(sink);
 		long session = ((ServerFrame.Opened) take(sink)).session();
 		byte[] get = MessageCodec.QUERY.encode(new ValueMessages.Get(VALUE));
@@ -221,7 +221,7 @@ class GatewayFlowTests {
 
 		});
 		failing.send(HELLO);
-		failing.send(new ClientFrame.Open("f", "client", 60_000));
+		failing.send(new ClientFrame.Open("f", "client", 60_000, 0));
 		failing.send(new ClientFrame.Submit(this.member.join(opened), 0, 0,
 				List.of(new Sequenced(1, MessageCodec.COMMAND.encode(new Command.Listen(LONG))))));
 		this.member.join(listening);

@@ -556,7 +556,7 @@ class GatewayTests {
 		many.send(new ClientFrame.Submit(many.session(), 0, 0, commands));
 		many.next(ServerFrame.Rejected.class);
 		TestLink named = TestLink.welcomed(this.member);
-		named.send(new ClientFrame.Open("v", "x".repeat(1_000), 1_000));
+		named.send(new ClientFrame.Open("v", "x".repeat(1_000), 1_000, 0));
 		named.next(ServerFrame.Rejected.class);
 	}
 
@@ -618,7 +618,7 @@ class GatewayTests {
 	void nameOfANodeThatCouldForgeALineOfALogIsRefused() {
 		this.member.lead();
 		TestLink link = TestLink.welcomed(this.member);
-		link.send(new ClientFrame.Open("t", "n1\r\nERROR", 1000));
+		link.send(new ClientFrame.Open("t", "n1\r\nERROR", 1000, 0));
 		assertThat(link.next(ServerFrame.Rejected.class).reason()).contains("control characters");
 		link.awaitClosed();
 	}

@@ -75,7 +75,7 @@ public class TestLink implements LinkHandler {
 	}
 
 	long open(String token, String node, long timeout) {
-		send(new ClientFrame.Open(token, node, timeout));
+		send(new ClientFrame.Open(token, node, timeout, 0));
 		this.session = next(ServerFrame.Opened.class).session();
 		return this.session;
 	}

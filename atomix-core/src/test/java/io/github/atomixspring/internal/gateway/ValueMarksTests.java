@@ -79,7 +79,7 @@ class ValueMarksTests {
 			.submit(1, new MapMessages.PutAll(MAP, List.of(new KeyValue(KEY, MARKED, 0)), 0));
 		Event event = reader.next(ServerFrame.Applied.class).events().get(0).event();
 		assertThat(((Event.EntryChanged) event).value()).isEqualTo(expected);
-		reader.ask(1, new MapMessages.Get(MAP, List.of(KEY)));
+		reader.ask(1, new MapMessages.Get(MAP, List.of(KEY), null));
 		Result.Entries found = (Result.Entries) reader.next(ServerFrame.Answer.class).result();
 		assertThat(found.entries().get(0).value()).isEqualTo(expected);
 	}

@@ -103,7 +103,7 @@ class LevelOfOneMemberIntegrationTests {
 		OldClient(RaftMember member, String name) {
 			this.link = member.engine().acceptor().accept(this);
 			this.link.send(new ClientFrame.Hello(1, "aging", null, name, 1, false));
-			this.link.send(new ClientFrame.Open(name, name, 600_000));
+			this.link.send(new ClientFrame.Open(name, name, 600_000, 0));
 			this.session.join();
 		}
 

@@ -222,7 +222,8 @@ class CellsTests {
 						new MapMessages.Update(MAP, keys.get(i), large, 0, Condition.always(), false));
 			}
 		}
-		List<KeyValue> entries = ((Result.Entries) this.log.state().read(new MapMessages.Get(MAP, keys))).entries();
+		List<KeyValue> entries = ((Result.Entries) this.log.state().read(new MapMessages.Get(MAP, keys, null)))
+			.entries();
 		assertThat(entries).extracting((entry) -> (int) entry.key()[0]).containsExactly(0, 2, 4);
 		assertThat(entries.stream().mapToInt(KeyValue::size).sum()).isGreaterThan(MapMessages.MAX_ANSWER_BYTES);
 	}

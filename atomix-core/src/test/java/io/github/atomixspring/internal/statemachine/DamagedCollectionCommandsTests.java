@@ -83,10 +83,10 @@ class DamagedCollectionCommandsTests {
 
 	private static List<Query> queries(PrimitiveId id) {
 		KeyValue entry = new KeyValue(BYTES, BYTES, 1);
-		return List.of(new SetMessages.Contains(id, List.of(BYTES)), new SetMessages.Size(id),
+		return List.of(new SetMessages.Contains(id, List.of(BYTES), null), new SetMessages.Size(id),
 				new SetMessages.Page(id, BYTES, -1), new QueueMessages.Size(id),
 				new QueueMessages.Contains(id, List.of(BYTES)), new QueueMessages.Page(id, -1, Integer.MAX_VALUE),
-				new MultimapMessages.Size(id, null), new MultimapMessages.Contains(id, null, null),
+				new MultimapMessages.Size(id, null, null), new MultimapMessages.Contains(id, null, null, null),
 				new MultimapMessages.Page(id, entry, true, -1), new MultimapMessages.Keys(id, null, -1));
 	}
 

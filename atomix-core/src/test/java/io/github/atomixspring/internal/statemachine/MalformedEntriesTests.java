@@ -373,7 +373,7 @@ class MalformedEntriesTests {
 		for (PrimitiveType type : PrimitiveType.values()) {
 			PrimitiveId id = PrimitiveId.of(type, "m");
 			for (Query query : List.of(new LockMessages.Info(id), new ElectionMessages.Info(id),
-					new MapMessages.Get(id, List.of(new byte[] { 1 })), new MapMessages.Size(id),
+					new MapMessages.Get(id, List.of(new byte[] { 1 }), null), new MapMessages.Size(id),
 					new MapMessages.ContainsValue(id, new byte[0]), new MapMessages.Page(id, new byte[] { 0 }, -1),
 					new MapMessages.Page(id, null, Integer.MAX_VALUE), new ValueMessages.Get(id),
 					new LongMessages.Get(id), new Query.ListPrimitives(-3), new Query.ListSessions())) {

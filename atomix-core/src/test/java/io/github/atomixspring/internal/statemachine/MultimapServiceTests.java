@@ -115,11 +115,11 @@ class MultimapServiceTests {
 	}
 
 	private boolean contains(byte @Nullable [] key, byte @Nullable [] value) {
-		return ((Result.Flag) this.log.state().read(new MultimapMessages.Contains(MULTIMAP, key, value))).value();
+		return ((Result.Flag) this.log.state().read(new MultimapMessages.Contains(MULTIMAP, key, value, null))).value();
 	}
 
 	private Result size(byte @Nullable [] key) {
-		return this.log.state().read(new MultimapMessages.Size(MULTIMAP, key));
+		return this.log.state().read(new MultimapMessages.Size(MULTIMAP, key, null));
 	}
 
 	private void assertNothingIsLeft() {

@@ -171,7 +171,7 @@ class SetServiceTests {
 			}
 			assertThat(this.log.events(this.session).stream().map(SetServiceTests::text)).isEqualTo(model.events());
 			int element = random.nextInt(12);
-			assertThat(this.log.state().read(new SetMessages.Contains(SET, bytes(element))))
+			assertThat(this.log.state().read(new SetMessages.Contains(SET, bytes(element), null)))
 				.isEqualTo(new Result.Flag(model.deadlines.containsKey(element)));
 			if (i % 64 == 0) {
 				assertThat(elements()).containsExactlyElementsOf(model.deadlines.keySet());
