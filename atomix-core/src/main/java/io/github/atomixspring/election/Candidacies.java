@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.ErrorCode;
@@ -85,7 +84,7 @@ final class Candidacies {
 		this.id = id;
 		this.mailbox = mailbox;
 		this.cleanup = new RetryingCleanup(session, mailbox);
-		this.failureLogs = new LogThrottle(TimeUnit.MINUTES.toNanos(1), session.scheduler()::nanoTime);
+		this.failureLogs = LogThrottle.perMinute(session.scheduler()::nanoTime);
 		this.onEntered = onEntered;
 	}
 

@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.GroupMessages;
@@ -99,7 +98,7 @@ final class LocalMembers {
 		this.watch = watch;
 		this.onEntered = onEntered;
 		this.cleanup = new RetryingCleanup(session, mailbox);
-		this.failureLogs = new LogThrottle(TimeUnit.MINUTES.toNanos(1), session.scheduler()::nanoTime);
+		this.failureLogs = LogThrottle.perMinute(session.scheduler()::nanoTime);
 	}
 
 	/**

@@ -63,7 +63,7 @@ final class RegistryAdmission {
 		this.registry = registry;
 		this.epoch = epoch;
 		this.writes = new Interval(MIN_WRITE_INTERVAL, member.scheduler()::nanoTime);
-		this.warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), member.scheduler()::nanoTime);
+		this.warnings = LogThrottle.perMinute(member.scheduler()::nanoTime);
 	}
 
 	/**

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.runtime;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -41,6 +42,13 @@ public final class LogThrottle {
 	public LogThrottle(long interval, LongSupplier nanoClock) {
 		this.nanoClock = nanoClock;
 		this.interval = interval;
+	}
+
+	/**
+	 * Creates an instance that allows one message a minute for each source.
+	 */
+	public static LogThrottle perMinute(LongSupplier nanoClock) {
+		return new LogThrottle(TimeUnit.MINUTES.toNanos(1), nanoClock);
 	}
 
 	/**

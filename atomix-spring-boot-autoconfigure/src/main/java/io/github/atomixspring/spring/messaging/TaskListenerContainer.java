@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -86,7 +85,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 
 	private final Postponements postponements = new Postponements(this.scheduler);
 
-	private final LogThrottle skipWarnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), this.scheduler::nanoTime);
+	private final LogThrottle skipWarnings = LogThrottle.perMinute(this.scheduler::nanoTime);
 
 	private final DistributedTaskQueue<T> queue;
 

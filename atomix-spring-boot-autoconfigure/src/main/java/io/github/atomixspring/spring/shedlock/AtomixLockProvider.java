@@ -19,7 +19,6 @@ package io.github.atomixspring.spring.shedlock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
@@ -98,7 +97,7 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 		Assert.hasText(map, "'map' must not be blank");
 		this.atomix = atomix;
 		this.scheduler = Schedulers.of(atomix);
-		this.releaseWarnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), this.scheduler::nanoTime);
+		this.releaseWarnings = LogThrottle.perMinute(this.scheduler::nanoTime);
 		this.locks = atomix.map(map, String.class, String.class);
 	}
 

@@ -17,7 +17,6 @@
 package io.github.atomixspring.spring.web;
 
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -50,7 +49,7 @@ record ErrorStatus(HttpStatus status, @Nullable String retryAfter, @Nullable Str
 	private static final Log logger = LogFactory.getLog(ErrorStatus.class);
 
 	static LogThrottle newThrottle() {
-		return new LogThrottle(TimeUnit.MINUTES.toNanos(1), Schedulers.fallback()::nanoTime);
+		return LogThrottle.perMinute(Schedulers.fallback()::nanoTime);
 	}
 
 	/**

@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.net.server;
 
 import java.net.SocketAddress;
-import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.net.Greeting;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
@@ -40,7 +39,7 @@ final class AccessGuard {
 
 	private final PeerRoles roles;
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+	private final LogThrottle warnings = LogThrottle.perMinute(System::nanoTime);
 
 	AccessGuard(String node, PeerRoles roles) {
 		this.node = node;

@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.net.server;
 
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.net.tls.PeerProblem;
 import io.github.atomixspring.internal.net.tls.TlsMode;
@@ -35,7 +34,7 @@ final class Refusals {
 
 	private static final Logger logger = LoggerFactory.getLogger(Refusals.class);
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+	private final LogThrottle warnings = LogThrottle.perMinute(System::nanoTime);
 
 	private final String node;
 

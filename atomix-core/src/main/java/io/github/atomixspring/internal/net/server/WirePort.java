@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -66,7 +65,7 @@ final class WirePort {
 
 	private static final Logger logger = LoggerFactory.getLogger(WirePort.class);
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+	private final LogThrottle warnings = LogThrottle.perMinute(System::nanoTime);
 
 	private final Set<Accepted> connections = ConcurrentHashMap.newKeySet();
 
