@@ -243,7 +243,7 @@
 								<param>io.github.atomixspring.internal.gateway.ArchiveProgress</param>
 								<param>io.github.atomixspring.internal.gateway.ArchiveReports</param>
 								<param>io.github.atomixspring.internal.gateway.Durability</param>
-								<param>io.github.atomixspring.internal.gateway.HeldFrames</param>
+								<param>io.github.atomixspring.internal.legacy.HeldFrames</param>
 								<param>io.github.atomixspring.internal.gateway.LastChanges</param>
 								<param>io.github.atomixspring.internal.gateway.ReadRounds*</param>
 								<param>io.github.atomixspring.internal.ratis.QuorumCheck*</param>

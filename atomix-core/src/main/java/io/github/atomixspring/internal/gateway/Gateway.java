@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
+import io.github.atomixspring.internal.legacy.LegacyClients;
 import io.github.atomixspring.internal.net.session.Link;
 import io.github.atomixspring.internal.net.session.LinkAcceptor;
 import io.github.atomixspring.internal.net.session.LinkHandler;

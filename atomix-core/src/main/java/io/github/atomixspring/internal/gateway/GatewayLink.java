@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.atomixspring.internal.legacy.HeldFrames;
+import io.github.atomixspring.internal.legacy.LegacyClients;
 import io.github.atomixspring.internal.net.session.Link;
 import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.peer.Admission;

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.gateway;
 
 import java.util.List;
 
+import io.github.atomixspring.internal.legacy.HeldFrames;
 import io.github.atomixspring.internal.net.session.Frames;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.Command;

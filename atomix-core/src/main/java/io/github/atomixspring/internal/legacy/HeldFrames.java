@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.gateway;
+package io.github.atomixspring.internal.legacy;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * of an earlier release, or in a cluster below {@link FeatureLevel#ARCHIVE_BARRIERS},
  * needs this. Used by the dispatcher, except for {@link #weight()}.
  */
-final class HeldFrames {
+public final class HeldFrames {
 
 	/**
 	 * More than the results and events that the state keeps for a session, with which the
@@ -46,7 +46,7 @@ final class HeldFrames {
 	 */
 	private int ordered;
 
-	boolean isEmpty() {
+	public boolean isEmpty() {
 		return this.frames.isEmpty();
 	}
 
@@ -54,7 +54,7 @@ final class HeldFrames {
 	 * Returns whether the answer to a keep-alive may leave before these frames, so that
 	 * the session outlives an outage of the archive.
 	 */
-	boolean mayBeOvertaken() {
+	public boolean mayBeOvertaken() {
 		return this.ordered == 0;
 	}
 
@@ -62,7 +62,7 @@ final class HeldFrames {
 	 * Adds a frame.
 	 * @return false if too much waits
 	 */
-	boolean add(ServerFrame frame, long barrier) {
+	public boolean add(ServerFrame frame, long barrier) {
 		Held held = new Held(frame, barrier, Frames.weight(frame), !Frames.isBulk(frame));
 		this.frames.add(held);
 		count(held, 1);
@@ -73,7 +73,7 @@ final class HeldFrames {
 	 * Removes the next frame if it may leave.
 	 * @param passed the greatest barrier that is passed
 	 */
-	@Nullable ServerFrame poll(long passed) {
+	public @Nullable ServerFrame poll(long passed) {
 		Held next = this.frames.peek();
 		if (next == null || next.barrier() > passed) {
 			return null;
@@ -87,7 +87,7 @@ final class HeldFrames {
 		this.ordered += (held.ordered()) ? sign : 0;
 	}
 
-	long weight() {
+	public long weight() {
 		return this.weight;
 	}
 

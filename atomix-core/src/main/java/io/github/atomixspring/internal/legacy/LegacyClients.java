@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.gateway;
+package io.github.atomixspring.internal.legacy;
 
 import java.util.Collection;
 import java.util.EnumSet;
@@ -50,7 +50,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LegacyClients {
 
-	static final String REFUSAL = "The cluster has the feature level " + FeatureLevel.KEY_MIGRATION
+	/**
+	 * The answer to a restricted client whose operation is not safe.
+	 */
+	public static final String REFUSAL = "The cluster has the feature level " + FeatureLevel.KEY_MIGRATION
 			+ ", at which the release of this client would miss or misread keys and values: upgrade this client."
 			+ " Until then it can use locks, elections, numbers, id generators, semaphores, latches and barriers";
 
@@ -86,17 +89,17 @@ public final class LegacyClients {
 		this.leader = leader;
 	}
 
-	void sessionBound(long session, boolean firstRelease) {
+	public void sessionBound(long session, boolean firstRelease) {
 		if (this.keyMigrationVersion.getAsLong() == 0) {
 			this.legacy.put(session, firstRelease);
 		}
 	}
 
-	void ended(Collection<Long> sessions) {
+	public void ended(Collection<Long> sessions) {
 		sessions.forEach(this.legacy::remove);
 	}
 
-	boolean areRestricted() {
+	public boolean areRestricted() {
 		return this.raising || this.keyMigrationVersion.getAsLong() != 0;
 	}
 
@@ -104,7 +107,7 @@ public final class LegacyClients {
 	 * Returns whether an operation gives the same answer to all releases at all levels.
 	 * @return whether a restricted client may use it
 	 */
-	static boolean isSafe(Operation operation) {
+	public static boolean isSafe(Operation operation) {
 		PrimitiveId target = (operation instanceof Command command) ? command.target() : ((Query) operation).target();
 		return !(operation instanceof TransactionMessages.Commit)
 				&& (target == null || WITHOUT_USER_DATA.contains(PrimitiveType.ofCode(target.type())));
