@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.StartFailures;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.SettingRules;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -95,6 +96,9 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 
 	private static final Logger logger = LoggerFactory.getLogger(ServerConfig.class);
 
+	private static final SettingRules RULES = new SettingRules((property, value, reason,
+			action) -> invalid("'" + property + "' is '" + value + "': " + reason + ". " + action));
+
 	private static final int MAX_NAME = 128;
 
 	/**
@@ -127,19 +131,11 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		checkMembers(self, members);
 		check(!single || members.size() == 1,
 				"a single-node cluster (atomix.cluster.single) cannot have the members " + ids(members));
-		check(!sessionTimeout.isNegative() && !sessionTimeout.isZero(),
-				"the session timeout must be positive, not " + sessionTimeout);
-		if (electionTimeout != null) {
-			check(electionTimeout.compareTo(MIN_ELECTION_TIMEOUT) >= 0,
-					"the election timeout must be at least 50 ms, not " + electionTimeout);
-			check(electionTimeout.multipliedBy(2).compareTo(sessionTimeout) <= 0,
-					"the election timeout of " + electionTimeout + " must be at most half of the session timeout of "
-							+ sessionTimeout + ", or sessions end whenever the leader changes");
-		}
-		check(minFreeSpace >= 0, "the minimum free disk space must not be negative, but is " + minFreeSpace);
-		check(maxHeapUse >= 0 && maxHeapUse <= 100,
-				"the maximum heap use must be from 0 to 100 percent, not " + maxHeapUse);
-		check(snapshotThreshold > 0, "the snapshot threshold must be positive, not " + snapshotThreshold);
+		RULES.checkTimeouts(sessionTimeout, electionTimeout);
+		check(electionTimeout == null || electionTimeout.compareTo(MIN_ELECTION_TIMEOUT) >= 0,
+				"the election timeout must be at least 50 ms, not " + electionTimeout);
+		RULES.checkLimits(snapshotThreshold, minFreeSpace, maxHeapUse);
+		RULES.checkRaftProperties(raftProperties);
 		// Ratis splits the path at commas and expands variables in it.
 		String path = directory.toString();
 		check(!path.isBlank() && path.indexOf(',') < 0 && !path.contains("${"),
@@ -150,7 +146,6 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	private static Map<String, String> withoutUnsoundSwitches(Map<String, String> raftProperties) {
 		Map<String, String> sound = new HashMap<>();
 		raftProperties.forEach((key, value) -> {
-			check(key.startsWith("raft."), "'" + key + "' is not a Ratis setting: those begin with 'raft.'");
 			String harm = UNSOUND_RAFT_SWITCHES.get(key.strip());
 			if (harm != null && Boolean.parseBoolean(value.strip())) {
 				logger.warn("A property is ignored: the Ratis setting {}={} is not supported, because {}. "
@@ -337,8 +332,12 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 
 	private static void check(boolean valid, String message) {
 		if (!valid) {
-			throw new ClusterConfigurationException("The configuration of the member is invalid: " + message);
+			throw invalid(message);
 		}
+	}
+
+	private static ClusterConfigurationException invalid(String message) {
+		return new ClusterConfigurationException("The configuration of the member is invalid: " + message);
 	}
 
 }

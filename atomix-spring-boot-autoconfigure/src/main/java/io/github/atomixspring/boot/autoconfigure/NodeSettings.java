@@ -24,10 +24,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.runtime.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
-import org.springframework.util.unit.DataSize;
 
 /**
  * The identity of this node and its cluster, after all rules were checked.
@@ -46,6 +46,8 @@ record NodeSettings(String id, List<Member> members) {
 	private static final String DEFAULT_ID = "n1";
 
 	private static final String DEFAULT_ADDRESS = "127.0.0.1:5679";
+
+	private static final SettingRules RULES = new SettingRules(InvalidConfigurationException::new);
 
 	private static final Duration MIN_SESSION_TIMEOUT = Duration.ofSeconds(1);
 
@@ -182,42 +184,19 @@ record NodeSettings(String id, List<Member> members) {
 	private static void check(AtomixProperties properties) {
 		requireText("atomix.cluster.name", properties.getCluster().getName());
 		AtomixProperties.Session session = properties.getSession();
-		requirePositive("atomix.session.timeout", session.getTimeout());
-		requirePositive("atomix.session.operation-timeout", session.getOperationTimeout());
+		RULES.checkPositive("atomix.session.timeout", session.getTimeout());
+		RULES.checkPositive("atomix.session.operation-timeout", session.getOperationTimeout());
 		if (session.getTimeout().compareTo(MIN_SESSION_TIMEOUT) < 0) {
-			throw new InvalidConfigurationException("atomix.session.timeout", describe(session.getTimeout()),
-					"the session timeout must be at least " + describe(MIN_SESSION_TIMEOUT),
+			throw new InvalidConfigurationException("atomix.session.timeout",
+					SettingRules.describe(session.getTimeout()),
+					"the session timeout must be at least " + SettingRules.describe(MIN_SESSION_TIMEOUT),
 					"Use a longer time; a number without unit is in milliseconds, so write 5s for five seconds");
 		}
-		Duration election = properties.getRaft().getElectionTimeout();
-		requirePositive("atomix.raft.election-timeout", election);
-		if (election != null && election.multipliedBy(2).compareTo(session.getTimeout()) > 0) {
-			throw new InvalidConfigurationException("atomix.raft.election-timeout", describe(election),
-					"sessions would expire before a new Raft leader is elected: 'atomix.session.timeout' is "
-							+ describe(session.getTimeout()) + " and must be at least twice as long",
-					"Shorten atomix.raft.election-timeout or lengthen atomix.session.timeout");
-		}
-		Long threshold = properties.getRaft().getSnapshotThreshold();
-		if (threshold != null && threshold < 1) {
-			throw new InvalidConfigurationException("atomix.raft.snapshot-threshold", threshold,
-					"a snapshot needs at least one log entry", "Use a positive number");
-		}
-		DataSize minFreeSpace = properties.getStorage().getMinFreeSpace();
-		if (minFreeSpace.isNegative()) {
-			throw new InvalidConfigurationException("atomix.storage.min-free-space", minFreeSpace,
-					"it must not be negative", "Use a size such as 64MB, or 0 for no limit");
-		}
-		int maxHeapUse = properties.getMemory().getMaxHeapUse();
-		if (maxHeapUse < 0 || maxHeapUse > 100) {
-			throw new InvalidConfigurationException("atomix.memory.max-heap-use", maxHeapUse,
-					"it is a percentage of the heap", "Use a number from 1 to 99 such as 80, or 0 for no limit");
-		}
-		properties.getRaft().getProperties().forEach((key, value) -> {
-			if (!key.startsWith("raft.")) {
-				throw new InvalidConfigurationException("atomix.raft.properties." + key, value,
-						"'" + key + "' is not an Apache Ratis property", "Use a name that begins with 'raft.'");
-			}
-		});
+		AtomixProperties.Raft raft = properties.getRaft();
+		RULES.checkTimeouts(session.getTimeout(), raft.getElectionTimeout());
+		RULES.checkLimits(raft.getSnapshotThreshold(), properties.getStorage().getMinFreeSpace().toBytes(),
+				properties.getMemory().getMaxHeapUse());
+		RULES.checkRaftProperties(raft.getProperties());
 	}
 
 	/**
@@ -353,17 +332,6 @@ record NodeSettings(String id, List<Member> members) {
 			throw new InvalidConfigurationException(property, value, "it must not be blank",
 					"Set " + property + " or leave it out");
 		}
-	}
-
-	private static void requirePositive(String property, @Nullable Duration value) {
-		if (value != null && (value.isZero() || value.isNegative())) {
-			throw new InvalidConfigurationException(property, describe(value), "it must be longer than zero",
-					"Use a positive duration with a unit, such as 10s");
-		}
-	}
-
-	static String describe(Duration duration) {
-		return (duration.toMillisPart() == 0) ? duration.toSeconds() + "s" : duration.toMillis() + "ms";
 	}
 
 }

@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.runtime.SettingRules;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.KubernetesClusterRegistry;
 import io.github.atomixspring.registry.RegistryOptions;
@@ -141,7 +142,7 @@ final class RegistrySettings {
 	static RegistryOptions options(RegistryProperties properties) {
 		Duration startup = properties.getStartupTimeout();
 		if (startup != null && startup.isNegative()) {
-			throw new InvalidConfigurationException("atomix.registry.startup-timeout", NodeSettings.describe(startup),
+			throw new InvalidConfigurationException("atomix.registry.startup-timeout", SettingRules.describe(startup),
 					"it must not be negative", "Use a duration with a unit, such as 40s, or 0 not to wait");
 		}
 		RegistryOptions options = RegistryOptions.defaults().withOnOutage(properties.getOnOutage());
@@ -160,7 +161,7 @@ final class RegistrySettings {
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidConfigurationException(property,
-					(value instanceof Duration duration) ? NodeSettings.describe(duration) : value,
+					(value instanceof Duration duration) ? SettingRules.describe(duration) : value,
 					String.valueOf(ex.getMessage()), "Correct " + property + " or leave it out");
 		}
 	}
