@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param snapshotIndex the index of the latest snapshot, or -1
  * @param digest the last computed digest of the state, or null
  * @param problem a problem that does not stop the member, with its remedy, or null
- * @param installed how many snapshots from leaders this state machine has installed
  */
-public record EngineStatus(long snapshotIndex, @Nullable StateDigest digest, @Nullable String problem, int installed) {
+public record EngineStatus(long snapshotIndex, @Nullable StateDigest digest, @Nullable String problem) {
 
 }

@@ -185,8 +185,9 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	@Override
 	public EngineStatus status() {
 		RatisStateMachine current = this.stateMachine;
-		return (current != null) ? new EngineStatus(current.snapshots().durableIndex(), current.snapshots().digest(),
-				problem(current), current.snapshots().installations()) : new EngineStatus(-1, null, null, 0);
+		return (current != null)
+				? new EngineStatus(current.snapshots().durableIndex(), current.snapshots().digest(), problem(current))
+				: new EngineStatus(-1, null, null);
 	}
 
 	private @Nullable String problem(RatisStateMachine current) {

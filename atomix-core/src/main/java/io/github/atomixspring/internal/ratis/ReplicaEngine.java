@@ -20,16 +20,34 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.consensus.EngineStatus;
+import io.github.atomixspring.internal.consensus.FailureListener;
+import io.github.atomixspring.internal.consensus.LeadershipCheck;
 import io.github.atomixspring.internal.consensus.PartitionLevels;
 import io.github.atomixspring.internal.consensus.ServingEngine;
 import io.github.atomixspring.internal.gateway.PartitionBackups;
 import io.github.atomixspring.internal.ratis.log.StateHandoff;
+import io.github.atomixspring.internal.storage.Headroom;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.statemachine.StateMachine;
 
 /**
  * The state machine and the gateway of one partition, with the operations that the member
  * needs besides serving. An engine outlives the Raft servers of its member.
  */
-public interface ReplicaEngine extends ServingEngine, DivisionHost {
+public interface ReplicaEngine extends ServingEngine {
+
+	/**
+	 * Creates the state machine of a division that is about to start. The previous one is
+	 * closed by then.
+	 * @param failures told when the division cannot go on
+	 */
+	StateMachine newStateMachine(FailureListener failures, Headroom headroom);
+
+	/**
+	 * Serves a division that has started. The state machine reports its leadership.
+	 * @param check confirms for reads that the division leads
+	 */
+	void serve(RaftServer.Division division, String clusterId, LeadershipCheck check);
 
 	/**
 	 * Sets what prepares the members of a new cluster for its first feature level.

@@ -80,11 +80,6 @@ final class CountingEngine implements ReplicaEngine {
 	volatile @Nullable Error errorOnServe;
 
 	/**
-	 * How many snapshots of leaders the present state machine was given.
-	 */
-	volatile int installations;
-
-	/**
 	 * Runs in the thread that writes the log, before it forces the file.
 	 */
 	volatile Runnable beforeForce = () -> {
@@ -94,7 +89,6 @@ final class CountingEngine implements ReplicaEngine {
 	public StateMachine newStateMachine(FailureListener failures, Headroom headroom) {
 		this.permits.acquireUninterruptibly();
 		this.builds++;
-		this.installations = 0;
 		ListStateMachine created = new ListStateMachine(failures, this.failOnLoad, () -> this.beforeForce.run());
 		this.stateMachine = created;
 		return created;
@@ -168,8 +162,7 @@ final class CountingEngine implements ReplicaEngine {
 
 	@Override
 	public EngineStatus status() {
-		return new EngineStatus(-1, new StateDigest(texts().size(), Integer.toHexString(texts().hashCode())), null,
-				this.installations);
+		return new EngineStatus(-1, new StateDigest(texts().size(), Integer.toHexString(texts().hashCode())), null);
 	}
 
 	@Override

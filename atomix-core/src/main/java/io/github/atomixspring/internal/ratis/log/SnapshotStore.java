@@ -94,8 +94,6 @@ public class SnapshotStore {
 
 	private volatile @Nullable String problem;
 
-	private volatile int installations;
-
 	private volatile long durableIndex = RaftLog.INVALID_LOG_INDEX;
 
 	/**
@@ -177,14 +175,6 @@ public class SnapshotStore {
 	public void installed() throws IOException {
 		DurableFiles.forceDirectoryOf(Objects.requireNonNull(this.directory).getStateMachineDir().toPath());
 		this.storage.loadLatestSnapshot();
-		this.installations++;
-	}
-
-	/**
-	 * Returns how many snapshots have been installed from leaders.
-	 */
-	public int installations() {
-		return this.installations;
 	}
 
 	/**
