@@ -19,10 +19,8 @@ package io.github.atomixspring.internal.member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
@@ -41,6 +39,7 @@ import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.ratis.ReplicaEngine;
 import io.github.atomixspring.internal.registry.RegistryNodeStatus;
+import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
@@ -162,25 +161,23 @@ final class MemberView {
 	NodeStatus status() {
 		Condition current = this.condition;
 		NodeMetadata metadata = this.storage.metadata();
-		String problem = Stream.of(current.problem(), this.headroom.problem(), this.stall)
-			.filter(Objects::nonNull)
-			.findFirst()
-			.orElse(null);
+		Problems problems = new Problems().add(current.problem()).add(this.headroom.problem()).add(this.stall);
 		List<PartitionStatus> partitions = new ArrayList<>();
 		for (int partition = 0; partition < this.engines.size(); partition++) {
 			EngineStatus engineStatus = this.engines.get(partition).status();
-			if (problem == null && engineStatus.problem() != null) {
-				problem = (this.engines.size() > 1) ? "Partition " + partition + ": " + engineStatus.problem()
-						: engineStatus.problem();
+			if (engineStatus.problem() != null) {
+				problems.add((this.engines.size() > 1) ? "Partition " + partition + ": " + engineStatus.problem()
+						: engineStatus.problem());
 			}
 			partitions.add((current.withoutVote() != null) ? current.withoutVote() : status(partition, engineStatus,
 					(current.state() != NodeState.FAILED) ? this.server : null, current.awaitsLeader()));
 		}
-		if (problem == null && current.state() == NodeState.RUNNING) {
-			problem = this.warning;
+		if (current.state() == NodeState.RUNNING) {
+			problems.add(this.warning);
 		}
 		return new NodeStatus(this.config.cluster(), metadata.clusterId(), this.config.self().id(), current.state(),
-				problem, this.memberList.members(), partitions, this.headroom.storage(), this.headroom.memory());
+				problems.text(), this.memberList.members(), partitions, this.headroom.storage(),
+				this.headroom.memory());
 	}
 
 	private static PartitionStatus status(int partition, EngineStatus engineStatus, @Nullable Consensus server,

@@ -26,9 +26,14 @@ import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.internal.runtime.Interval;
+import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.registry.PersistenceStatus;
+import io.github.atomixspring.registry.RegistryStatus;
 import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that goes wrong on a node without keeping it from working, such as a full
@@ -89,6 +94,16 @@ public final class NodeProblem {
 			problems.removeIf(NodeProblem::isOver);
 			return problems.stream().map((problem) -> problem.text).distinct().toList();
 		}
+	}
+
+	/**
+	 * Returns the problems that a node has with its member, its registry and its archive.
+	 */
+	public static Problems ofCluster(@Nullable NodeStatus member, @Nullable RegistryStatus registry,
+			@Nullable PersistenceStatus persistence) {
+		return new Problems().add((member != null) ? member.problem() : null)
+			.add((registry != null) ? registry.problem() : null)
+			.add((persistence != null) ? NodePersistence.describeProblem(persistence) : null);
 	}
 
 	/**

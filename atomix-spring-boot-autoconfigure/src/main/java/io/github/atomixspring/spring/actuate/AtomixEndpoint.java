@@ -36,7 +36,6 @@ import io.github.atomixspring.internal.spring.NodePersistence;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.PrimitiveInfo;
-import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
@@ -98,20 +97,12 @@ public class AtomixEndpoint {
 	 */
 	@ReadOperation
 	public AtomixDescriptor cluster() {
-		List<String> problems = new ArrayList<>();
 		Session session = this.atomix.session();
 		NodeStatus status = (this.status != null) ? this.status.get() : null;
-		if (status != null && status.problem() != null) {
-			problems.add(status.problem());
-		}
-		this.atomix.registryStatus()
-			.map(RegistryStatus::problem)
-			.filter((problem) -> problems.stream().noneMatch((known) -> known.contains(problem)))
-			.ifPresent(problems::add);
-		NodePersistence.statusOf(this.atomix)
-			.map(NodePersistence::describeProblem)
-			.filter((problem) -> problems.stream().noneMatch((known) -> known.contains(problem)))
-			.ifPresent(problems::add);
+		List<String> problems = new ArrayList<>(NodeProblem
+			.ofCluster(status, this.atomix.registryStatus().orElse(null),
+					NodePersistence.statusOf(this.atomix).orElse(null))
+			.list());
 		if (this.atomix instanceof AtomixReplica replica) {
 			replica.lastAutomaticBackup()
 				.ifPresent((file) -> problems.add("The cluster may have lost data that is only in the backup " + file

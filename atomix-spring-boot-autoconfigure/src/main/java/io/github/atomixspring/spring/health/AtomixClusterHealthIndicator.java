@@ -27,6 +27,7 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.StorageStatus;
+import io.github.atomixspring.internal.runtime.Problems;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
@@ -106,7 +107,7 @@ public class AtomixClusterHealthIndicator extends AbstractHealthIndicator {
 			return;
 		}
 		builder.up();
-		String problem = (status.problem() != null) ? status.problem() : this.configurationProblem.get();
+		String problem = new Problems().add(status.problem()).add(this.configurationProblem.get()).text();
 		if (problem != null) {
 			builder.withDetail("problem", problem);
 		}

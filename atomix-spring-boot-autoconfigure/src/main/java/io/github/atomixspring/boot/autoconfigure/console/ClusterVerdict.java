@@ -19,7 +19,6 @@ package io.github.atomixspring.boot.autoconfigure.console;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,8 +27,10 @@ import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.spring.DatabaseProblem;
 import io.github.atomixspring.internal.spring.NodePersistence;
+import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -71,24 +72,20 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 				? new Verdict(Severity.WARNING, "Waiting for answers",
 						"This instance is connected, but no other instance has reported its status in time.")
 				: outage(witness, report, reserve, registry, (persistence != null) ? persistence.state() : State.OFF);
-		List<String> problems = Stream.concat(
-				Stream.of((own != null) ? own.problem() : null, (registry != null) ? registry.problem() : null,
-						(persistence != null) ? NodePersistence.describeProblem(persistence) : null,
-						(persistence != null) ? NodePersistence.describeLag(persistence) : null,
-						(session != SessionState.CONNECTED)
-								? "This instance is not connected to the cluster, and cannot rely on its locks" : null,
-						(outage != null) ? null : describeOnlyCopy(report, registry, persistence)),
-				Stream.concat(report.members().stream().map((member) -> describeProblem(member, own)),
-						warnings.stream()))
-			.filter(Objects::nonNull)
-			.distinct()
-			.toList();
+		Problems found = NodeProblem.ofCluster(own, registry, persistence)
+			.add((persistence != null) ? NodePersistence.describeLag(persistence) : null)
+			.add((session != SessionState.CONNECTED)
+					? "This instance is not connected to the cluster, and cannot rely on its locks" : null)
+			.add((outage != null) ? null : describeOnlyCopy(report, registry, persistence));
+		report.members().forEach((member) -> found.add(describeProblem(member, own)));
+		List<String> problems = Stream.concat(found.list().stream(), warnings.stream()).distinct().toList();
 		Verdict verdict = (outage != null) ? outage
 				: working(report, describeMargin(report, reserve, registry), problems);
 		DatabaseProblem database = databaseProblem(registry, persistence);
 		if (database != null && !report.hasDiverged()) {
 			verdict = withoutDatabase(database, outage, persistence);
-			problems = problems.stream().filter((problem) -> !problem.equals(database.error())).toList();
+			// The verdict has the error, which each instance and both stores repeat.
+			problems = problems.stream().filter((problem) -> !problem.contains(database.error())).toList();
 		}
 		return new ClusterVerdict((witness != null) ? witness.cluster() : null,
 				(witness != null) ? witness.leader() : null, (witness != null) ? witness.term() : 0, voters.size(),
@@ -216,7 +213,12 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 		if (problem == null) {
 			return (runs(member)) ? null : instance + " is " + status.state().name().toLowerCase(Locale.ROOT);
 		}
-		return (own != null && problem.equals(own.problem())) ? null : instance + ": " + problem;
+		if (own != null && problem.equals(own.problem())) {
+			return null;
+		}
+		Problems named = new Problems();
+		new Problems().add(problem).list().forEach((each) -> named.add(instance + ": " + each));
+		return named.text();
 	}
 
 	private static boolean isFull(NodeStatus status) {
