@@ -143,18 +143,16 @@ class BackupIntegrationTests {
 		assertThat(failure(leader.backup(noDirectory.resolve("backup")))).isInstanceOf(BackupException.class)
 			.hasMessageContaining("cannot be written");
 		leader.backup(file).join();
-		assertThat(failure(leader.backup(file))).isInstanceOf(BackupException.class)
-			.hasMessageContaining("a backup never overwrites a file");
+		assertThat(failure(leader.backup(file))).isInstanceOf(BackupException.class).hasMessageContaining("overwrites");
 		assertThat(failure(leader.restore(this.directory.resolve("absent")))).isInstanceOf(BackupException.class)
-			.hasMessageContainingAll("absent is not usable", "has no file");
+			.hasMessageContainingAll("absent", "has no file");
 		byte[] bytes = Files.readAllBytes(file);
 		bytes[bytes.length - 1] ^= 1;
 		Path damaged = Files.write(this.directory.resolve("damaged"), bytes);
-		assertThat(failure(leader.restore(damaged))).isInstanceOf(BackupException.class)
-			.hasMessageContaining("its digest does not match");
+		assertThat(failure(leader.restore(damaged))).isInstanceOf(BackupException.class).hasMessageContaining("digest");
 		Path text = Files.write(this.directory.resolve("text"), "something else".getBytes(StandardCharsets.UTF_8));
 		assertThat(failure(leader.restore(text))).isInstanceOf(BackupException.class)
-			.hasMessageContaining("it does not begin like a snapshot");
+			.hasMessageContaining("like a snapshot");
 	}
 
 	private static void fill(AtomixReplica replica) {

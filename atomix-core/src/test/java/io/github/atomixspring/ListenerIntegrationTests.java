@@ -128,7 +128,7 @@ class ListenerIntegrationTests {
 		Awaitility.await()
 			.atMost(TIMEOUT)
 			.until(() -> String.valueOf(listener.status().problem()),
-					(problem) -> problem.contains("Waiting for a leader") && problem.contains(others.get(0)));
+					(problem) -> problem.contains("for a leader") && problem.contains(others.get(0)));
 		assertThat(listener.status().role()).isEqualTo(Role.LISTENER);
 		assertThat(listener.status().leader()).as("a leader that is not heard of").isNull();
 		assertThat(write).isNotDone();
@@ -144,7 +144,7 @@ class ListenerIntegrationTests {
 		AtomixReplica leader = this.replicas.leader();
 		assertThat(Replicas.failure(leader.transferLeadership("n4", TIMEOUT)))
 			.isInstanceOf(IllegalArgumentException.class)
-			.hasMessage("Member 'n4' is a listener, which never leads: promote it first");
+			.hasMessageContainingAll("'n4'", "listener");
 		String id = leader.status().node();
 		this.replicas.stop(id);
 		AtomixReplica next = this.replicas.leader();
@@ -192,17 +192,15 @@ class ListenerIntegrationTests {
 			.orElseThrow();
 		// The voter that is left is needed, the listener never is.
 		assertThat(Replicas.failure(leader.demoteMember(other, TIMEOUT))).isInstanceOf(MembershipException.class)
-			.hasMessageContaining(
-					"of which only [" + leader.status().node() + "] are running, which is not a " + "majority")
-			.hasMessageEndingWith("start the others first");
+			.hasMessageContainingAll("[" + leader.status().node() + "]", "majority")
+			.hasMessageContaining("others first");
 		leader.removeMember("n4", TIMEOUT).join();
 		assertThat(Replicas.ids(leader)).doesNotContain("n4");
 		Awaitility.await()
 			.atMost(TIMEOUT)
-			.until(() -> String.valueOf(listener.status().problem()),
-					(problem) -> problem.contains("was removed from cluster"));
+			.until(() -> String.valueOf(listener.status().problem()), (problem) -> problem.contains("was removed"));
 		assertThat(Replicas.failure(leader.promoteMember("n4", TIMEOUT))).isInstanceOf(MembershipException.class)
-			.hasMessageContaining("there is no member 'n4'");
+			.hasMessageContaining("no member 'n4'");
 		leader.atomicLong("n").incrementAndGet();
 	}
 

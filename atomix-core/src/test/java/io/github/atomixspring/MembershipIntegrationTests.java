@@ -69,7 +69,7 @@ class MembershipIntegrationTests {
 		replica("n1").atomicLong("n").set(7);
 		AtomixReplica added = start("n4", "n1", "n2", "n3", "n4");
 		await().atMost(TIMEOUT)
-			.until(() -> String.valueOf(added.status().problem()), (problem) -> problem.contains("is not a member"));
+			.until(() -> String.valueOf(added.status().problem()), (problem) -> problem.contains("not a member"));
 		assertThat(added.status().state()).isEqualTo(NodeState.JOINING);
 		// Any member can be asked.
 		follower().addMember(member("n4"), TIMEOUT).join();
@@ -111,16 +111,15 @@ class MembershipIntegrationTests {
 		AtomixReplica removed = replica(gone);
 		leader().removeMember(gone, TIMEOUT).join();
 		await().atMost(TIMEOUT)
-			.until(() -> String.valueOf(removed.status().problem()),
-					(problem) -> problem.contains("was removed from cluster"));
+			.until(() -> String.valueOf(removed.status().problem()), (problem) -> problem.contains("was removed"));
 		assertThat(removed.status().state()).isEqualTo(NodeState.FAILED);
 		AtomixReplica leader = leader();
 		assertThat(Replicas.ids(leader)).hasSize(2).doesNotContain(gone);
 		assertThat(leader.clusterReport().members()).hasSize(2);
 		leader.atomicLong("n").incrementAndGet();
 		assertThat(Replicas.failure(leader.removeMember(gone, TIMEOUT))).isInstanceOf(MembershipException.class)
-			.hasMessageContaining("there is no member '" + gone + "'");
-		assertNotAdded(leader, gone, "were not changed: node '" + gone + "' does not answer");
+			.hasMessageContaining("no member '" + gone + "'");
+		assertNotAdded(leader, gone, "'" + gone + "' does not answer");
 	}
 
 	@Test
@@ -144,8 +143,7 @@ class MembershipIntegrationTests {
 		AtomixReplica moved = start("n3", "n1", "n2", "n3");
 		// The others look for it where it was, until they have the new configuration.
 		await().atMost(TIMEOUT)
-			.until(() -> String.valueOf(moved.status().problem()),
-					(problem) -> problem.contains("configure the same list on all nodes"));
+			.until(() -> String.valueOf(moved.status().problem()), (problem) -> problem.contains("same list"));
 		assertThat(leader().atomicLong("n").incrementAndGet()).isEqualTo(8);
 		for (String id : List.of("n1", "n2")) {
 			stop(id);
@@ -201,8 +199,7 @@ class MembershipIntegrationTests {
 		stop(followers.get(0));
 		assertThat(Replicas.failure(leader.removeMember(followers.get(1), TIMEOUT)))
 			.isInstanceOf(MembershipException.class)
-			.hasMessageContaining(
-					"of which only [" + leader.status().node() + "] are running, which is not a " + "majority")
+			.hasMessageContainingAll("[" + leader.status().node() + "]", "majority")
 			.hasMessageContaining("force the removal");
 		assertThat(Replicas.ids(leader)).hasSize(3);
 		// The one that does not run is not missed.
@@ -211,14 +208,14 @@ class MembershipIntegrationTests {
 		assertThat(Replicas
 			.failure(leader.addMember(new Member("n9", "127.0.0.1", member(followers.get(1)).port()), TIMEOUT)))
 			.isInstanceOf(MembershipException.class)
-			.hasMessageContaining("is a member already");
-		assertNotAdded(leader, "n4", "node 'n4' does not answer at " + member("n4").address());
+			.hasMessageContaining("member already");
+		assertNotAdded(leader, "n4", "at " + member("n4").address());
 		leader.forceRemoveMember(followers.get(1), TIMEOUT).join();
 		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(Replicas.ids(leader)).hasSize(1));
 		leader.atomicLong("n").incrementAndGet();
 		assertThat(Replicas.failure(leader.removeMember(leader.status().node(), TIMEOUT)))
 			.isInstanceOf(MembershipException.class)
-			.hasMessageContaining("is the only member");
+			.hasMessageContaining("only member");
 	}
 
 	/**

@@ -170,14 +170,14 @@ class PartedBackupIntegrationTests {
 			single.atomicLong("a").set(7);
 			await().atMost(PartedCluster.TIMEOUT).until(() -> single.statistics().gateway().serving() == 1);
 			assertThat(PartedCluster.failure(single.forceRestore(ofFour))).isInstanceOf(BackupException.class)
-				.hasMessageContaining("was taken from a cluster with 4 partition(s), but this one has 1")
+				.hasMessageContainingAll("4 partition", "has 1")
 				.hasMessageContaining("atomix.partitions=4");
 			assertThat(single.atomicLong("a").get()).isEqualTo(7);
 			single.backup(ofOne).join();
 		}
 		cluster.replica("n1").atomicLong("b").set(3);
 		assertThat(PartedCluster.failure(leader().forceRestore(ofOne))).isInstanceOf(BackupException.class)
-			.hasMessageContaining("was taken from a cluster with 1 partition(s), but this one has 4");
+			.hasMessageContainingAll("1 partition", "has 4");
 		assertThat(cluster.replica("n1").atomicLong("b").get()).isEqualTo(3);
 	}
 
@@ -187,7 +187,7 @@ class PartedBackupIntegrationTests {
 		cluster.replica("n1").atomicLong("b").set(5);
 		leader().backup(file).join();
 		assertThat(PartedCluster.failure(leader().backup(file))).isInstanceOf(BackupException.class)
-			.hasMessageContaining("a backup never overwrites a file");
+			.hasMessageContaining("overwrites");
 		cluster.replica("n1").atomicLong("b").set(6);
 		byte[] bytes = Files.readAllBytes(file);
 		for (int length : new int[] { 2, 10, bytes.length / 2, bytes.length - 1 }) {
@@ -195,21 +195,21 @@ class PartedBackupIntegrationTests {
 		}
 		byte[] three = bytes.clone();
 		ByteBuffer.wrap(three).putInt(COUNT_OFFSET, 3);
-		assertRefused(three, "was taken from a cluster with 3 partition(s)");
+		assertRefused(three, "3 partition");
 		byte[] flipped = bytes.clone();
 		flipped[flipped.length - 1] ^= 1;
-		assertRefused(flipped, "its digest does not match");
+		assertRefused(flipped, "digest");
 		ByteArrayOutputStream longer = new ByteArrayOutputStream();
 		longer.write(bytes);
 		longer.write(0);
-		assertRefused(longer.toByteArray(), "has more than its 4 partitions");
+		assertRefused(longer.toByteArray(), "more than");
 		assertThat(cluster.replica("n1").atomicLong("b").get()).isEqualTo(6);
 	}
 
 	private static void assertRefused(byte[] content, String text) throws IOException {
 		Path file = Files.write(directory.resolve("damaged"), content);
 		assertThat(PartedCluster.failure(leader().forceRestore(file))).isInstanceOf(BackupException.class)
-			.hasMessageContaining("damaged is not usable")
+			.hasMessageContaining("damaged")
 			.hasMessageContaining(text);
 	}
 

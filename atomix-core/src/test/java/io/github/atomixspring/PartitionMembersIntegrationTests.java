@@ -121,8 +121,7 @@ class PartitionMembersIntegrationTests {
 			AtomixReplica removed = this.cluster.replica(gone);
 			this.cluster.replica("n3").removeMember(gone, PartedCluster.TIMEOUT).join();
 			await().atMost(PartedCluster.TIMEOUT)
-				.until(() -> String.valueOf(removed.status().problem()),
-						(problem) -> problem.contains("was removed from cluster"));
+				.until(() -> String.valueOf(removed.status().problem()), (problem) -> problem.contains("was removed"));
 			this.cluster.stop(gone);
 			this.cluster.increment((gone.equals("n1")) ? 3 : 4);
 		}

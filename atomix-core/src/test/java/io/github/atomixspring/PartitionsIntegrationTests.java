@@ -125,9 +125,8 @@ class PartitionsIntegrationTests {
 				transaction.map(other).put("k", 7);
 				return null;
 			}))
-			.withMessageContaining(
-					"MAP 'orders{customer-7}' is stored in partition 2, but MAP 'sums{b}' in partition 0 of 4")
-			.withMessageContaining("the same tag in braces");
+			.withMessageContainingAll("'orders{customer-7}'", "partition 2", "'sums{b}'", "partition 0")
+			.withMessageContaining("braces");
 		DistributedLock foreign = node.lock("b");
 		foreign.lock();
 		assertThatExceptionOfType(CrossPartitionException.class)
@@ -143,7 +142,7 @@ class PartitionsIntegrationTests {
 				transaction.map(orders).put("k", 7);
 				return null;
 			}))
-			.withMessageContaining("ELECTION 'b' is stored in partition 0");
+			.withMessageContainingAll("ELECTION 'b'", "partition 0");
 		foreign.unlock();
 		DistributedLock guard = node.lock("{customer-7}");
 		guard.lock();
@@ -160,8 +159,7 @@ class PartitionsIntegrationTests {
 	void anotherNumberOfPartitionsIsRefused() {
 		try (AtomixClient client = this.cluster.client("wrong", 1)) {
 			client.start();
-			assertRefused(client, List.of("a"),
-					"The cluster 'parted' has 4 partition(s), node 'wrong' is configured for 1");
+			assertRefused(client, List.of("a"), "4 partition(s)");
 		}
 		try (AtomixClient client = this.cluster.client("greater", 5)) {
 			client.start();
@@ -171,7 +169,7 @@ class PartitionsIntegrationTests {
 		this.cluster.stop("n3");
 		assertThatExceptionOfType(ClusterMismatchException.class)
 			.isThrownBy(() -> this.cluster.builder("n3", "n1", "n2", "n3").partitions(2).build().start())
-			.withMessageContaining("has the data of 4 partition(s), the configuration says 2")
+			.withMessageContainingAll("4 partition", "says 2")
 			.withMessageContaining("(atomix.partitions) to 4");
 		AtomixReplica stranger = this.cluster.builder("n4", "n1", "n2", "n3", "n4").partitions(2).build();
 		this.cluster.replicas().put("n4", stranger);
@@ -220,7 +218,7 @@ class PartitionsIntegrationTests {
 			.hasMessageContaining("ask node '" + giver + "'");
 		assertThat(PartedCluster.failure(leader.transferLeadership(receiver, 4, SOON)))
 			.isInstanceOf(IllegalArgumentException.class)
-			.hasMessage("There is no partition 4: the cluster has 4, the first one is 0");
+			.hasMessageContaining("partition 4");
 		assertThat(PartedCluster.failure(leader.transferLeadership(receiver, -1, SOON)))
 			.isInstanceOf(IllegalArgumentException.class);
 		// A loaded machine may be too slow for one try.

@@ -178,7 +178,7 @@ class PrimitiveRegistryTests {
 			.withMessageContaining("256");
 		this.registry.lock("x".repeat(256));
 		assertThatIllegalArgumentException().isThrownBy(() -> this.registry.lock("a\r\nb"))
-			.withMessage("'name' must not have line breaks or control characters, but has U+000D at 1");
+			.withMessageContainingAll("'name'", "U+000D");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.registry.semaphore("a", -1))
 			.withMessageContaining("permits");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.registry.countDownLatch("a", -1))

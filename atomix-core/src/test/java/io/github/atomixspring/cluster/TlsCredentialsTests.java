@@ -61,7 +61,7 @@ class TlsCredentialsTests {
 		keys.init(store, null);
 		assertThatExceptionOfType(ClusterConfigurationException.class)
 			.isThrownBy(() -> TlsCredentials.of(keys, this.authority.trust()))
-			.withMessageContaining("TLS needs a private key");
+			.withMessageContaining("private key");
 	}
 
 	@Test

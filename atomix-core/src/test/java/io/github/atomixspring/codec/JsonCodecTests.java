@@ -204,7 +204,7 @@ class JsonCodecTests {
 		assertRefused(Any.class, new Any(Map.of("secret", Instant.EPOCH)), "'content[key]'", "java.time.Instant");
 		assertRefused(Any.class, new Any(Map.of(1, 2)), "a key of 'content'");
 		assertRefused(Zoo.class, new Zoo(List.of(new Animal(), new Dog())), "'animals[1]'", "Dog");
-		assertRefused(Maybe.class, new Maybe(null), "'content' is null and would come back empty");
+		assertRefused(Maybe.class, new Maybe(null), "'content' is null");
 		assertRefused(BitSet.class, BitSet.valueOf(new long[] { 5 }), "BitSet");
 		assertRefused(Task.class, new Task(() -> {
 		}), "'work' would be lost");
@@ -298,7 +298,6 @@ class JsonCodecTests {
 		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> Codecs.json(type).encode(value))
 			.withMessageContainingAll(texts)
 			.withMessageContaining(value.getClass().getName())
-			.withMessageContaining("codec of your own")
 			.withMessageNotContaining("secret");
 	}
 

@@ -154,8 +154,7 @@ class LostStateTests {
 	void whatNoFormKeepsIsRefusedIfNoEarlierReleaseTookIt() {
 		record Order(ReleasedKeys.Shape shape, Counter counter) {
 		}
-		StoredValues.assertRefused(new Order(new ReleasedKeys.Square(1), new Counter(7)), "'counter.count'",
-				"would come back changed");
+		StoredValues.assertRefused(new Order(new ReleasedKeys.Square(1), new Counter(7)), "'counter.count'", "changed");
 	}
 
 	@Test
@@ -266,7 +265,7 @@ class LostStateTests {
 				throw new IllegalStateException("secret");
 			}
 		}
-		StoredValues.assertRefused(new Report("a"), "'text' could not be written", "IllegalStateException");
+		StoredValues.assertRefused(new Report("a"), "'text'", "IllegalStateException");
 	}
 
 	record Booking(@JsonFormat(pattern = "yyyy-MM-dd HH:mm") @Nullable LocalDateTime start) {

@@ -102,7 +102,7 @@ class ValuePropertyTests {
 			}
 			catch (CodecException ex) {
 				refused++;
-				assertThat(ex).hasMessageContaining("cannot be encoded as JSON of");
+				assertThat(ex).hasMessageContaining("as JSON");
 				assertThat(cameBackEqual(shape.type(), value)).as("%s of %s: %s", value, shape.type(), ex.getMessage())
 					.isFalse();
 				continue;

@@ -468,7 +468,7 @@ class ElectionProxyTests {
 		CompletableFuture<Leadership> again = this.election.async().campaign("a");
 		node.release();
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> this.session.await(again))
-			.withMessageContaining("gone with its election");
+			.withMessageContaining("gone");
 		assertThat(this.other.leadership().candidates()).isEmpty();
 	}
 

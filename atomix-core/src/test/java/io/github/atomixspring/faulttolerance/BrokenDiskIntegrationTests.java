@@ -299,7 +299,7 @@ class BrokenDiskIntegrationTests {
 		assertThatExceptionOfType(StorageException.class).isThrownBy(() -> cluster.start("n1"))
 			.withMessageContaining(disk.directory().toString())
 			.withMessageContaining("Read-only file system")
-			.withMessageContaining("this user can write")
+			.withMessageContaining("can write")
 			.matches((failure) -> !failure.getMessage().contains("elete"));
 		assertThat(cluster.status("n1").state()).isEqualTo(NodeState.STOPPED);
 	}
@@ -322,7 +322,7 @@ class BrokenDiskIntegrationTests {
 			Awaitility.await()
 				.atMost(TestCluster.TIMEOUT)
 				.until(() -> cluster.status(victim).problem(),
-						(problem) -> String.valueOf(problem).contains("is on a disk that is read-only"));
+						(problem) -> String.valueOf(problem).contains("is read-only"));
 			assertThat(cluster.status(victim).state()).isEqualTo(NodeState.FAILED);
 			long between = write(session);
 			assertThat(between).isGreaterThan(before);

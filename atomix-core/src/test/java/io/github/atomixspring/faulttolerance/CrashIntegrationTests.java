@@ -124,9 +124,7 @@ class CrashIntegrationTests {
 		Process process = launch(this.members.get(0));
 		assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
 		assertThat(process.exitValue()).isEqualTo(1);
-		assertThat(log(this.members.get(0))).content()
-			.contains(mark + " is damaged")
-			.contains("Delete the whole directory");
+		assertThat(log(this.members.get(0))).content().contains(mark + " is damaged").contains("whole directory");
 	}
 
 	private void playAllOrders(Crash crash) throws Exception {

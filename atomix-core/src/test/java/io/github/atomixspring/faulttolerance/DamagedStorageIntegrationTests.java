@@ -274,7 +274,7 @@ class DamagedStorageIntegrationTests {
 	@Test
 	void aLogThatLostItsEndIsRefused() throws IOException {
 		Files.delete(last(segments()));
-		assertRefused(group(), "has lost the end of its Raft log");
+		assertRefused(group(), "lost the end");
 	}
 
 	@Test
@@ -282,7 +282,7 @@ class DamagedStorageIntegrationTests {
 		for (Path segment : segments()) {
 			Files.delete(segment);
 		}
-		assertRefused(group(), "has lost the end of its Raft log");
+		assertRefused(group(), "lost the end");
 	}
 
 	@Test
@@ -307,7 +307,7 @@ class DamagedStorageIntegrationTests {
 		for (Path snapshot : snapshots()) {
 			Files.delete(snapshot);
 		}
-		assertRefused(group().resolve("current"), "there is no snapshot", "the entries in between are missing");
+		assertRefused(group().resolve("current"), "no snapshot", "in between");
 	}
 
 	@Test
@@ -383,7 +383,7 @@ class DamagedStorageIntegrationTests {
 		Path received = group().resolve("tmp").resolve("snapshot-0f0e");
 		Files.createDirectories(received.getParent());
 		Files.move(group().resolve("sm"), received);
-		assertRefused(group().resolve("current"), "there is no snapshot");
+		assertRefused(group().resolve("current"), "no snapshot");
 		assertThat(received).isNotEmptyDirectory();
 	}
 

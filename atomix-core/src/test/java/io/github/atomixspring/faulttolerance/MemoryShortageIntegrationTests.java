@@ -101,7 +101,7 @@ class MemoryShortageIntegrationTests {
 				.untilAsserted(
 						() -> assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> write(client, false))
 							.withCauseInstanceOf(InsufficientMemoryException.class)
-							.withMessageContaining("rejects all writes except removals")
+							.withMessageContaining("except removals")
 							.withMessageContaining("'" + one + "'")
 							.withMessageContaining("'" + other + "'"));
 			assertThat(

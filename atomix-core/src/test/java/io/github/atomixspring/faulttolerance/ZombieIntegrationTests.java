@@ -86,7 +86,7 @@ class ZombieIntegrationTests {
 			load.awaitSuccesses(50);
 			String victim = nodes.cluster().awaitLeader();
 			TestMembers.division(nodes.cluster().member(victim)).close();
-			log.awaitFailure(victim, "The Raft division is CLOS");
+			log.awaitFailure(victim, "division is CLOS");
 			comesBack(nodes, load, victim);
 		}
 	}
@@ -98,7 +98,7 @@ class ZombieIntegrationTests {
 			load.awaitSuccesses(50);
 			String victim = nodes.cluster().awaitLeader();
 			EngineSeams.failNext(nodes.cluster().member(victim), new OutOfMemoryError("expected by the test"));
-			log.awaitFailure(victim, "could not be applied: java.lang.OutOfMemoryError: expected");
+			log.awaitFailure(victim, "java.lang.OutOfMemoryError: expected");
 			comesBack(nodes, load, victim);
 		}
 	}

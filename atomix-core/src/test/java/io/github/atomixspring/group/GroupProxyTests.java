@@ -499,7 +499,7 @@ class GroupProxyTests {
 		CompletableFuture<LocalGroupMember> joined = this.group.async().join("r");
 		node.release();
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> this.session.await(joined))
-			.withMessageContaining("gone with its group");
+			.withMessageContaining("gone");
 		assertThat(ids()).containsExactly("q");
 	}
 

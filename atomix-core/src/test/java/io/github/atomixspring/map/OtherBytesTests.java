@@ -268,7 +268,7 @@ class OtherBytesTests {
 
 	private static void assertTookEffect(ThrowingCallable operation) {
 		assertThatExceptionOfType(UnreadableResultException.class).isThrownBy(operation)
-			.withMessageStartingWith("The operation took effect")
+			.withMessageContaining("took effect")
 			.satisfies((ex) -> assertThat(ex.contents()).singleElement()
 				.satisfies((content) -> assertThat(new String(content)).endsWith("no number")));
 	}

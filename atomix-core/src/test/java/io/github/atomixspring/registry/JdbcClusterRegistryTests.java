@@ -202,7 +202,7 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 				.withMessageContaining("GRANT SELECT, INSERT, UPDATE ON " + this.table + " TO READER;");
 			this.connections = () -> DriverManager.getConnection(url, "READER", "wrong");
 			assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(this::read)
-				.withMessageContaining("Correct the user and password");
+				.withMessageContaining("password");
 		}
 	}
 

@@ -151,7 +151,7 @@ class KubernetesClusterRegistryTests extends ClusterRegistryContract {
 		this.server.handler = (exchange) -> FakeApiServer.refuse(exchange, status, reason);
 		assertThatExceptionOfType(RegistrySetupException.class)
 			.isThrownBy(() -> this.registry.compareAndSet("shop", null, "text"))
-			.withMessageContainingAll("Cannot create the Lease shop/atomix-shop", action);
+			.withMessageContainingAll("shop/atomix-shop", action);
 	}
 
 	@ParameterizedTest
@@ -168,7 +168,7 @@ class KubernetesClusterRegistryTests extends ClusterRegistryContract {
 	void leaseOfSomebodyElseIsRefused() {
 		prepareLease().putObject("spec").put("holderIdentity", "controller");
 		assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(() -> this.registry.read("shop"))
-			.withMessageContaining("is not that of a cluster");
+			.withMessageContaining("of a cluster");
 	}
 
 	@ParameterizedTest
@@ -242,7 +242,7 @@ class KubernetesClusterRegistryTests extends ClusterRegistryContract {
 		assertThat(ApiServer.addressIn(Map.of("KUBERNETES_SERVICE_HOST", "::1", "KUBERNETES_SERVICE_PORT", "6443")))
 			.hasToString("https://[::1]:6443");
 		assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(() -> ApiServer.addressIn(Map.of()))
-			.withMessageContaining("works in a pod");
+			.withMessageContaining("pod");
 	}
 
 	@Test

@@ -202,7 +202,7 @@ class FastReturnScenarioTests {
 		RegistryStatus status = voter.node.status();
 		voter.kill(false);
 		voter.disk.note(status.history(), status.epoch(), voter.process.wallMillis() + 2000, voter.process.nanoTime());
-		assertWaitsForTheLease(voter, "may be a copy");
+		assertWaitsForTheLease(voter, "a copy");
 		assertThat(voter.disk.isRemoved()).isFalse();
 	}
 

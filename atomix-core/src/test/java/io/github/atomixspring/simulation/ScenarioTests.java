@@ -87,7 +87,7 @@ class ScenarioTests extends AbstractScenarioTests {
 		List<ServerInstance> old = form(3);
 		ServerInstance spare = this.cluster.startServer();
 		this.world.network.blockConnections(old::contains, spare::equals, Duration.ofSeconds(35));
-		awaitProblem(spare, "has not reached it yet");
+		awaitProblem(spare, "not reached");
 		old.forEach(ServerInstance::stop);
 		assertRecoversWithoutLoss();
 		assertThat(this.cluster.backups).isEmpty();
@@ -126,7 +126,7 @@ class ScenarioTests extends AbstractScenarioTests {
 		ServerInstance newcomer = this.cluster.startServer();
 		long since = this.world.now();
 		await(() -> voters.get(0).workload.hasCompletedAllSince(since));
-		assertThat(newcomer.status.problem()).contains("cannot use the registry");
+		assertThat(newcomer.status.problem()).contains("cannot use");
 		assertThat(newcomer.status.state()).isEqualTo(NodeState.JOINING);
 	}
 
@@ -134,8 +134,8 @@ class ScenarioTests extends AbstractScenarioTests {
 	void aStartThatWaitsForTheLeaseCountsDownAndLogsOnce() {
 		form(1).get(0).kill(false);
 		ServerInstance next = this.cluster.startServer();
-		awaitProblem(next, "The lease ends in 20 s");
-		awaitProblem(next, "The lease ends in 1 s");
+		awaitProblem(next, "ends in 20 s");
+		awaitProblem(next, "ends in 1 s");
 		await(next::isReady);
 		assertThat(this.world.trace.lines()).filteredOn((line) -> line.contains("The lease ends in")).hasSize(1);
 		assertThat(this.world.trace.lines()).noneMatch((line) -> line.contains("The cluster is alive"));
@@ -150,7 +150,7 @@ class ScenarioTests extends AbstractScenarioTests {
 		assertThat(second.status.problem()).doesNotContain("The cluster is alive");
 		this.world.time.runFor(Duration.ofSeconds(11));
 		assertThat(this.world.trace.lines())
-			.anyMatch((line) -> line.contains("The cluster is alive, but this instance cannot reach it"));
+			.anyMatch((line) -> line.contains("The cluster is alive") && line.contains("cannot reach"));
 		first.kill(false);
 		awaitProblem(second, "The lease ends in");
 	}
@@ -159,7 +159,7 @@ class ScenarioTests extends AbstractScenarioTests {
 	void aFollowerThatCannotCallTheLeaderReportsNone() {
 		List<ServerInstance> nodes = form(3);
 		this.world.network.blockConnections(nodes.get(1)::equals, nodes.get(0)::equals, TIMEOUT);
-		awaitProblem(nodes.get(1), "There is no leader");
+		awaitProblem(nodes.get(1), "no leader");
 		assertThat(nodes.get(1).status.awaitsLeader()).isTrue();
 	}
 
@@ -189,8 +189,7 @@ class ScenarioTests extends AbstractScenarioTests {
 		assertRecoversWithoutLoss();
 		nodes.get(0).stop();
 		await(this.cluster.running::isEmpty);
-		assertThat(this.world.trace.lines()).anyMatch((line) -> line.contains("has written its state")
-				&& line.contains("[app-2] have not announced a shutdown"));
+		assertThat(this.world.trace.lines()).anyMatch((line) -> line.contains("its state") && line.contains("[app-2]"));
 	}
 
 	@Test

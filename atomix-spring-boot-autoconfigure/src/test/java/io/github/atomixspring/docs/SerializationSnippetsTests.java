@@ -98,7 +98,7 @@ class SerializationSnippetsTests {
 	void associationThatIsNotLoadedIsRefusedWithItsProperty() {
 		Item item = database.callInTransaction((entities) -> entities.find(Item.class, 1L));
 		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> this.items.encode(item))
-			.withMessageContainingAll("'shop' is a lazy association", "fetch join");
+			.withMessageContainingAll("'shop'", "lazy", "fetch join");
 	}
 
 	@Test

@@ -75,10 +75,8 @@ class AheadOfTimeIntegrationTests {
 		try (SampleCluster cluster = SampleCluster.processedAheadOfTime(this.root, "localhost", LOG_START)) {
 			SampleProcess client = cluster.startClient();
 			assertThat(client.awaitExit()).isOne();
-			assertThat(client.output())
-				.contains("'atomix.mode' is 'client': the application was AOT-processed with 'replica'")
-				.contains("Run the AOT processing with atomix.mode=client, or start the application without "
-						+ "spring.aot.enabled");
+			assertThat(client.output()).contains("'atomix.mode' is 'client'", "with 'replica'")
+				.contains("atomix.mode=client", "spring.aot.enabled");
 		}
 	}
 

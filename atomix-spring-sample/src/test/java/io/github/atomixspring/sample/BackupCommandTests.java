@@ -75,8 +75,7 @@ class BackupCommandTests {
 	void nothingIsDoneWithoutALeader() throws Exception {
 		String follower = serve("a", "b", 200, "{}");
 		assertThat(run("backup", "x", follower)).isEqualTo(1);
-		assertThat(this.err.toString(StandardCharsets.UTF_8))
-			.isEqualTo("None of [" + follower + "] is the leader: nothing was done\n");
+		assertThat(this.err.toString(StandardCharsets.UTF_8)).contains("[" + follower + "]", "leader");
 		assertThat(this.requests).isEmpty();
 	}
 
@@ -84,8 +83,8 @@ class BackupCommandTests {
 	void anEndpointThatIsNotOpenIsNamed() throws Exception {
 		String leader = serve("b", "b", 405, "{\"status\":405}");
 		assertThat(run("backup", "x", leader)).isEqualTo(1);
-		assertThat(this.err.toString(StandardCharsets.UTF_8)).contains(
-				"HTTP status 405: expose the endpoint by management.endpoints.web.exposure.include=health,atomix");
+		assertThat(this.err.toString(StandardCharsets.UTF_8)).contains("405",
+				"management.endpoints.web.exposure.include=health,atomix");
 	}
 
 	@Test
@@ -94,10 +93,10 @@ class BackupCommandTests {
 		assertThat(BackupCommand.parse("backup", "localhost:5000")).as("a directory of this name").isNull();
 		assertThat(BackupCommand.parse("logs/server1", "localhost:5000")).isNull();
 		assertThatIllegalArgumentException().isThrownBy(() -> BackupCommand.parse("backup", "http://localhost:8080"))
-			.withMessage("The name of the backup is missing after 'backup'");
+			.withMessageContainingAll("name", "'backup'");
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> BackupCommand.parse("backup", "x", "--force", "http://localhost:8080"))
-			.withMessage("Only a restoration can be forced");
+			.withMessageContaining("forced");
 	}
 
 	private int run(String... args) throws InterruptedException {

@@ -192,9 +192,9 @@ class SingleMemberIntegrationTests {
 			String taken = "127.0.0.1:" + socket.getLocalPort();
 			Map<SampleProcess, List<String>> expected = new LinkedHashMap<>();
 			expected.put(start("damaged", "--server.port=0", "--atomix.storage.directory=" + damaged),
-					List.of(damaged.toString(), "damaged", "Delete the whole directory"));
+					List.of(damaged.toString(), "damaged", "whole directory"));
 			expected.put(start("taken", "--server.port=0", "--atomix.node.address=" + taken),
-					List.of(taken, "the port is already in use", "atomix.node.address"));
+					List.of(taken, "in use", "atomix.node.address"));
 			expected.put(start("exposed", "--server.port=0", "--atomix.node.bind-host=0.0.0.0"),
 					List.of("would listen on '0.0.0.0'", "atomix.security.insecure=true"));
 			expected.forEach(SingleMemberIntegrationTests::assertFails);

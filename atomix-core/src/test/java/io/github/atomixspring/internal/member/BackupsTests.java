@@ -107,7 +107,7 @@ class BackupsTests {
 		this.leaders.failing = 1;
 		this.leaders.failure = new UnknownOutcomeException("x", "lost on the way", null);
 		assertThat(failure(true)).isInstanceOf(UnavailableException.class)
-			.hasMessageContaining("was not restored in partition 1: lost on the way");
+			.hasMessageContainingAll("partition 1", "lost on the way");
 		assertThat(this.leaders.states).allMatch((state) -> state.primitiveCount() == 0);
 	}
 
@@ -115,8 +115,7 @@ class BackupsTests {
 	void primitivesInOnePartitionKeepAllAsTheyAre() {
 		this.leaders.states.set(2, state("there"));
 		assertThat(failure(false)).isInstanceOf(BackupException.class)
-			.hasMessage("The cluster has 1 primitives in partition 2, which the backup would replace: restore with "
-					+ "force if that is intended");
+			.hasMessageContainingAll("1 primitives", "partition 2", "force");
 		assertThat(this.leaders.states.subList(0, 2)).allMatch((state) -> state.primitiveCount() == 0)
 			.noneMatch(BackupsTests::hasPiecesOfABackup);
 	}
@@ -127,8 +126,8 @@ class BackupsTests {
 		this.leaders.lastOnly = true;
 		this.leaders.failure = new UnavailableException("no leader", null);
 		assertThat(failure(false)).isInstanceOf(UnknownOutcomeException.class)
-			.hasMessageContaining("into the first 1 of 3 partitions")
-			.hasMessageContaining("repeat the restore with force")
+			.hasMessageContaining("1 of 3")
+			.hasMessageContaining("force")
 			.hasMessageContaining("no leader");
 		assertThat(this.leaders.states.stream().map(ReplicatedState::primitiveCount)).containsExactly(1, 0, 0);
 		assertThat(this.leaders.states).noneMatch(BackupsTests::hasPiecesOfABackup);

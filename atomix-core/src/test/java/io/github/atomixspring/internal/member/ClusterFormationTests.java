@@ -112,7 +112,7 @@ class ClusterFormationTests {
 		boolean elsewhere = kinds.contains(Answer.FORMED_ELSEWHERE);
 		if (here && elsewhere) {
 			assertThat(decision).isInstanceOfSatisfying(ClusterFormation.Wait.class,
-					(wait) -> assertThat(wait.problem()).contains("different clusters of the same name"));
+					(wait) -> assertThat(wait.problem()).contains("different clusters"));
 		}
 		else if (kinds.contains(Answer.FORMED_WITH_ME)) {
 			assertThat(decision).isInstanceOfSatisfying(ClusterFormation.Adopt.class,

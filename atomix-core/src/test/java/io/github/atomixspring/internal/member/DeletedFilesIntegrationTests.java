@@ -57,7 +57,7 @@ class DeletedFilesIntegrationTests {
 			Awaitility.await()
 				.atMost(TestCluster.TIMEOUT)
 				.untilAsserted(() -> assertThat(cluster.status(id).problem()).contains(log.getParent().toString(),
-						"was deleted, starting at entry 0", "take a backup"));
+						"deleted", "entry 0", "take a backup"));
 		}
 	}
 

@@ -58,8 +58,8 @@ class OldCopyIntegrationTests {
 			cluster.wipe("n1");
 			copy(this.copies, cluster.directory("n1"));
 			assertThatExceptionOfType(StorageException.class).isThrownBy(() -> cluster.start("n1"))
-				.withMessageContaining(cluster.directory("n1") + " is an outdated copy")
-				.withMessageContaining("only while a majority of the members is running without this one");
+				.withMessageContainingAll(cluster.directory("n1").toString(), "outdated")
+				.withMessageContaining("majority");
 			cluster.wipe("n1");
 			cluster.start("n1");
 			ClusterFormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a", "b"));

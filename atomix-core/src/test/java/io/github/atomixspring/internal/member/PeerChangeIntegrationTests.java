@@ -110,7 +110,7 @@ class PeerChangeIntegrationTests {
 		try {
 			assertThatThrownBy(() -> this.cluster.member(leader).addMember(this.added, SOON).join())
 				.hasCauseInstanceOf(UnavailableException.class)
-				.hasMessageContaining("node 'n4' stopped answering while it was added");
+				.hasMessageContainingAll("'n4'", "stopped answering");
 		}
 		finally {
 			busy.set(false);

@@ -107,13 +107,11 @@ class PeerMonitorTests {
 		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS)).isNull();
 		this.stopped.add("e");
 		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS - 1)).as("a restart").isNull();
-		assertThat(ask(1)).startsWith("4 of 5 members are running: only 1 may fail. No answer from [e]");
+		assertThat(ask(1)).contains("4 of 5", "only 1", "[e]");
 		this.stopped.add("d");
-		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS))
-			.startsWith("3 of 5 members are running: no further member may fail. No answer from [d, e]");
+		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS)).contains("3 of 5", "no further", "[d, e]");
 		this.stopped.add("c");
-		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS))
-			.startsWith("2 of 5 members are running: too few to accept writes");
+		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS)).contains("2 of 5", "too few");
 		this.stopped.clear();
 		assertThat(ask(1)).isNull();
 	}

@@ -91,7 +91,7 @@ class ReplacementIntegrationTests {
 			cluster.wipe(follower);
 			copy(copy, cluster.directory(follower));
 			assertThat(refusal(cluster, follower)).hasMessageContaining("was replaced")
-				.hasMessageContaining("delete the whole directory");
+				.hasMessageContaining("whole directory");
 		}
 	}
 
@@ -162,8 +162,8 @@ class ReplacementIntegrationTests {
 			cluster.awaitState("n2", NodeState.JOINING);
 			Awaitility.await()
 				.atMost(TestCluster.TIMEOUT)
-				.until(() -> cluster.status("n1").problem(), (problem) -> problem != null
-						&& problem.contains("a majority of the members with data must run"));
+				.until(() -> cluster.status("n1").problem(),
+						(problem) -> problem != null && problem.contains("members with data"));
 			Awaitility.await()
 				.during(Duration.ofSeconds(3))
 				.atMost(TestCluster.TIMEOUT)
@@ -189,9 +189,8 @@ class ReplacementIntegrationTests {
 				member.start();
 				Awaitility.await()
 					.atMost(TestCluster.TIMEOUT)
-					.until(() -> member.status().problem(),
-							(problem) -> problem != null && problem.contains("belongs to a member of cluster 'test'")
-									&& problem.contains("'other'"));
+					.until(() -> member.status().problem(), (problem) -> problem != null
+							&& problem.contains("cluster 'test'") && problem.contains("'other'"));
 				assertThat(member.status().state()).isEqualTo(NodeState.FORMING);
 				assertThat(member.status().clusterId()).isNull();
 			}

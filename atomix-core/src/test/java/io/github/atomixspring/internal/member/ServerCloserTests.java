@@ -39,8 +39,7 @@ class ServerCloserTests {
 			closing.close(closed::join);
 			Awaitility.await().until(() -> closed.getNumberOfDependents() > 0);
 			assertThat(closing.problem(Duration.ofHours(1))).isNull();
-			assertThat(closing.problem(Duration.ZERO)).contains("does not finish closing")
-				.isEqualTo(closing.problem(Duration.ZERO));
+			assertThat(closing.problem(Duration.ZERO)).contains("closing").isEqualTo(closing.problem(Duration.ZERO));
 			assertThat(log.lines()).filteredOn((line) -> line.contains("Node 'stuck'"))
 				.singleElement()
 				.asString()

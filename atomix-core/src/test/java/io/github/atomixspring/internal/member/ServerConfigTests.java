@@ -55,7 +55,7 @@ class ServerConfigTests {
 	void anUnknownNodeIsNamedWithTheMembers() {
 		assertThatExceptionOfType(ClusterConfigurationException.class)
 			.isThrownBy(() -> TestConfig.of("c", "n4", MEMBERS, DIRECTORY).build())
-			.withMessageContaining("'n4' is not among the members [n1, n2, n3]");
+			.withMessageContainingAll("'n4'", "[n1, n2, n3]");
 	}
 
 	@Test
@@ -63,11 +63,11 @@ class ServerConfigTests {
 		List<Member> ids = List.of(MEMBERS.get(0), new Member("n1", "127.0.0.1", 5002));
 		assertThatExceptionOfType(ClusterConfigurationException.class)
 			.isThrownBy(() -> TestConfig.of("c", "n1", ids, DIRECTORY).build())
-			.withMessageContaining("member 2 has the id 'n1'");
+			.withMessageContainingAll("member 2", "id 'n1'");
 		List<Member> addresses = List.of(MEMBERS.get(0), new Member("n2", "127.0.0.1", 5001));
 		assertThatExceptionOfType(ClusterConfigurationException.class)
 			.isThrownBy(() -> TestConfig.of("c", "n1", addresses, DIRECTORY).build())
-			.withMessageContaining("'n1' and 'n2' have the same address 127.0.0.1:5001");
+			.withMessageContainingAll("'n1'", "'n2'", "127.0.0.1:5001");
 	}
 
 	@ParameterizedTest
@@ -83,7 +83,7 @@ class ServerConfigTests {
 	void aSessionMustOutliveAnElection() {
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(
 				() -> TestConfig.from(this.config).withTimeouts(Duration.ofSeconds(3), Duration.ofSeconds(2)).build())
-			.withMessageContaining("at most half of the session timeout");
+			.withMessageContaining("session timeout");
 	}
 
 	@ParameterizedTest

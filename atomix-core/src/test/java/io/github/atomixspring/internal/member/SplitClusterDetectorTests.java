@@ -72,7 +72,7 @@ class SplitClusterDetectorTests {
 		hear("b", "own", "own", THREE);
 		assertThat(this.claims.contradiction()).isNull();
 		hear("b", "other", "own", THREE);
-		assertThat(this.claims.contradiction()).contains("Nodes [b]", "delete its directory data");
+		assertThat(this.claims.contradiction()).contains("Nodes [b]", "directory data");
 	}
 
 	@Test

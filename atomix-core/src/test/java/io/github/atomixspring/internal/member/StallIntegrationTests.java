@@ -74,8 +74,7 @@ class StallIntegrationTests {
 				stopped.set(true);
 				load.join();
 			}
-			assertThat(log.lines())
-				.anyMatch((line) -> line.contains("Node '" + slow + "' hands the leadership over to"));
+			assertThat(log.lines()).anyMatch((line) -> line.contains("'" + slow + "' hands"));
 		}
 	}
 
@@ -141,7 +140,7 @@ class StallIntegrationTests {
 				}
 			}, "unanswered");
 			unanswered.start();
-			log.awaitFailure("n1", "writes the Raft log has ended");
+			log.awaitFailure("n1", "has ended");
 			cluster.awaitState("n1", NodeState.RUNNING);
 			ClusterFormationIntegrationTests.submit(cluster, "n1", "c");
 			ClusterFormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a", "b", "c"));
@@ -167,7 +166,7 @@ class StallIntegrationTests {
 				}
 			}, "unanswered");
 			unanswered.start();
-			log.awaitFailure(leader, "they acknowledge no entries");
+			log.awaitFailure(leader, "no entries");
 			List<String> others = others(cluster, leader);
 			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(others), "b");
 			ClusterFormationIntegrationTests.awaitTexts(cluster, leader, List.of("a", "b"));
@@ -188,8 +187,7 @@ class StallIntegrationTests {
 			cluster.kill(leader);
 			Awaitility.await()
 				.atMost(TestCluster.TIMEOUT)
-				.until(log::lines, (lines) -> lines.stream()
-					.anyMatch((line) -> line.contains("Its leader election has failed and is not retried")));
+				.until(log::lines, (lines) -> lines.stream().anyMatch((line) -> line.contains("election has failed")));
 			for (Path obstacle : obstacles) {
 				Files.delete(obstacle);
 			}

@@ -108,7 +108,7 @@ class SupervisionIntegrationTests {
 			cluster.awaitLeader();
 			ClusterFormationIntegrationTests.submit(cluster, "n1", "a");
 			TestMembers.division(cluster.member("n1")).close();
-			log.awaitFailure("n1", "The Raft division is CLOS");
+			log.awaitFailure("n1", "division is CLOS");
 			cluster.awaitState("n1", NodeState.RUNNING);
 			cluster.awaitLeader();
 			ClusterFormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a"));
@@ -126,7 +126,7 @@ class SupervisionIntegrationTests {
 			long term = cluster.status("n1").term();
 			Files.write(meta, new byte[0]);
 			division.close();
-			log.awaitFailure("n1", "The Raft division is CLOS");
+			log.awaitFailure("n1", "division is CLOS");
 			cluster.awaitState("n1", NodeState.RUNNING);
 			cluster.awaitLeader();
 			assertThat(cluster.status("n1").term()).isGreaterThan(term);
@@ -140,7 +140,7 @@ class SupervisionIntegrationTests {
 			cluster.awaitLeader();
 			ClusterFormationIntegrationTests.submit(cluster, "n1", "a");
 			TestMembers.division(cluster.member("n1")).getRaftServer().close();
-			log.awaitFailure("n1", "The Raft server is CLOS");
+			log.awaitFailure("n1", "server is CLOS");
 			cluster.awaitState("n1", NodeState.RUNNING);
 			cluster.awaitLeader();
 			ClusterFormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a"));
@@ -207,8 +207,8 @@ class SupervisionIntegrationTests {
 					.contains("java.lang.OutOfMemoryError: unable to create native thread"));
 			assertThat(cluster.status("n1").state()).isEqualTo(NodeState.FAILED);
 			// It waits longer each time, and is not rebuilt with each look at it.
-			assertThat(log.lines()).anyMatch((line) -> line.contains("cannot be restarted and will try again in")
-					&& line.contains("unable to create native thread"));
+			assertThat(log.lines()).anyMatch(
+					(line) -> line.contains("cannot be restarted") && line.contains("unable to create native thread"));
 			engine.errorOnServe = null;
 			cluster.awaitState("n1", NodeState.RUNNING);
 			cluster.awaitLeader();

@@ -76,7 +76,7 @@ class SupervisorTests {
 		// The starts fail after 1, 3 and 7 seconds, and the next one is due after 15.
 		this.time.runFor(Duration.ofSeconds(14));
 		assertThat(this.member.events).filteredOn("start"::equals).hasSize(4);
-		assertThat(this.member.problem).contains("has no free space left on its disk");
+		assertThat(this.member.problem).contains("free space");
 		this.member.startFailure = null;
 		this.time.runFor(Duration.ofSeconds(2));
 		assertThat(this.member.state).isEqualTo(NodeState.RUNNING);

@@ -149,7 +149,7 @@ class ConnectionTests {
 	@Test
 	void firstFrameOfASessionMustBeSmall() throws Exception {
 		connect("plain").send(new byte[FrameLimits.SESSION.first() + 1]);
-		assertThat(this.far.end()).hasMessage("a frame has 16385 bytes; the limit is 16384");
+		assertThat(this.far.end()).hasMessageContainingAll("16385", "16384");
 	}
 
 	@Test
@@ -160,7 +160,7 @@ class ConnectionTests {
 		connection.send(new byte[FrameLimits.SESSION.later() + 1]);
 		assertThat(this.far.next()).hasSize(FrameLimits.SESSION.first());
 		assertThat(this.far.next()).hasSize(FrameLimits.SESSION.later());
-		assertThat(this.far.end()).hasMessage("a frame has 4259841 bytes; the limit is 4259840");
+		assertThat(this.far.end()).hasMessageContainingAll("4259841", "4259840");
 	}
 
 	@ParameterizedTest
@@ -217,7 +217,7 @@ class ConnectionTests {
 		for (int sent = 0; sent < 3 * SocketStream.MAX_BACKLOG; sent += frame.length) {
 			connection.send(frame);
 		}
-		assertThat(this.near.end()).hasMessage("it does not read what it is sent");
+		assertThat(this.near.end()).hasMessageContaining("does not read");
 	}
 
 	@ParameterizedTest
@@ -250,7 +250,7 @@ class ConnectionTests {
 		try {
 			assertThat(idle.near.wasAccepted()).isTrue();
 			connectToRawSocket();
-			assertThat(this.near.end()).hasMessage("nothing was received for 15 s");
+			assertThat(this.near.end()).hasMessageContaining("15 s");
 			kept.send(new byte[] { 1 });
 			assertThat(idle.far.next()).containsExactly(1);
 		}

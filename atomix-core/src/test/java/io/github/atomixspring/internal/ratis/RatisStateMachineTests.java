@@ -135,7 +135,7 @@ class RatisStateMachineTests {
 	void failureIsToldWithItsCause() {
 		assertThat(this.failures).singleElement()
 			.asString()
-			.contains("(t:1, i:2) could not be applied: java.lang.OutOfMemoryError: Java heap space");
+			.contains("(t:1, i:2)", "java.lang.OutOfMemoryError: Java heap space");
 	}
 
 	@Test

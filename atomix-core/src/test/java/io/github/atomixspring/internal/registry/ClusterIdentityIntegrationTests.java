@@ -75,7 +75,7 @@ class ClusterIdentityIntegrationTests {
 		this.staging.registry.entry = this.production.registry.entry;
 		AtomixClient client = this.staging.client(Duration.ofSeconds(1));
 		Fleet.eventually(() -> assertThatThrownBy(() -> client.atomicLong("price").set(0))
-			.hasMessageContainingAll("Member 'prod'", "a copy of the registry"));
+			.hasMessageContainingAll("Member 'prod'", "a copy"));
 		AtomixReplica copy = this.staging.start("stage");
 		copy.atomicLong("price").set(1);
 		assertThat(original.atomicLong("price").get()).isEqualTo(3);

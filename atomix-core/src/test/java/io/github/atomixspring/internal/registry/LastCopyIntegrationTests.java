@@ -145,7 +145,7 @@ class LastCopyIntegrationTests {
 		Files.createFile(this.backups.resolveSibling("atomix-backups-" + Files.getOwner(this.backups).getName()));
 		AtomixReplica voter = formWithStock("ea").get(0);
 		AtomixReplica empty = replaceByEmptyNode(voter);
-		Fleet.eventually(() -> assertThat(voter.status().problem()).contains("cannot write its former state"));
+		Fleet.eventually(() -> assertThat(voter.status().problem()).contains("former state"));
 		// The state is no longer in memory, so this backup comes from the log.
 		Files.delete(this.backups);
 		voter.stop();
@@ -188,7 +188,7 @@ class LastCopyIntegrationTests {
 		AtomixReplica voter = formWithStock("ea").get(0);
 		this.fleet.firewall.block("ea", "eb");
 		AtomixReplica spare = this.fleet.start("eb");
-		Fleet.eventually(() -> assertThat(spare.status().problem()).contains("has not reached it yet"));
+		Fleet.eventually(() -> assertThat(spare.status().problem()).contains("not reached"));
 		voter.stop();
 		assertThat(onlyBackup()).isNotEmptyFile();
 	}

@@ -39,7 +39,7 @@ class LeaderOutageTests {
 		this.outage.observe(leader("a@1", false), "1");
 		this.outage.observe(null, "1");
 		this.outage.observe(leader("b@1", true), "1");
-		assertThat(this.outage.problem()).contains("'a' cannot use the registry");
+		assertThat(this.outage.problem()).contains("'a'", "registry");
 		this.outage.observe(leader("b@1", true), "2");
 		assertThat(this.outage.problem()).isNull();
 	}

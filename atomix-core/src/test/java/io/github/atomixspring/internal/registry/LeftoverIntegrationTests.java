@@ -245,7 +245,7 @@ class LeftoverIntegrationTests {
 		NOTE_DELETED("as after an earlier release"), NOTE_INDEX_CHANGED("is damaged"), NOTE_CHANGED("is damaged"),
 		LAST_SEGMENT_DELETED("was committed"), LAST_SEGMENT_CUT("was committed"),
 		EARLIER_SEGMENT_DELETED("are missing"), EARLIER_SEGMENT_CHANGED("checksum"),
-		SNAPSHOT_CHANGED("the snapshot at"), SNAPSHOT_ONLY_IN_MEMORY("there is no snapshot"),
+		SNAPSHOT_CHANGED("the snapshot at"), SNAPSHOT_ONLY_IN_MEMORY("no snapshot"),
 		ALL_ENTRIES_DELETED("before the configuration"), TERM_DELETED("raft-meta is missing"),
 		OTHER_VOTER("has the voters [other@1]");
 

@@ -102,7 +102,7 @@ class PersistenceIntegrationTests {
 		assertThat(this.fleet.registry.entry.content()).contains("\"format\":2");
 		this.fleet.archive = null;
 		assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(() -> this.fleet.start("pb"))
-			.withMessageContaining("is persistent, but this instance has no archive");
+			.withMessageContaining("no archive");
 	}
 
 	private static DistributedMap<Integer, byte[]> files(AtomixReplica node) {

@@ -76,7 +76,7 @@ class PublishedKeysTests {
 			this.time.runFor(Duration.ofMillis(10));
 		}
 		UntrustedKeyException refusal = member.refusalOf(stranger);
-		assertThat(refusal).hasMessageContaining("its key is not among the member keys");
+		assertThat(refusal).hasMessageContaining("member keys");
 		assertThat(PeerProblem.isExpected(refusal, TlsMode.AUTOMATIC)).isFalse();
 		assertThat(member.registry.calls.get()).isLessThan(90);
 	}
@@ -195,7 +195,7 @@ class PublishedKeysTests {
 		node.registry.readFailure = null;
 		this.time.runFor(Duration.ofSeconds(5));
 		assertThat(node.keys.isReady()).isFalse();
-		assertThat(node.keys.problem()).contains("cannot publish the key of this member", MEMBER_KEYS);
+		assertThat(node.keys.problem()).contains("cannot publish", MEMBER_KEYS);
 		node.registry.writeFailure = null;
 		this.time.runFor(Duration.ofMillis(1100));
 		assertThat(listed()).containsExactly(node.fingerprint);
@@ -259,7 +259,7 @@ class PublishedKeysTests {
 		this.entries.put(MEMBER_KEYS, foreign);
 		assertThatException().isThrownBy(this::member)
 			.withCauseInstanceOf(RegistrySetupException.class)
-			.withMessageContaining("is not a list of keys");
+			.withMessageContaining("list of keys");
 		assertThat(this.entries).containsEntry(MEMBER_KEYS, foreign);
 	}
 

@@ -119,7 +119,7 @@ class RegistryProofTests {
 	@Test
 	void onlyMembersOfTheClusterInTheEntryAreAccepted() {
 		read(this.record, 5_000);
-		assertThat(this.proof.objection(welcome("group", 1000), true)).contains("has not yet seen");
+		assertThat(this.proof.objection(welcome("group", 1000), true)).contains("not yet seen");
 		read(this.record, 7_000);
 		assertThat(this.proof.objection(welcome("group", 1000), true)).isNull();
 		assertThat(this.proof.objection(welcome("staging", 2000), true)).contains("id staging", "id group");

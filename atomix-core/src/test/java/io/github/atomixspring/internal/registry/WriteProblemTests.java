@@ -85,7 +85,7 @@ class WriteProblemTests {
 		assertThat(write()).isCompletedWithValue(true);
 		assertThat(this.calls.problem()).isNull();
 		assertThat(this.log.lines()).filteredOn((line) -> line.contains("Node 'writer'"))
-			.satisfiesExactly((line) -> assertThat(line).contains("cannot use its registry", ReadOnlyRegistry.PROBLEM),
+			.satisfiesExactly((line) -> assertThat(line).contains("cannot use", ReadOnlyRegistry.PROBLEM),
 					(line) -> assertThat(line).contains("reaches its registry again"));
 	}
 

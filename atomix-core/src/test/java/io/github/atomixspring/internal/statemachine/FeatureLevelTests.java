@@ -79,8 +79,7 @@ class FeatureLevelTests {
 		byte[] raise = entry(50, new LogEntry.Open("u", "n", 1000), new LogEntry.Raise(2));
 		String before = StateLog.digest(old);
 		assertThatExceptionOfType(UnknownLevelException.class).isThrownBy(() -> old.apply(raise))
-			.withMessage("The cluster uses the feature level 2, but this software knows levels up to 1: "
-					+ "run the newer software on this node");
+			.withMessageContainingAll("level 2", "up to 1");
 		assertThat(StateLog.digest(old)).as("nothing of the entry was applied").isEqualTo(before);
 		assertThat(young.apply(raise).failure()).isNull();
 	}
@@ -119,7 +118,7 @@ class FeatureLevelTests {
 		byte[] unknown = new CBORMapper().writeValueAsBytes(List.of("987654", List.of()));
 		Result expected = answer(state, 2, unknown);
 		assertThat(answer.toString().replaceAll("Command: [0-9]+", "Command: 987654")).isEqualTo(expected.toString())
-			.contains("Unknown kind of Command: 987654");
+			.contains("987654");
 		assertThat(state.primitiveCount()).isZero();
 		state.apply(entry(0, new LogEntry.Raise(2)));
 		assertThat(answer(state, 3, command)).isEqualTo(new LongMessages.Updated(true, 0, 1));

@@ -80,7 +80,7 @@ class MemoryGuardTests {
 			.contains("remove data")
 			.contains("-Xmx");
 		assertThat(this.guard.status().hasRoom()).isFalse();
-		assertThat(this.guard.admission().reason()).contains("rejects all writes except removals").contains(shortage);
+		assertThat(this.guard.admission().reason()).contains("except removals").contains(shortage);
 	}
 
 	@Test

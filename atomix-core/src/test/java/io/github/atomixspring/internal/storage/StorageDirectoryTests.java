@@ -143,7 +143,7 @@ class StorageDirectoryTests {
 	void aLinkToNowhereIsRefused() throws IOException {
 		this.directory = Files.createSymbolicLink(this.root.resolve("link"), this.root.resolve("nowhere"));
 		assertThatExceptionOfType(StorageException.class).isThrownBy(this::open)
-			.withMessageContaining("is not a directory");
+			.withMessageContaining("not a directory");
 	}
 
 	@Test
@@ -255,7 +255,7 @@ class StorageDirectoryTests {
 		Files.createDirectories(this.directory.getParent());
 		Files.createFile(this.directory);
 		assertThatExceptionOfType(StorageException.class).isThrownBy(this::open)
-			.withMessageContaining("is not a directory")
+			.withMessageContaining("not a directory")
 			.satisfies((ex) -> assertThat(ex.path()).isEqualTo(this.directory));
 	}
 
@@ -276,7 +276,7 @@ class StorageDirectoryTests {
 		String[] parts = names.split(",");
 		assertThatExceptionOfType(ClusterMismatchException.class)
 			.isThrownBy(() -> StorageDirectory.open(this.directory, parts[0], parts[1], 1, UUID::randomUUID))
-			.withMessageContaining("belongs to cluster 'c', node 'n1', not to cluster '" + parts[0] + "'")
+			.withMessageContainingAll("cluster 'c'", "'n1'", "cluster '" + parts[0] + "'")
 			.satisfies((ex) -> assertThat(ex.directory()).isEqualTo(this.directory));
 		open().close();
 	}
@@ -306,7 +306,7 @@ class StorageDirectoryTests {
 	void aLogWithoutMetadataIsRefused() throws IOException {
 		Files.createDirectories(this.directory.resolve("raft").resolve(CLUSTER_ID));
 		assertThatExceptionOfType(StorageException.class).isThrownBy(this::open)
-			.withMessageContaining("has a Raft log but no atomix.json");
+			.withMessageContaining("no atomix.json");
 	}
 
 }

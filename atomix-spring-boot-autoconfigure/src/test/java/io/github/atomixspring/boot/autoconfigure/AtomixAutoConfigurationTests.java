@@ -183,12 +183,12 @@ class AtomixAutoConfigurationTests {
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
 				AtomixReplica replica = context.getBean(AtomixReplica.class);
-				String text = "Waiting for members: reachable [n1], missing [n2]";
 				await().atMost(TIMEOUT)
-					.untilAsserted(() -> assertThat(replica.status().problem()).isNotNull().startsWith(text));
+					.untilAsserted(() -> assertThat(replica.status().problem()).contains("for members",
+							"reachable [n1]", "missing [n2]"));
 				await().atMost(TIMEOUT)
-					.untilAsserted(() -> assertThat(output).contains("'n1' is waiting for the other instances")
-						.contains("has 2 members and tolerates the failure of 0"));
+					.untilAsserted(
+							() -> assertThat(output).contains("'n1' is waiting").contains("2 members", "failure of 0"));
 			});
 		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NodeThreads.of("n1")).isEmpty());
 	}

@@ -151,8 +151,7 @@ class AtomixTlsTests {
 			counts().accept(context);
 			client().withPropertyValues("atomix.ssl.bundle=client").run(counts()::accept);
 			client().withPropertyValues("atomix.ssl.bundle=client", "atomix.ssl.enabled=false", IMPATIENT)
-				.run((plain) -> assertUnavailable(plain,
-						"it closed the connection: it was just stopped, or it uses TLS and this node does not"));
+				.run((plain) -> assertUnavailable(plain, "it uses TLS"));
 		});
 	}
 
@@ -165,7 +164,7 @@ class AtomixTlsTests {
 			.run((context) -> {
 				counts().accept(context);
 				client().withPropertyValues("atomix.ssl.bundle=client", IMPATIENT)
-					.run((other) -> assertUnavailable(other, "'CN=app' [app.example] is not that of a client"));
+					.run((other) -> assertUnavailable(other, "'CN=app' [app.example]"));
 			});
 	}
 
@@ -175,16 +174,16 @@ class AtomixTlsTests {
 		replica().withPropertyValues("atomix.ssl.bundle=member").run((context) -> {
 			counts().accept(context);
 			client().withPropertyValues("atomix.ssl.bundle=client", IMPATIENT).run((other) -> {
-				assertUnavailable(other, "its certificate is not signed by a CA that this node trusts");
+				assertUnavailable(other, "not signed");
 				this.bundles.updateBundle("client", TestKeyStores.bundle(null, trust));
-				assertThat(output).contains("SSL bundle 'client' was replaced by one that cannot be used")
-					.contains("the node keeps TlsCredentials of [CN=app]");
+				assertThat(output).contains("'client' was replaced", "cannot be used")
+					.contains("keeps TlsCredentials of [CN=app]");
 				this.bundles.updateBundle("client", TestKeyStores.bundle(clientKey, trust));
 				// It connects when it tries again, which may take longer than a call.
 				await().atMost(TIMEOUT)
 					.ignoreExceptionsInstanceOf(AtomixException.class)
 					.untilAsserted(() -> counts().accept(other));
-				assertThat(output).contains("SSL bundle 'client' was replaced: new connections");
+				assertThat(output).contains("'client' was replaced:");
 			});
 		});
 		assertThat(output).doesNotContain(TestKeyStores.PASSWORD);
@@ -223,16 +222,16 @@ class AtomixTlsTests {
 
 	@Test
 	void aBundleThatCannotBeUsedFailsTheStart() {
-		assertFails("member2").contains("there is no such SSL bundle among [member");
+		assertFails("member2").contains("[member");
 		this.bundles.registerBundle("no-key", TestKeyStores.bundle(null, trust));
-		assertFails("no-key").contains("TLS needs a private key with a certificate");
+		assertFails("no-key").contains("private key");
 		this.bundles.registerBundle("no-trust", TestKeyStores.bundle(memberKey, null));
-		assertFails("no-trust").contains("it has no trust store");
+		assertFails("no-trust").contains("trust store");
 		this.bundles.registerBundle("client", TestKeyStores.bundle(clientKey, trust));
 		replica().withPropertyValues("atomix.ssl.bundle=client")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
-				.hasMessageContaining("'CN=app' [app.example]] of member 'n1' is not valid for '127.0.0.1'"));
+				.hasMessageContainingAll("'CN=app' [app.example]", "'n1'", "'127.0.0.1'"));
 		replica().withPropertyValues("atomix.ssl.enabled=true")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()

@@ -128,8 +128,8 @@ class BeanCodecsTests {
 			.withUserConfiguration(Drawings.class, ShapeListener.class)
 			.run((context) -> assertThat(context).hasNotFailed());
 		for (String place : List.of("atomix.maps.declared.value-type", "Drawings", "ShapeListener")) {
-			assertThat(output.toString().lines()).anySatisfy((line) -> assertThat(line).contains("ERROR", place,
-					Shape.class.getName(), "make that type sealed"));
+			assertThat(output.toString().lines())
+				.anySatisfy((line) -> assertThat(line).contains("ERROR", place, Shape.class.getName(), "sealed"));
 		}
 	}
 

@@ -132,8 +132,7 @@ class DeclaredPrimitivesTests {
 	void failsWhenBeanNameIsTaken() {
 		this.node.contextRunner()
 			.withPropertyValues("atomix.locks.atomix=")
-			.run((context) -> assertThat(context).getFailure()
-				.hasMessageContaining("a bean with the name 'atomix' already exists"));
+			.run((context) -> assertThat(context).getFailure().hasMessageContainingAll("'atomix'", "already exists"));
 	}
 
 	record Generic(DistributedMap<String, List<Integer>> anyName, DistributedValue<Map<String, List<Long>>> table) {

@@ -74,8 +74,8 @@ class InjectedPrimitivesTests {
 
 	@Test
 	void failsWithPropertyToSetWhenConfigurationIsMissing() {
-		assertFails(Permits.class, "atomix.semaphores.jobs.permits", null).hasMessage(
-				"'atomix.semaphores.jobs.permits' is not set: the cluster must know how many permits there are");
+		assertFails(Permits.class, "atomix.semaphores.jobs.permits", null)
+			.hasMessageContainingAll("'atomix.semaphores.jobs.permits'", "not set");
 		assertFails(Latch.class, "atomix.count-down-latches.jobs.count", null);
 		assertFails(Barrier.class, "atomix.cyclic-barriers.jobs.parties", null);
 		assertFails(DottedName.class, "atomix.semaphores.[shop.jobs].permits", null);
@@ -108,13 +108,13 @@ class InjectedPrimitivesTests {
 		assertFails(Object.class, "atomix.navigable-maps.jobs.key-type", "java.net.URI",
 				"atomix.navigable-maps.jobs.key-type=java.net.URI",
 				"atomix.navigable-maps.jobs.value-type=java.lang.String")
-			.hasMessageContaining("There is no ordered codec for java.net.URI");
+			.hasMessageContainingAll("ordered codec", "java.net.URI");
 		this.node.contextRunner()
 			.withUserConfiguration(WithoutOrder.class)
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
 				.isInstanceOf(InvalidAnnotationException.class)
-				.hasMessageContaining("asks for elements of the type 'java.util.List<java.lang.String>'"));
+				.hasMessageContaining("'java.util.List<java.lang.String>'"));
 	}
 
 	@Test

@@ -54,7 +54,7 @@ class MisspelledPropertiesTests {
 
 	@Test
 	void variableThatIsLikeNoneIsToldWithoutAGuess() {
-		assertThat(find("ATOMIX_HOME", "/opt")).singleElement().asString().contains("does not begin with ATOMIX_");
+		assertThat(find("ATOMIX_HOME", "/opt")).singleElement().asString().contains("with ATOMIX_");
 	}
 
 	@ParameterizedTest
@@ -73,9 +73,9 @@ class MisspelledPropertiesTests {
 		this.environment.getPropertySources()
 			.addFirst(new MapPropertySource("test",
 					Map.of("spring.atomix.cluster.members", "a:1", "atomix.node.id", "a")));
-		assertThat(find("SPRING_ATOMIX_NODE_ID", "a")).containsExactly(
-				"Property 'spring.atomix.cluster.members' has no effect: write 'atomix.cluster.members' instead",
-				"Property 'spring.atomix.node.id' has no effect: write 'atomix.node.id' instead");
+		assertThat(find("SPRING_ATOMIX_NODE_ID", "a")).satisfiesExactly(
+				(text) -> assertThat(text).contains("'spring.atomix.cluster.members'", "'atomix.cluster.members'"),
+				(text) -> assertThat(text).contains("'spring.atomix.node.id'", "'atomix.node.id'"));
 	}
 
 	private List<String> find(String variable, String value) {

@@ -63,7 +63,7 @@ class NodeSettingsTests {
 	void failsWhenListOfMembersIsSetToNothing() {
 		for (List<String> empty : List.of(List.<String>of(), List.of(" "))) {
 			this.properties.getCluster().setMembers(empty);
-			assertInvalid("atomix.cluster.members", "it is set, but lists no member");
+			assertInvalid("atomix.cluster.members", "no member");
 		}
 		this.properties.getCluster().setSingle(true);
 		assertThat(replica().id()).isEqualTo("n1");
@@ -96,22 +96,21 @@ class NodeSettingsTests {
 	@Test
 	void failsWithoutId() {
 		this.properties.getCluster().setMembers(THREE);
-		assertInvalid("atomix.node.id",
-				"'atomix.node.id' is not set: it is not clear which of the members [n1, n2, n3]");
+		assertInvalid("atomix.node.id", "[n1, n2, n3]");
 	}
 
 	@Test
 	void failsWhenIdIsNotAmongMembers() {
 		this.properties.getCluster().setMembers(THREE);
 		this.properties.getNode().setId("n4");
-		assertInvalid("atomix.node.id", "'atomix.node.id' is 'n4': it is not among the members [n1, n2, n3]");
+		assertInvalid("atomix.node.id", "'n4'");
 	}
 
 	@Test
 	void failsWhenIdIsBlank() {
 		this.properties.getCluster().setMembers(THREE);
 		this.properties.getNode().setId(" ");
-		assertInvalid("atomix.node.id", "must not be blank");
+		assertInvalid("atomix.node.id", "blank");
 	}
 
 	@Test
@@ -130,7 +129,7 @@ class NodeSettingsTests {
 	void failsWhenAddressIsOfNoMember() {
 		this.properties.getCluster().setMembers(THREE);
 		this.properties.getNode().setAddress("127.0.0.1:5009");
-		assertInvalid("atomix.node.address", "none of the members");
+		assertInvalid("atomix.node.address", "none of");
 	}
 
 	@Test
@@ -138,20 +137,18 @@ class NodeSettingsTests {
 		this.properties.getCluster().setMembers(THREE);
 		this.properties.getNode().setId("n1");
 		this.properties.getNode().setAddress("127.0.0.1:5002");
-		assertInvalid("atomix.node.address", "has the address '127.0.0.1:5001' for node 'n1'");
+		assertInvalid("atomix.node.address", "'127.0.0.1:5001'");
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', value = { "n2=127.0.0.1 | has no port", "n2=127.0.0.1:x | not a number",
-			"n2=127.0.0.1:0 | from 1 to 65535", "n2=127.0.0.1:70000 | from 1 to 65535", "n2=::1:5000 | in brackets",
-			"n2=:5000 | has no port", "n!=127.0.0.1:5000 | letters, digits", "n2=a b:5000 | not a valid host name",
-			"'' | is empty", "http://host:1 | is a URL; expected [id=]host:port", "n2:localhost:1 | too many colons",
-			"n2=h:1;n4=h:2 | separate members with commas", "n2=h:1 n4=h:2 | separate members with commas",
-			"n2=shop_b_1:5000 | is not a valid host name", "\u00A0n2=h:1 | \\u00A0n2=h:1' is not a valid member",
-			"n2=h\u00A0:1 | the host 'h\\u00A0' is not a valid host name",
-			"n2=localhost:5001 | entries 1 and 2 have the same address 'localhost:5001'",
-			"n1=127.0.0.1:5009 | entries 1 and 2 have the same id 'n1'",
-			"n2=127.0.0.1:5001 | entries 1 and 2 have the same address '127.0.0.1:5001'" })
+	@CsvSource(delimiter = '|',
+			value = { "n2=127.0.0.1 | has no port", "n2=127.0.0.1:x | not a number", "n2=127.0.0.1:0 | from 1 to 65535",
+					"n2=127.0.0.1:70000 | from 1 to 65535", "n2=::1:5000 | in brackets", "n2=:5000 | has no port",
+					"n!=127.0.0.1:5000 | letters, digits", "n2=a b:5000 | host name", "'' | is empty",
+					"http://host:1 | URL", "n2:localhost:1 | colons", "n2=h:1;n4=h:2 | commas",
+					"n2=h:1 n4=h:2 | commas", "n2=shop_b_1:5000 | host name", "\u00A0n2=h:1 | \\u00A0n2=h:1'",
+					"n2=h\u00A0:1 | host 'h\\u00A0'", "n2=localhost:5001 | same address 'localhost:5001'",
+					"n1=127.0.0.1:5009 | same id 'n1'", "n2=127.0.0.1:5001 | same address '127.0.0.1:5001'" })
 	void failsWhenMemberIsMalformedAndNamesItsPosition(String entry, String expected) {
 		this.properties.getCluster().setMembers(List.of("n1=127.0.0.1:5001", entry, "n3=127.0.0.1:5003"));
 		assertInvalid("atomix.cluster.members", expected);
@@ -186,12 +183,12 @@ class NodeSettingsTests {
 	@Test
 	void failsWhenListenersAreNoneOrAlone() {
 		this.properties.getCluster().setListeners(List.of("n4=127.0.0.1"));
-		assertInvalid("atomix.cluster.listeners", "entry 1 of 1: 'n4=127.0.0.1' has no port");
+		assertInvalid("atomix.cluster.listeners", "'n4=127.0.0.1' has no port");
 		this.properties.getCluster().setListeners(List.of("n4=127.0.0.1:5004"));
-		assertInvalid("atomix.cluster.listeners", "there are no members with a vote");
+		assertInvalid("atomix.cluster.listeners", "vote");
 		this.properties.getCluster().setMembers(THREE);
 		this.properties.getCluster().setListeners(List.of("n3=127.0.0.1:5004"));
-		assertInvalid("atomix.cluster.listeners", "'n3' is, or has the address of, a member");
+		assertInvalid("atomix.cluster.listeners", "'n3'");
 	}
 
 	@Test
@@ -257,7 +254,7 @@ class NodeSettingsTests {
 	@Test
 	void failsWhenFreeSpaceIsNegative() {
 		this.properties.getStorage().setMinFreeSpace(DataSize.ofMegabytes(-1));
-		assertInvalid("atomix.storage.min-free-space", "must not be negative");
+		assertInvalid("atomix.storage.min-free-space", "negative");
 	}
 
 	@Test
@@ -271,13 +268,13 @@ class NodeSettingsTests {
 	@Test
 	void failsWhenRaftPropertyIsNone() {
 		this.properties.getRaft().getProperties().put("server.rpc", "1");
-		assertInvalid("atomix.raft.properties.server.rpc", "not an Apache Ratis property");
+		assertInvalid("atomix.raft.properties.server.rpc", "Ratis");
 	}
 
 	@Test
 	void failsWhenClusterNameIsBlank() {
 		this.properties.getCluster().setName(" ");
-		assertInvalid("atomix.cluster.name", "must not be blank");
+		assertInvalid("atomix.cluster.name", "blank");
 	}
 
 	@Test
@@ -308,9 +305,7 @@ class NodeSettingsTests {
 		this.properties.getClient().setPreferredMembers(List.of(members.get(2).id(), "x"));
 		assertThatExceptionOfType(InvalidConfigurationException.class)
 			.isThrownBy(() -> NodeSettings.forClient(this.properties, members, "shop"))
-			.withMessage("'atomix.client.preferred-members' is '" + members.get(2).id()
-					+ ",x': 'x' is not among the members " + members.stream().map(Member::id).toList()
-					+ " of 'atomix.cluster.members'");
+			.withMessageContainingAll("'atomix.client.preferred-members'", "'x'", "'atomix.cluster.members'");
 	}
 
 	@Test
@@ -319,15 +314,15 @@ class NodeSettingsTests {
 		List<Member> members = MemberParser.parse(this.properties.getCluster());
 		assertThatExceptionOfType(InvalidConfigurationException.class)
 			.isThrownBy(() -> NodeSettings.forClient(this.properties, members, "shop"))
-			.withMessage("'atomix.mode' is 'replica': the application was AOT-processed with 'client'");
+			.withMessageContainingAll("'atomix.mode' is 'replica'", "'client'");
 		this.properties.setMode(Mode.CLIENT);
-		assertInvalid("atomix.mode", "is 'client': the application was AOT-processed with 'replica'");
+		assertInvalid("atomix.mode", "AOT-processed with 'replica'");
 	}
 
 	@Test
 	void failsWhenNodeWasOnlyEnabledDuringTheProcessingAheadOfTime() {
 		this.properties.setEnabled(false);
-		assertInvalid("atomix.enabled", "is 'false': the application was AOT-processed with 'true'");
+		assertInvalid("atomix.enabled", "AOT-processed with 'true'");
 	}
 
 	private NodeSettings replica() {

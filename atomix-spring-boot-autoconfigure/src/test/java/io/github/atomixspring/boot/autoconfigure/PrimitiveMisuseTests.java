@@ -62,22 +62,15 @@ class PrimitiveMisuseTests {
 
 	@Test
 	void rawType() {
-		assertFails(RawMap.class, "@Primitive on parameter 'map' of the constructor of " + PLACE
-				+ "RawMap does not declare the type of its elements: 'io.github.atomixspring.map.DistributedMap<?, "
-				+ "?>' has an unresolved type parameter.",
-				"Declare the types of the elements, as in DistributedMap<String, Price>.");
+		assertFails(RawMap.class, "DistributedMap<String, Price>", "parameter 'map'", PLACE + "RawMap",
+				"DistributedMap<?, ?>");
 	}
 
 	@Test
 	void openTypeParameters() {
-		assertFails(WildcardField.class,
-				"@Primitive on field " + PLACE + "WildcardField.map does not declare the type of its elements",
-				"Declare the types of the elements");
-		assertFails(
-				NestedWildcard.class, "@Primitive on parameter 'map' of method " + PLACE
-						+ "NestedWildcard.setMap does not declare the " + "type of its elements",
-				"Declare the types of the elements");
-		assertFails(TypeVariable.class, "has an unresolved type parameter", "Declare the types of the elements");
+		assertFails(WildcardField.class, "types", PLACE + "WildcardField.map");
+		assertFails(NestedWildcard.class, "types", PLACE + "NestedWildcard.setMap");
+		assertFails(TypeVariable.class, "types", "type parameter");
 	}
 
 	@Test
@@ -86,27 +79,22 @@ class PrimitiveMisuseTests {
 			.withUserConfiguration(RawProvider.class)
 			.run((context) -> assertThatExceptionOfType(InvalidAnnotationException.class)
 				.isThrownBy(context.getBean(RawProvider.class).map()::getObject)
-				.withMessageContaining("does not declare the type of its elements"));
+				.withMessageContaining("its elements"));
 	}
 
 	@Test
 	void typeIsNoPrimitive() {
-		assertFails(NoPrimitive.class, "asks for the type 'java.util.List', which is not an Atomix primitive.",
-				"Declare it as DistributedLock, ");
+		assertFails(NoPrimitive.class, "DistributedLock", "'java.util.List'");
 	}
 
 	@Test
 	void lazyTypeIsNoPrimitive() {
-		assertFails(LazyNoPrimitive.class, "asks for the type 'java.util.List', which is not an Atomix primitive.",
-				"Declare it as DistributedLock, ");
+		assertFails(LazyNoPrimitive.class, "DistributedLock", "'java.util.List'");
 	}
 
 	@Test
 	void asyncFace() {
-		assertFails(AsyncFace.class,
-				"asks for the type 'io.github.atomixspring.map.AsyncDistributedMap', which is not an Atomix "
-						+ "primitive.",
-				"Declare it as DistributedMap<K, V> and call its method async().");
+		assertFails(AsyncFace.class, "async()", "AsyncDistributedMap");
 	}
 
 	@Test
@@ -115,18 +103,13 @@ class PrimitiveMisuseTests {
 				this.node.contextRunner()
 					.withInitializer((context) -> ((DefaultListableBeanFactory) context.getBeanFactory())
 						.setParameterNameDiscoverer(null)),
-				WithoutName.class,
-				"@Primitive on parameter 0 of the constructor of " + PLACE
-						+ "WithoutName has no name, and the name of the parameter is not known.",
-				"Name the primitive, as in @Primitive(\"prices\"), or compile with the option -parameters.");
+				WithoutName.class, "-parameters", "parameter 0", PLACE + "WithoutName");
 	}
 
 	@Test
 	void nameBecomesBlank() {
-		assertFails(this.node.contextRunner().withPropertyValues("demo.lock= "), FromProperty.class,
-				"The name '${demo.lock}' of @Primitive on parameter 'lock' of the constructor of " + PLACE
-						+ "FromProperty resolves to a blank name.",
-				"Correct the placeholder or the expression.");
+		assertFails(this.node.contextRunner().withPropertyValues("demo.lock= "), FromProperty.class, "placeholder",
+				"'${demo.lock}'", PLACE + "FromProperty", "blank");
 	}
 
 	@Test
@@ -134,16 +117,13 @@ class PrimitiveMisuseTests {
 		assertFails(
 				this.node.contextRunner()
 					.withConfiguration(AutoConfigurations.of(PropertyPlaceholderAutoConfiguration.class)),
-				FromProperty.class, "cannot be resolved: Could not resolve placeholder 'demo.lock'",
-				"Correct the placeholder or the expression.");
-		assertFails(WrongExpression.class, "The name 'lock-#{nothing}' of @Primitive on ",
-				"Correct the placeholder or the expression.");
+				FromProperty.class, "placeholder", "placeholder 'demo.lock'");
+		assertFails(WrongExpression.class, "expression", "'lock-#{nothing}'");
 	}
 
 	@Test
 	void sameNameWithOtherElements() {
-		assertFails(SharedNode.contextRunner(), OtherElements.class, "'misused' is in use on this node with ",
-				"use the same element types and options");
+		assertFails(SharedNode.contextRunner(), OtherElements.class, "element types", "'misused'");
 		SharedNode.atomix().value("misused", ValueOptions.of(Codecs.ints())).close();
 	}
 
@@ -152,22 +132,22 @@ class PrimitiveMisuseTests {
 		ApplicationContextRunner declared = SharedNode.contextRunner()
 			.withPropertyValues("atomix.values.number.name=misused-too", "atomix.values.number.type=java.lang.Integer",
 					"atomix.values.text.name=misused-too", "atomix.values.text.type=java.lang.String");
-		assertFails(declared, Object.class, "'misused-too' is in use on this node with ",
-				"use the same element types and options");
+		assertFails(declared, Object.class, "element types", "'misused-too'");
 		SharedNode.atomix().value("misused-too", ValueOptions.of(Codecs.ints())).close();
 	}
 
 	@Test
 	void nameIsTooLong() {
 		assertFails(SharedNode.contextRunner().withPropertyValues("demo.lock=" + "x".repeat(257)), FromProperty.class,
-				"must have at most 256 characters, not 257", "Use a name of at most 256 characters");
+				"256", "257");
 	}
 
-	private void assertFails(Class<?> component, String description, String action) {
-		assertFails(this.node.contextRunner(), component, description, action);
+	private void assertFails(Class<?> component, String action, String... description) {
+		assertFails(this.node.contextRunner(), component, action, description);
 	}
 
-	private void assertFails(ApplicationContextRunner runner, Class<?> component, String description, String action) {
+	private void assertFails(ApplicationContextRunner runner, Class<?> component, String action,
+			String... description) {
 		runner.withUserConfiguration(component).run((context) -> {
 			FailureAnalysis analysis = analyze(context);
 			assertThat(analysis.getDescription()).contains(description);

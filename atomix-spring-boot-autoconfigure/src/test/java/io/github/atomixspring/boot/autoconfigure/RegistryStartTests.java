@@ -77,7 +77,7 @@ class RegistryStartTests {
 	void noDataSource(CapturedOutput output) {
 		assertThat(
 				analysis(output, JDBC, "--spring.autoconfigure.exclude=" + DataSourceAutoConfiguration.class.getName()))
-			.contains("the application has no DataSource", "spring.datasource.url");
+			.contains("no DataSource", "spring.datasource.url");
 	}
 
 	@ParameterizedTest
@@ -85,7 +85,7 @@ class RegistryStartTests {
 	void noTable(String mode, CapturedOutput output) {
 		assertThat(analysis(output, JDBC, LOOPBACK, "--atomix.mode=" + mode,
 				"--atomix.registry.jdbc.initialize-schema=never"))
-			.contains("Cannot read the registry", "ATOMIX_CLUSTER", "initialize-schema=always");
+			.contains("Cannot read", "ATOMIX_CLUSTER", "initialize-schema=always");
 	}
 
 	@Test
@@ -134,7 +134,7 @@ class RegistryStartTests {
 			assertThat(analysis(output, KUBERNETES, LOOPBACK, "--atomix.registry.kubernetes.namespace=shop",
 					"--atomix.registry.kubernetes.service-account=" + account,
 					"--atomix.registry.kubernetes.api-server=http://127.0.0.1:" + server.getAddress().getPort()))
-				.contains("a Role in the namespace 'shop'");
+				.contains("Role", "'shop'");
 		}
 		finally {
 			server.stop(0);

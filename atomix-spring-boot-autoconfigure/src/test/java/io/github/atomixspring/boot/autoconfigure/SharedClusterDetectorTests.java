@@ -58,7 +58,7 @@ class SharedClusterDetectorTests {
 					await().atMost(TIMEOUT)
 						.untilAsserted(() -> assertThat(problems(bank)).singleElement()
 							.asString()
-							.contains("'bank' shares its cluster with [billing]", "atomix.cluster.name",
+							.contains("'bank'", "[billing]", "atomix.cluster.name",
 									"atomix.cluster.shared-with=billing"));
 					await().atMost(TIMEOUT).until(() -> output.getAll().contains("shares its cluster"));
 					assertThat(problems(billing)).isEmpty();

@@ -53,8 +53,7 @@ class SharedClusterWarningsTests {
 	void testWithFixedMembersOnOtherHostsIsWarned(CapturedOutput output) {
 		new SharedClusterWarnings(this.node.atomix(), List.of(LOCAL, REMOTE), Development.detect())
 			.afterSingletonsInstantiated();
-		assertThat(output).contains("runs in a test and joins a cluster on other hosts: [" + REMOTE + "]",
-				"@AutoConfigureAtomix");
+		assertThat(output).contains("other hosts: [" + REMOTE + "]", "@AutoConfigureAtomix");
 	}
 
 	@Test
@@ -75,7 +74,7 @@ class SharedClusterWarningsTests {
 		given(this.node.session().node()).willReturn("test");
 		voters(LOCAL, new Member("test", "127.0.0.1", 5680));
 		new SharedClusterWarnings(this.node.atomix(), List.of(), Development.TEST).afterSingletonsInstantiated();
-		assertThat(output).contains("runs in a test and joins a cluster of other instances: [" + LOCAL + "]");
+		assertThat(output).contains("other instances: [" + LOCAL + "]");
 	}
 
 	@Test

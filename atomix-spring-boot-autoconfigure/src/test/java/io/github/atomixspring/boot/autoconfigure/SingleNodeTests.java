@@ -47,8 +47,7 @@ class SingleNodeTests {
 
 	private static final String KUBERNETES = "spring.main.cloud-platform=kubernetes";
 
-	private static final String PROBLEM = "This instance is a single-node cluster: atomix.cluster.members is not "
-			+ "set, and it has no registry (atomix.cluster.registry). On Kubernetes an application usually has several instances.";
+	private static final String PROBLEM = "This instance is a single-node cluster";
 
 	@TempDir
 	private Path directory;
@@ -72,7 +71,8 @@ class SingleNodeTests {
 			Awaitility.await().untilAsserted(() -> {
 				Health health = health(context);
 				assertThat(health.getStatus()).isEqualTo(Status.UP);
-				assertThat(health.getDetails().get("problem")).asString().startsWith(PROBLEM);
+				assertThat(health.getDetails().get("problem")).asString()
+					.contains(PROBLEM, "atomix.cluster.members", "atomix.cluster.registry", "Kubernetes");
 			});
 			Atomix atomix = context.getBean(Atomix.class);
 			atomix.map("prices", String.class, String.class).put("tea", "3");
@@ -81,17 +81,14 @@ class SingleNodeTests {
 			atomix.lock("b").lock();
 			context.getBean(LeaderElections.class).enter("jobs");
 			Awaitility.await().until(() -> context.getBean(LeaderElections.class).isLeader("jobs"));
-			assertThat(output)
-				.containsOnlyOnce("Node 'n1' takes a lock, and so may each other instance at the same time. " + PROBLEM)
-				.doesNotContain("leads 'jobs', and so may");
+			assertThat(output).containsOnlyOnce("'n1' takes a lock").doesNotContain("leads 'jobs', and");
 		});
 	}
 
 	@Test
 	void isToldAgainWithTheFirstLeadership(CapturedOutput output) {
 		this.contextRunner.withPropertyValues(KUBERNETES, "atomix.leader.elections=jobs")
-			.run((context) -> Awaitility.await()
-				.untilAsserted(() -> assertThat(output).contains("Node 'n1' leads 'jobs', and so may each other")));
+			.run((context) -> Awaitility.await().untilAsserted(() -> assertThat(output).contains("leads 'jobs', and")));
 	}
 
 	@Test

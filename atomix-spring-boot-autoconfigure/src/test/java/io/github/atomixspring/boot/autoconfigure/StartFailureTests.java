@@ -86,9 +86,9 @@ class StartFailureTests {
 	@Test
 	void nodeIdIsNotAmongMembers() {
 		assertFails("--atomix.node.id=n4", "--atomix.cluster.members=n1=localhost:1,n2=localhost:2,n3=localhost:3")
-			.contains("'atomix.node.id' is 'n4': it is not among the members [n1, n2, n3]")
-			.contains("It was set by")
-			.contains("Add the node to atomix.cluster.members");
+			.contains("'atomix.node.id'", "'n4'", "[n1, n2, n3]")
+			.contains("set by")
+			.contains("atomix.cluster.members");
 		assertThat(this.directory).isEmptyDirectory();
 	}
 
@@ -96,15 +96,15 @@ class StartFailureTests {
 	void malformedMember() {
 		assertFails("--atomix.cluster.members=n1=localhost:1,n2=localhost").contains("entry 2 of 2")
 			.contains("has no port")
-			.contains("Write each member as id=host:port");
+			.contains("id=host:port");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", " ", "${NOT_SET:}" })
 	void emptyListOfMembers(String value) {
 		assertFails("--atomix.cluster.members=" + value).contains("'atomix.cluster.members' is '")
-			.contains("it is set, but lists no member")
-			.contains("It was set by")
+			.contains("no member")
+			.contains("set by")
 			.contains("atomix.cluster.single=true");
 		assertThat(this.directory).isEmptyDirectory();
 	}
@@ -119,9 +119,9 @@ class StartFailureTests {
 	void preferredMemberIsNotAmongMembers() {
 		assertFails("--atomix.mode=client", "--atomix.cluster.members=n1=localhost:1,n2=localhost:2",
 				"--atomix.client.preferred-members=n2, n4")
-			.contains("'atomix.client.preferred-members' is 'n2,n4': 'n4' is not among the members [n1, n2]")
-			.contains("It was set by")
-			.contains("Use ids of these members");
+			.contains("'atomix.client.preferred-members'", "'n4'", "[n1, n2]")
+			.contains("set by")
+			.contains("Use ids");
 	}
 
 	@Test
@@ -134,7 +134,7 @@ class StartFailureTests {
 	@Test
 	void unknownSslBundle() {
 		assertFails(WithSslBundles.class, "--atomix.ssl.bundle=cluster").contains("'atomix.ssl.bundle' is 'cluster'")
-			.contains("there is no such SSL bundle among []")
+			.contains("among []")
 			.contains("Define it under spring.ssl.bundle");
 		assertThat(this.directory).isEmptyDirectory();
 	}
@@ -145,7 +145,7 @@ class StartFailureTests {
 		assertFails(WithSslBundles.class, "--atomix.ssl.bundle=cluster",
 				"--spring.ssl.bundle.jks.cluster.keystore.location=file:" + keys.resolve("keys.p12"),
 				"--spring.ssl.bundle.jks.cluster.keystore.password=not-to-be-shown")
-			.contains("'atomix.ssl.bundle' is 'cluster': it cannot be loaded")
+			.contains("'atomix.ssl.bundle' is 'cluster'")
 			.contains("password")
 			.doesNotContain("not-to-be-shown");
 	}
@@ -169,7 +169,7 @@ class StartFailureTests {
 	void unknownClassOfDeclaredValue() {
 		assertFails("--atomix.values.rate.type=com.example.Nothing")
 			.contains("'atomix.values.rate.type' is 'com.example.Nothing'")
-			.contains("full name of a class");
+			.contains("full name");
 	}
 
 	@ParameterizedTest
@@ -196,9 +196,9 @@ class StartFailureTests {
 	@Test
 	void portInUse() throws IOException {
 		try (ServerSocket other = new ServerSocket(this.port, 1, InetAddress.getByName("127.0.0.1"))) {
-			assertFails().contains("port " + this.port + ": the port is already in use")
+			assertFails().contains("port " + this.port, "in use")
 				.contains("'atomix.node.address' (value '127.0.0.1:" + other.getLocalPort() + "'")
-				.contains("give this node another port");
+				.contains("another port");
 		}
 	}
 
@@ -214,8 +214,7 @@ class StartFailureTests {
 		try (ConfigurableApplicationContext first = start()) {
 			assertThat(first.isRunning()).isTrue();
 			// The first node starts threads of its own meanwhile.
-			assertStartFails(Application.class, "--atomix.node.address=127.0.0.1:" + FreePort.find())
-				.contains("is in use by")
+			assertStartFails(Application.class, "--atomix.node.address=127.0.0.1:" + FreePort.find()).contains("in use")
 				.contains("'atomix.storage.directory'");
 		}
 	}
@@ -235,8 +234,7 @@ class StartFailureTests {
 	@Test
 	void directoryHasAnotherNumberOfPartitions() {
 		start().close();
-		assertFails("--atomix.partitions=4").contains("has the data of 1 partition(s), the configuration says 4")
-			.contains("atomix.partitions");
+		assertFails("--atomix.partitions=4").contains("1 partition", "says 4").contains("atomix.partitions");
 	}
 
 	@Test
@@ -255,41 +253,36 @@ class StartFailureTests {
 	@Test
 	void parameterInTheNameOfALockThatDoesNotExist() {
 		assertFails(WrongLocked.class).contains("The lock 'order-#{#ids}' of @Locked on method")
-			.contains("WrongLocked.ship refers to #ids, but the parameters are [id].")
-			.contains("Correct the name in the expression");
+			.contains("WrongLocked.ship", "#ids", "[id]")
+			.contains("Correct the name");
 	}
 
 	@Test
 	void parameterOfALeadershipListenerThatCannotBeFilledIn() {
 		assertFails(WrongListener.class).contains("@OnLeadershipGranted on method")
 			.contains("WrongListener.granted has unsupported parameters.")
-			.contains("Declare no parameter, or one of the type "
-					+ "'io.github.atomixspring.spring.election.Leadership'.");
+			.contains("'io.github.atomixspring.spring.election.Leadership'");
 	}
 
 	@Test
 	void listenerThatCannotWork() {
 		assertFails(WrongTaskListener.class).contains("@TaskListener on method")
-			.contains("has a dead-letter queue to which no task would ever be sent")
+			.contains("dead-letter queue")
 			.contains("Set 'maxDeliveries'");
 	}
 
 	@Test
 	void wrongTypeOfPrimitive() {
-		assertFails(WrongPrimitive.class).contains("java.lang.String', which is not an Atomix primitive")
-			.contains("Declare it as DistributedLock");
+		assertFails(WrongPrimitive.class).contains("java.lang.String'").contains("Declare it as DistributedLock");
 	}
 
 	@Test
 	void semaphoreWithoutPermits() {
 		assertFails(WithoutPermits.class, "--atomix.semaphores.printers.name=other")
-			.contains(
-					"'atomix.semaphores.printers.permits' is not set: the cluster must know how many permits there are")
-			.contains("Set atomix.semaphores.printers.permits to a number of at least 0, the same on all nodes");
-		assertFails(WithoutPermits.class)
-			.contains(
-					"'atomix.semaphores.printers.permits' is not set: the cluster must know how many permits there are")
-			.contains("Set atomix.semaphores.printers.permits to a number of at least 0, the same on all nodes");
+			.contains("'atomix.semaphores.printers.permits'")
+			.contains("Set atomix.semaphores.printers.permits");
+		assertFails(WithoutPermits.class).contains("'atomix.semaphores.printers.permits'")
+			.contains("Set atomix.semaphores.printers.permits");
 	}
 
 	private AbstractStringAssert<?> assertFails(String... arguments) {

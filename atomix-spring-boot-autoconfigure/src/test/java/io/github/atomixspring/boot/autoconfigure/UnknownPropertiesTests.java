@@ -128,7 +128,7 @@ class UnknownPropertiesTests {
 			.withPropertyValues("atomix.mode=" + mode)
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
-				.hasMessageContaining("needs to know where the cluster is"));
+				.hasMessageContaining("where the cluster is"));
 	}
 
 	@Test

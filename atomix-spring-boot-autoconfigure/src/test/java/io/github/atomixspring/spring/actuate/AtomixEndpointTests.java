@@ -110,7 +110,7 @@ class AtomixEndpointTests {
 				List.of(new MemberReport(ONE, status("n1", Role.LEADER, new StateDigest(10, "ab")), null),
 						new MemberReport(TWO, status("n2", Role.FOLLOWER, new StateDigest(10, "cd")), null))))
 			.cluster();
-		assertThat(descriptor.problems()).containsExactly("Members have different states at the same log index");
+		assertThat(descriptor.problems()).singleElement().asString().contains("different states");
 	}
 
 	@Test

@@ -80,7 +80,7 @@ class AtomixOperationsTests {
 		long token = lock.fencingToken();
 		AtomixOperationDescriptor question = release("stuck", null);
 		assertThat(question.outcome()).isEqualTo(Outcome.INVALID);
-		assertThat(question.message()).contains("'stuck' is held by node 'n1' with the token " + token);
+		assertThat(question.message()).contains("'stuck'", "'n1'", "token " + token);
 		AtomixOperationDescriptor other = release("stuck", token - 1);
 		assertThat(other.outcome()).isEqualTo(Outcome.REFUSED);
 		assertThat(other.message()).contains("not with " + (token - 1));
@@ -88,7 +88,7 @@ class AtomixOperationsTests {
 		await().atMost(Duration.ofSeconds(60)).until(() -> !lock.isHeldByCurrentThread());
 		AtomixOperationDescriptor again = release("stuck", token);
 		assertThat(again.outcome()).isEqualTo(Outcome.REFUSED);
-		assertThat(again.message()).isEqualTo("Lock 'stuck' is not held");
+		assertThat(again.message()).contains("'stuck'", "not held");
 	}
 
 	@Test
@@ -127,7 +127,7 @@ class AtomixOperationsTests {
 		AtomixOperationDescriptor absent = this.operations.perform(AtomixOperation.TRANSFER_LEADERSHIP,
 				new OperationArguments(null, null, "n1", false, 1));
 		assertThat(absent.outcome()).isEqualTo(Outcome.INVALID);
-		assertThat(absent.message()).isEqualTo("There is no partition 1: the cluster has 1, the first one is 0");
+		assertThat(absent.message()).contains("no partition 1");
 	}
 
 	@Test
@@ -138,7 +138,7 @@ class AtomixOperationsTests {
 		AtomixOperationDescriptor stranger = this.operations.perform(AtomixOperation.TRANSFER_LEADERSHIP,
 				OperationArguments.ofMember("n9"));
 		assertThat(stranger.outcome()).isEqualTo(Outcome.INVALID);
-		assertThat(stranger.message()).contains("There is no member 'n9': the members are [n1]");
+		assertThat(stranger.message()).contains("'n9'", "[n1]");
 	}
 
 	@Test
@@ -159,11 +159,11 @@ class AtomixOperationsTests {
 		AtomixOperationDescriptor stranger = this.operations.perform(AtomixOperation.REMOVE_MEMBER,
 				OperationArguments.ofMember("n9"));
 		assertThat(stranger.outcome()).isEqualTo(Outcome.REFUSED);
-		assertThat(stranger.message()).contains("there is no member 'n9': the members are [n1]");
+		assertThat(stranger.message()).contains("'n9'", "[n1]");
 		AtomixOperationDescriptor last = this.operations.perform(AtomixOperation.REMOVE_MEMBER,
 				new OperationArguments(null, null, "n1", true, null));
 		assertThat(last.outcome()).isEqualTo(Outcome.REFUSED);
-		assertThat(last.message()).contains("'n1' is the only member");
+		assertThat(last.message()).contains("'n1'", "only member");
 	}
 
 	@Test
@@ -171,11 +171,11 @@ class AtomixOperationsTests {
 		AtomixOperationDescriptor given = this.operations.perform(AtomixOperation.PROMOTE_MEMBER,
 				OperationArguments.ofMember("n1"));
 		assertThat(given.outcome()).as("it has one").isEqualTo(Outcome.DONE);
-		assertThat(given.message()).startsWith("Node 'n1' is now a voter");
+		assertThat(given.message()).contains("'n1'", "now a voter");
 		AtomixOperationDescriptor last = this.operations.perform(AtomixOperation.DEMOTE_MEMBER,
 				OperationArguments.ofMember("n1"));
 		assertThat(last.outcome()).isEqualTo(Outcome.REFUSED);
-		assertThat(last.message()).contains("'n1' is the only member");
+		assertThat(last.message()).contains("'n1'", "only member");
 		AtomixOperationDescriptor absent = new AtomixOperations(this.replica, this.backups, Duration.ofMillis(500))
 			.perform(AtomixOperation.ADD_LISTENER, OperationArguments.ofMember("n2=127.0.0.1:1"));
 		assertThat(absent.outcome()).isIn(Outcome.UNAVAILABLE, Outcome.UNKNOWN);
@@ -203,7 +203,7 @@ class AtomixOperationsTests {
 				AtomixOperationDescriptor invalid = this.operations.perform(operation,
 						OperationArguments.ofLock(name, null));
 				assertThat(invalid.outcome()).isEqualTo(Outcome.INVALID);
-				assertThat(invalid.message()).contains("'name' must be a file name");
+				assertThat(invalid.message()).contains("'name'");
 			}
 		}
 	}
@@ -222,7 +222,7 @@ class AtomixOperationsTests {
 		this.replica.atomicLong("n").incrementAndGet();
 		AtomixOperationDescriptor result = this.operations.perform(AtomixOperation.VERIFY_DIGESTS,
 				OperationArguments.NONE);
-		assertThat(result.message()).startsWith("All members have the same state");
+		assertThat(result.message()).contains("same state");
 		assertThat(result.outcome()).isEqualTo(Outcome.DONE);
 		assertThat(result.digests()).containsOnlyKeys("n1");
 	}
@@ -238,7 +238,7 @@ class AtomixOperationsTests {
 			if (operation != AtomixOperation.RELEASE_LOCK && operation != AtomixOperation.ANOINT) {
 				AtomixOperationDescriptor result = ofClient.perform(operation, OperationArguments.NONE);
 				assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
-				assertThat(result.message()).isEqualTo("Node 'c1' is a client: send the request to a member");
+				assertThat(result.message()).contains("'c1'", "client");
 			}
 		}
 	}

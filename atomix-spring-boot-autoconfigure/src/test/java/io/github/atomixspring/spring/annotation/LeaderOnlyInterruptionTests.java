@@ -92,7 +92,7 @@ class LeaderOnlyInterruptionTests {
 			assertThat(running).failsWithin(LONG)
 				.withThrowableThat()
 				.withCauseInstanceOf(LeadershipLostException.class)
-				.withMessageContaining("stop the work that depends on it");
+				.withMessageContaining("stop the work");
 		});
 	}
 

@@ -270,7 +270,7 @@ class LeaderOnlyTests {
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
 				.isInstanceOf(InvalidAnnotationException.class)
-				.hasMessageContaining("would have no effect"));
+				.hasMessageContaining("no effect"));
 	}
 
 	private void elect(String election) {

@@ -70,7 +70,7 @@ class LimitAnnotationsTests {
 				assertThat(partner.nested(() -> partner.nested(() -> partner.nested(() -> "three"))))
 					.isEqualTo("three");
 				refresh(context, "limit=none");
-				assertThat(output).contains("keeps its former values");
+				assertThat(output).contains("former values");
 				assertThat(SeveralGuardsTests.permitted(5, (i) -> context.getBean(Partner.class).sameLimit())).isOne();
 				refresh(context, "limit=1");
 				assertThatExceptionOfType(PermitNotAcquiredException.class)

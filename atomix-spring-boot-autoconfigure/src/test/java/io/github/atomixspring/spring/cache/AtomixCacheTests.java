@@ -269,17 +269,17 @@ class AtomixCacheTests {
 			.withMessageContaining(this.name)
 			.withMessageContaining(Price.class.getName())
 			.withMessageContaining("must be declared")
-			.withMessageContaining(
-					"Set atomix.cache.caches." + this.name + ".value-type, for instance to " + Price.class.getName());
+			.withMessageContainingAll("atomix.cache.caches." + this.name + ".value-type",
+					"to " + Price.class.getName());
 		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> undeclared.get(new Object()))
 			.withMessageContaining(this.name)
 			.withMessageContaining("'key' attribute");
 		AtomixCache declared = cache(
 				AtomixCacheOptions.defaults().withKeyType(String.class).withValueType(String.class));
 		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> declared.put("tea", 3))
-			.withMessageContaining("its values are declared as");
+			.withMessageContaining("its values");
 		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> declared.put(3, "tea"))
-			.withMessageContaining("its keys are declared as");
+			.withMessageContaining("its keys");
 	}
 
 	@Test

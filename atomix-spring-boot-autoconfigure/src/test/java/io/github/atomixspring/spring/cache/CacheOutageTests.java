@@ -176,7 +176,7 @@ class CacheOutageTests {
 				manager.getCache("prices").clear();
 				assertThat(prices.readAll()).containsExactly(3, 4, 5, 6, 7);
 				assertThat(output).containsOnlyOnce("An eviction from cache 'prices' has failed");
-				await().untilAsserted(() -> assertThat(output).contains("Local caches are bypassed until the cluster"));
+				await().untilAsserted(() -> assertThat(output).contains("Local caches are bypassed"));
 				MeterRegistry meters = new SimpleMeterRegistry();
 				context.getBean(CoherentCacheMetrics.class).bindTo(meters);
 				assertThat(meters.get("atomix.cache.evictions.failed").functionCounter().count()).isEqualTo(4);

@@ -314,10 +314,10 @@ class CoherentCacheManagerTests {
 		for (int request = 0; request < 42; request++) {
 			((request % 2 == 0) ? first : second).getBean(CacheManager.class).getCache("times").put("now", request);
 		}
-		assertThat(output).contains("Each put into cache 'times'", "Cache.get(key, valueLoader)");
+		assertThat(output).contains("put into cache 'times'", "Cache.get(key, valueLoader)");
 		Cache threads = first.getBean(CacheManager.class).getCache("threads");
 		threads.putIfAbsent("main", Thread.currentThread());
-		assertThat(output).contains("Each put into cache 'threads'", "cannot be compared");
+		assertThat(output).contains("put into cache 'threads'", "cannot be compared");
 		assertThat(threads.get("main")).isNotNull();
 	}
 

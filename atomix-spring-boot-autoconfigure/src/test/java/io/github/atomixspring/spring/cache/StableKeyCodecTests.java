@@ -128,7 +128,7 @@ class StableKeyCodecTests {
 		for (Object key : List.of(new Object(), Set.of(1, 2), Map.of(1, 2), new StringBuilder("tea"),
 				List.of(new Object()), new SimpleKey("a", Set.of()), new Nested(Set.of()))) {
 			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> this.codec.encode(key))
-				.withMessageContaining("has no stable form");
+				.withMessageContaining("stable form");
 		}
 	}
 

@@ -168,7 +168,7 @@ class ServiceDiscoveryTests {
 		this.other.registry.deregister(registration);
 		await().atMost(TIMEOUT).until(() -> "UNKNOWN".equals(this.member.registry.<String>getStatus(registration)));
 		assertThatIllegalStateException().isThrownBy(() -> this.other.registry.setStatus(registration, "UP"))
-			.withMessageContaining("is not registered by this application");
+			.withMessageContaining("not registered");
 	}
 
 	@Test

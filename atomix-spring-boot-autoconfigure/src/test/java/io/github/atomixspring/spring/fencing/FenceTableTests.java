@@ -121,7 +121,7 @@ class FenceTableTests {
 		fenced(2, this::increment);
 		fenced(2, this::increment);
 		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> fenced(1, Assertions::fail))
-			.withMessageContaining("lock 'a' with the token 1")
+			.withMessageContainingAll("'a'", "token 1")
 			.withMessageContaining("seen the token 2");
 		assertThat(amount()).isEqualTo(2);
 	}

@@ -92,7 +92,7 @@ class AtomixClusterHealthIndicatorTests {
 	void downWhenStopped() {
 		Health health = health(NodeState.STOPPED, null, null);
 		assertThat(health.getStatus()).isEqualTo(Status.DOWN);
-		assertThat(health.getDetails()).containsEntry("problem", "The node is not running");
+		assertThat(health.getDetails().get("problem")).asString().contains("not running");
 	}
 
 	private Health health(NodeState state, @Nullable String leader, @Nullable String problem) {

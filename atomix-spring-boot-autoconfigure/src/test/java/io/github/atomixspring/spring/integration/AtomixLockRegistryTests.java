@@ -169,7 +169,7 @@ class AtomixLockRegistryTests {
 			assertThat(this.lock.tryLock()).isFalse();
 			assertThatExceptionOfType(IllegalMonitorStateException.class).isThrownBy(this.lock::unlock)
 				.withMessageContaining(this.key)
-				.withMessageContaining("is not held by the thread");
+				.withMessageContaining("not held");
 			assertThatExceptionOfType(IllegalMonitorStateException.class).isThrownBy(this.lock::fencingToken);
 			assertThat(this.lock.isHeldByCurrentThread()).isFalse();
 			return null;
@@ -360,10 +360,9 @@ class AtomixLockRegistryTests {
 		assertThat(mortal.isHeldByCurrentThread()).isTrue();
 		assertThat(this.otherLock.tryLock(1, TimeUnit.MINUTES)).isTrue();
 		assertThat(mortal.isHeldByCurrentThread()).isFalse();
-		assertThatLost(mortal::fencingToken).withMessageContaining("time to live has expired");
+		assertThatLost(mortal::fencingToken).withMessageContaining("time to live");
 		assertThatLost(mortal::tryLock);
-		assertThatLost(mortal::unlock).withMessageContaining("integrity of data protected by this lock")
-			.withCauseInstanceOf(LockLostException.class);
+		assertThatLost(mortal::unlock).withMessageContaining("integrity").withCauseInstanceOf(LockLostException.class);
 		assertThatExceptionOfType(IllegalMonitorStateException.class).isThrownBy(mortal::unlock);
 		assertThat(mortal.tryLock()).isFalse();
 		this.otherLock.unlock();
@@ -530,8 +529,7 @@ class AtomixLockRegistryTests {
 
 	@Test
 	void wrongArgumentsAreRefused() {
-		assertThatIllegalArgumentException().isThrownBy(() -> this.registry.obtain(42))
-			.withMessageContaining("must be a string");
+		assertThatIllegalArgumentException().isThrownBy(() -> this.registry.obtain(42)).withMessageContaining("string");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.lock.lock(Duration.ZERO))
 			.withMessageContaining("must be positive");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.lock.tryLock(MORTAL, Duration.ofMillis(-1)));

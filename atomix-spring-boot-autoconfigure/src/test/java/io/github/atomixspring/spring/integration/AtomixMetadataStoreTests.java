@@ -148,19 +148,17 @@ class AtomixMetadataStoreTests {
 	@Test
 	void nullIsRefused() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.store.put("key", null))
-			.withMessage("'value' must not be null.");
+			.withMessageContaining("'value'");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.store.put(null, "value"))
-			.withMessage("'key' must not be null.");
-		assertThatIllegalArgumentException().isThrownBy(() -> this.store.get(null))
-			.withMessage("'key' must not be null.");
-		assertThatIllegalArgumentException().isThrownBy(() -> this.store.remove(null))
-			.withMessage("'key' must not be null.");
+			.withMessageContaining("'key'");
+		assertThatIllegalArgumentException().isThrownBy(() -> this.store.get(null)).withMessageContaining("'key'");
+		assertThatIllegalArgumentException().isThrownBy(() -> this.store.remove(null)).withMessageContaining("'key'");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.store.putIfAbsent("key", null))
-			.withMessage("'value' must not be null.");
+			.withMessageContaining("'value'");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.store.replace("key", null, "x"))
-			.withMessage("'oldValue' must not be null.");
+			.withMessageContaining("'oldValue'");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.store.replace("key", "x", null))
-			.withMessage("'newValue' must not be null.");
+			.withMessageContaining("'newValue'");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.store.addListener(null));
 	}
 

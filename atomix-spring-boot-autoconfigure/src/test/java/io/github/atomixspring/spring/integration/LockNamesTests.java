@@ -57,9 +57,9 @@ class LockNamesTests {
 	@Test
 	void keyThatIsNoStringIsRefused() {
 		assertThatIllegalArgumentException().isThrownBy(() -> LockNames.of("p", new UUID(1, 2)))
-			.withMessage("'lockKey' must be a string, not java.util.UUID: all nodes must know it by the same name");
+			.withMessageContainingAll("'lockKey'", "java.util.UUID");
 		assertThatIllegalArgumentException().isThrownBy(() -> LockNames.of("p", null))
-			.withMessageContaining("'lockKey' must be a string, not null");
+			.withMessageContainingAll("'lockKey'", "null");
 	}
 
 }

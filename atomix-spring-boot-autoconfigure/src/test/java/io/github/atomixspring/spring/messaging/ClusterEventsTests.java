@@ -326,7 +326,7 @@ class ClusterEventsTests {
 		cluster.contextRunner().withUserConfiguration(EarlyPublisher.class).run((context) -> {
 			assertThat(context).hasNotFailed();
 			assertThat(context.getBean(EarlyPublisher.Settings.class).failure).isInstanceOf(UnavailableException.class)
-				.hasMessageContaining("publish it after the application has started");
+				.hasMessageContaining("has started");
 		});
 	}
 
@@ -335,7 +335,7 @@ class ClusterEventsTests {
 		cluster.contextRunner().withUserConfiguration(Recorder.class).run((context) -> {
 			context.getBean(Atomix.class).stop();
 			assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> publish(context, "a"))
-				.withMessageContaining("this node is not running");
+				.withMessageContaining("not running");
 			assertThat(log(context)).isEmpty();
 		});
 	}

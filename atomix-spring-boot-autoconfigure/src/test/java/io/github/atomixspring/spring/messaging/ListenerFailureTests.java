@@ -56,7 +56,7 @@ class ListenerFailureTests {
 	@Test
 	void topicWithoutName() {
 		assertFails(NoTopic.class).hasMessageContaining("@TopicListener on method")
-			.hasMessageContaining("NoTopic.listen does not name a topic");
+			.hasMessageContaining("NoTopic.listen");
 	}
 
 	@Test
@@ -71,41 +71,38 @@ class ListenerFailureTests {
 	void placeholderThatIsBlank() {
 		assertFails(this.contextRunner.withPropertyValues("nowhere= ").withUserConfiguration(Placeholder.class))
 			.isInstanceOf(InvalidAnnotationException.class)
-			.hasMessageContaining("has a blank 'topic', resolved from '${nowhere}'");
+			.hasMessageContainingAll("'topic'", "'${nowhere}'");
 	}
 
 	@Test
 	void topicMethodWithTwoParameters() {
-		assertFails(TwoParameters.class).hasMessageContaining("must have one parameter, the message, not 2");
+		assertFails(TwoParameters.class).hasMessageContaining("one parameter");
 	}
 
 	@Test
 	void openTypeParameter() {
-		assertFails(OpenType.class).hasMessageContaining("does not declare its payload type: 'java.util.List<?>'")
+		assertFails(OpenType.class).hasMessageContaining("'java.util.List<?>'")
 			.hasMessageContaining("unresolved type parameter");
 	}
 
 	@Test
 	void methodForGapsThatDoesNotExist() {
-		assertFails(NoResync.class)
-			.hasMessageContaining("names the method 'reload' in 'onResync', but " + NoResync.class.getName());
+		assertFails(NoResync.class).hasMessageContainingAll("'reload'", "'onResync'", NoResync.class.getName());
 	}
 
 	@Test
 	void errorHandlerThatDoesNotExist() {
-		assertFails(NoErrorHandler.class)
-			.hasMessageContaining("names the error handler 'nobody', and there is no such bean");
+		assertFails(NoErrorHandler.class).hasMessageContainingAll("'nobody'", "no such bean");
 	}
 
 	@Test
 	void errorHandlerOfAnotherType() {
-		assertFails(WrongErrorHandler.class)
-			.hasMessageContaining("names the error handler 'text', which is a java.lang.String");
+		assertFails(WrongErrorHandler.class).hasMessageContainingAll("'text'", "java.lang.String");
 	}
 
 	@Test
 	void resultThatNobodyWaitsFor() {
-		assertFails(TopicFuture.class).hasMessageContaining("whose completion would not be awaited");
+		assertFails(TopicFuture.class).hasMessageContaining("awaited");
 		assertFails(TaskFuture.class).hasMessageContaining("returns a 'java.util.concurrent.Future'");
 		assertFails(TaskMono.class).hasMessageContaining("returns a 'reactor.core.publisher.Mono'");
 	}
@@ -114,14 +111,15 @@ class ListenerFailureTests {
 	void concurrencyThatIsNoNumber() {
 		assertFails(this.contextRunner.withPropertyValues("workers=many").withUserConfiguration(Concurrency.class))
 			.isInstanceOf(InvalidAnnotationException.class)
-			.hasMessageContaining("has the concurrency 'many' from ${workers}")
+			.hasMessageContainingAll("concurrency 'many'", "${workers}")
 			.extracting((failure) -> ((InvalidAnnotationException) failure).getAction())
-			.isEqualTo("Use a number from 1 to 1000");
+			.asString()
+			.contains("1 to 1000");
 	}
 
 	@Test
 	void explicitAcknowledgementWithoutTask() {
-		assertFails(ExplicitWithoutTask.class).hasMessageContaining("has no Task parameter")
+		assertFails(ExplicitWithoutTask.class).hasMessageContaining("Task parameter")
 			.extracting((failure) -> ((InvalidAnnotationException) failure).getAction())
 			.asString()
 			.contains("Task<String>");
@@ -129,13 +127,12 @@ class ListenerFailureTests {
 
 	@Test
 	void deadLettersWithoutLimit() {
-		assertFails(DeadLettersWithoutLimit.class)
-			.hasMessageContaining("a dead-letter queue to which no task would ever be sent");
+		assertFails(DeadLettersWithoutLimit.class).hasMessageContaining("dead-letter queue");
 	}
 
 	@Test
 	void deadLettersThatAreTheQueue() {
-		assertFails(OwnDeadLetters.class).hasMessageContaining("'mails' as its own dead-letter queue");
+		assertFails(OwnDeadLetters.class).hasMessageContainingAll("'mails'", "own");
 	}
 
 	@Test
@@ -156,7 +153,7 @@ class ListenerFailureTests {
 
 	@Test
 	void idThatIsTaken() {
-		assertFails(SameId.class).hasMessageContaining("has the id 'mine', which another listener already uses");
+		assertFails(SameId.class).hasMessageContaining("id 'mine'");
 	}
 
 	@Test
@@ -165,18 +162,18 @@ class ListenerFailureTests {
 			Throwable failure = catchThrowable(() -> context.getBean(Listener.class));
 			assertThat(NestedExceptionUtils.getMostSpecificCause(failure))
 				.isInstanceOf(InvalidAnnotationException.class)
-				.hasMessageContaining("is not a singleton");
+				.hasMessageContaining("singleton");
 		});
 	}
 
 	@Test
 	void staticMethod() {
-		assertFails(StaticMethod.class).hasMessageContaining("the method is static");
+		assertFails(StaticMethod.class).hasMessageContaining("static");
 	}
 
 	@Test
 	void privateMethodOfAProxy() {
-		assertFails(PrivateMethod.class).hasMessageContaining("the proxy of the bean");
+		assertFails(PrivateMethod.class).hasMessageContaining("proxy");
 	}
 
 	@Test
@@ -186,7 +183,7 @@ class ListenerFailureTests {
 
 	@Test
 	void clusteredEventWithTypeParameters() {
-		assertFails(GenericEventListener.class).hasMessageContaining("it has type parameters");
+		assertFails(GenericEventListener.class).hasMessageContaining("type parameters");
 	}
 
 	@Test

@@ -223,7 +223,7 @@ class TaskListenerTests {
 				.hasMessageContaining("'dead-parcels'")
 				.extracting((failure) -> ((InvalidAnnotationException) failure).getAction())
 				.asString()
-				.containsIgnoringCase("a dead-letter queue has the"));
+				.containsIgnoringCase("dead-letter queue"));
 	}
 
 	@ParameterizedTest

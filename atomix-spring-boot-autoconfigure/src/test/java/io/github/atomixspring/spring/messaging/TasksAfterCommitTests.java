@@ -239,8 +239,8 @@ class TasksAfterCommitTests {
 	void failureAfterTheCommitIsLoggedAndNotThrown(CapturedOutput output) {
 		List.of("a", "b", "c").forEach(this.queue::submit);
 		transaction((status) -> this.queue.submit("too many", AFTER_COMMIT.withKey("order-17")));
-		await().untilAsserted(() -> assertThat(output).contains("A transaction was committed", "order-17", "is lost",
-				"LimitExceededException"));
+		await().untilAsserted(
+				() -> assertThat(output).contains("was committed", "order-17", "is lost", "LimitExceededException"));
 	}
 
 	@Test

@@ -146,8 +146,7 @@ class ClusterScheduledTests {
 	void nameIsUsedOnce() {
 		this.runner.withBean("one", Later.class)
 			.withBean("two", EvenLater.class)
-			.run((context) -> assertThat(context).getFailure()
-				.hasMessageContaining("'later', which another job already uses"));
+			.run((context) -> assertThat(context).getFailure().hasMessageContainingAll("'later'", "another job"));
 	}
 
 	@ParameterizedTest

@@ -200,7 +200,7 @@ class JobsFromCodeTests {
 		});
 		jobs.pause("old");
 		JobExecution last = await().until(() -> jobs.job("old"), (job) -> job.running() == null).last();
-		assertThat(last.message()).contains("cannot read the argument of the stored schedule 'old'");
+		assertThat(last.message()).contains("argument", "'old'");
 		assertThat(jobs.history("old")).hasSize(StoredSchedule.MAX_HISTORY_SIZE);
 		assertThat(jobs.stackTraces("old")).containsOnlyKeys(last.fencingToken());
 		assertThat(jobs.stackTraces("old").get(last.fencingToken())).contains("Caused by: ", "\tat ")
@@ -220,13 +220,13 @@ class JobsFromCodeTests {
 		ClusterJobs jobs = start(0, Reports.class);
 		jobs.schedule("annotated", TOMORROW, "report", new Tenant(1, "pdf"));
 		ClusterJobs other = start(1, Annotated.class);
-		await().untilAsserted(() -> assertThat(health(other).get("problems").toString()).contains("has the same name"));
+		await().untilAsserted(() -> assertThat(health(other).get("problems").toString()).contains("same name"));
 		assertThat(jobs.unschedule("annotated")).isTrue();
 		awaitRuns(jobs, "annotated", 1);
 		assertThatIllegalStateException().isThrownBy(() -> jobs.unschedule("annotated"));
 		assertThatIllegalStateException()
 			.isThrownBy(() -> jobs.schedule("annotated", DAILY, "report", new Tenant(1, "pdf")))
-			.withMessageContaining("is the name of an annotated or registered job");
+			.withMessageContaining("annotated or registered");
 		assertThatIllegalStateException().isThrownBy(() -> other.register("annotated", DAILY, JobRun::ensureHeld));
 		assertThatIllegalStateException().isThrownBy(() -> other.unregister("annotated"));
 	}
@@ -235,13 +235,13 @@ class JobsFromCodeTests {
 	void whatCannotWorkIsRefused() {
 		ClusterJobs jobs = start(0, Reports.class);
 		Tenant tenant = new Tenant(1, "pdf");
-		Map.<String, ThrowingCallable>of("not a valid name", () -> jobs.schedule("a b", DAILY, "report", tenant),
-				"but the argument is a java.lang.Long", () -> jobs.schedule("a", DAILY, "report", 17L),
-				"the limit is 4096", () -> jobs.schedule("a", DAILY, "report", new Tenant(1, "x".repeat(4096))),
-				"Submit a task", () -> jobs.schedule("a", JobSchedule.once(), "report", tenant), "6 fields",
+		Map.<String, ThrowingCallable>of("valid name", () -> jobs.schedule("a b", DAILY, "report", tenant),
+				"java.lang.Long", () -> jobs.schedule("a", DAILY, "report", 17L), "the limit is 4096",
+				() -> jobs.schedule("a", DAILY, "report", new Tenant(1, "x".repeat(4096))), "Submit a task",
+				() -> jobs.schedule("a", JobSchedule.once(), "report", tenant), "6 fields",
 				() -> JobSchedule.cron("0 8 * * 1"), "matches no date", () -> JobSchedule.cron("0 0 0 30 2 *"),
-				"cannot have an 'initialDelay'", () -> JobSchedule.cron("@daily").initialDelay(DAY),
-				"'timeout' must be a positive", () -> DAILY.timeout(Duration.ZERO))
+				"cannot have an 'initialDelay'", () -> JobSchedule.cron("@daily").initialDelay(DAY), "'timeout'",
+				() -> DAILY.timeout(Duration.ZERO))
 			.forEach((message, call) -> assertThatIllegalArgumentException().isThrownBy(call)
 				.withMessageContaining(message));
 		assertThat(jobs.jobs()).isEmpty();

@@ -95,8 +95,7 @@ class MissingJobsTests {
 			.containsEntry("missingHandlers", List.of("digest"))
 			.containsEntry("problemCount", 4);
 		assertThat(jobs.find("", 0, 10).failing()).isEqualTo(4);
-		assertThat(new JobsEndpoint(jobs).page("nightly", null, null).jobs().get(0).problem())
-			.startsWith("No instance has this job");
+		assertThat(new JobsEndpoint(jobs).page("nightly", null, null).jobs().get(0).problem()).contains("No instance");
 		pass(Duration.ofMinutes(10), jobs);
 		assertThat(output).containsOnlyOnce("[manual, nightly]").containsOnlyOnce("bean named 'digest'");
 		Stream.of("manual", "nightly", "digest-1", "digest-2").forEach(jobs::forget);

@@ -170,7 +170,7 @@ class SpringSchedulingTests {
 	void runThatADecoratorDropsHasFailed() {
 		this.runner.withBean(TaskDecorator.class, () -> (task) -> Thread::yield)
 			.withUserConfiguration(Daily.class)
-			.run((context) -> assertThat(awaitRun(context).message()).contains("has not called the method"));
+			.run((context) -> assertThat(awaitRun(context).message()).contains("not called"));
 	}
 
 	@Test

@@ -95,7 +95,7 @@ class UnconfirmedReleaseTests {
 	void releaseEndsWithTheNode(CapturedOutput output) {
 		willThrow(new PrimitiveClosedException("closed")).given(this.locks).remove(any(), any());
 		assertThatIllegalStateException().isThrownBy(() -> run(Duration.ZERO));
-		assertThat(output).contains("the lock may stay until lockAtMostFor has passed");
+		assertThat(output).contains("lockAtMostFor");
 	}
 
 	@Test

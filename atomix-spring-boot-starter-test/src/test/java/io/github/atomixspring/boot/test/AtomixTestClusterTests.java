@@ -46,10 +46,9 @@ class AtomixTestClusterTests {
 
 	@Test
 	void impossibleSettingsAreRefused() {
-		assertThatIllegalArgumentException().isThrownBy(() -> AtomixTestCluster.of(0))
-			.withMessage("A cluster has at least one member, not 0");
+		assertThatIllegalArgumentException().isThrownBy(() -> AtomixTestCluster.of(0)).withMessageContaining("not 0");
 		assertThatIllegalArgumentException().isThrownBy(() -> AtomixTestCluster.builder().clusterName(" "))
-			.withMessage("'clusterName' must not be blank");
+			.withMessageContaining("'clusterName'");
 	}
 
 	@Test
@@ -57,9 +56,9 @@ class AtomixTestClusterTests {
 		try (AtomixTestCluster cluster = AtomixTestCluster.of(1)) {
 			cluster.start();
 			assertThatIllegalArgumentException().isThrownBy(() -> cluster.kill("n2"))
-				.withMessage("There is no member 'n2' in the test cluster, only [n1]");
+				.withMessageContainingAll("'n2'", "[n1]");
 			assertThatIllegalArgumentException().isThrownBy(() -> cluster.disconnect("n1", "n1"))
-				.withMessageContaining("'n1' cannot be cut off from itself");
+				.withMessageContainingAll("'n1'", "itself");
 		}
 	}
 

@@ -139,15 +139,15 @@ class AutoConfigureTestLeadershipTests {
 		Incomplete test = new Incomplete();
 		Method method = Incomplete.class.getDeclaredMethod("test");
 		assertThatIllegalStateException().isThrownBy(() -> manager.beforeTestMethod(test, method))
-			.withMessageContaining("Incomplete or its method test")
-			.withMessageContaining("add @AutoConfigureTestLeadership to the class");
+			.withMessageContainingAll("Incomplete", "method test")
+			.withMessageContaining("@AutoConfigureTestLeadership");
 	}
 
 	@Test
 	void thereIsNoCluster(@Autowired Atomix atomix) {
 		assertThat(atomix).hasToString("Atomix without a cluster");
 		assertThatIllegalStateException().isThrownBy(() -> this.work.lock())
-			.withMessageContaining("DistributedLock.lock of 'work' was called, and this test has no cluster")
+			.withMessageContainingAll("DistributedLock.lock", "'work'")
 			.withMessageContaining("@AutoConfigureAtomix");
 		assertThatIllegalStateException().isThrownBy(atomix::sessions)
 			.withMessageContaining("Atomix.sessions was called");
@@ -158,7 +158,7 @@ class AutoConfigureTestLeadershipTests {
 		long term = this.leadership.grant("main").term();
 		context.pause();
 		assertThatIllegalStateException().isThrownBy(() -> this.leadership.grant("main"))
-			.withMessageContaining("the application context is not started yet, or is stopped");
+			.withMessageContaining("not started");
 		context.restart();
 		assertThat(this.work.run()).isNull();
 		assertThat(this.leadership.grant("main").term()).isGreaterThan(term);

@@ -88,10 +88,10 @@ class TestLeadershipTests {
 	@Test
 	void grantWithoutElectionSaysWhatToDo() {
 		assertThatIllegalStateException().isThrownBy(this.leadership::grant)
-			.withMessageContaining("not a candidate in any election")
+			.withMessageContaining("candidate")
 			.withMessageContaining("Name the election");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.leadership.grant(" "))
-			.withMessage("'election' must not be blank");
+			.withMessageContaining("'election'");
 	}
 
 	@Test
@@ -100,7 +100,7 @@ class TestLeadershipTests {
 		this.leadership.close();
 		assertThat(granted.isLeader()).isFalse();
 		assertThatIllegalStateException().isThrownBy(() -> this.leadership.grant("main"))
-			.withMessageContaining("Leadership of 'main' cannot be granted")
+			.withMessageContaining("'main'")
 			.withMessageContaining("is stopped");
 	}
 

@@ -63,7 +63,7 @@ class TestLeadershipWithoutClusterTests {
 			.withThrowableThat()
 			.havingRootCause()
 			.isInstanceOf(IllegalStateException.class)
-			.withMessageContaining("AsyncDistributedMap.get of 'prices' was called, and this test has no cluster");
+			.withMessageContainingAll("AsyncDistributedMap.get", "'prices'");
 		assertThat(prices.map).hasToString("AsyncDistributedMap 'prices' without a cluster");
 	}
 

@@ -202,12 +202,12 @@ class ConsoleIntegrationTests {
 		confirm("Run now: archive", "was triggered");
 		this.browser.awaitText("#jobs", "Succeeded");
 		confirm("Delete: orphan", "Schedule 'orphan' was deleted");
-		this.browser.awaitText("#problems", "Job 'retired' cannot run: No instance has this job");
+		this.browser.awaitText("#problems", "'retired' cannot run");
 		this.browser.awaitText("#jobs", "Not deployed");
 		confirm("Forget: retired", "Job 'retired' was forgotten");
 		this.browser.awaitExactText("#tasks > table > tbody > tr:first-child > *", "mails 0 0 1 0 1 Tasks");
 		this.atomix.taskQueue("mials", String.class).submit("welcome");
-		this.browser.awaitText("#problems", "Task queue 'mials' has waiting tasks");
+		this.browser.awaitText("#problems", "'mials'");
 		this.browser.press("[aria-label='Tasks: mials']");
 		confirm("Forget queue: mials", "Task queue 'mials' was removed");
 		this.browser.awaitExactText("#problems", "Instance 'n1' has the only copy of the data, on its disk. "

@@ -66,7 +66,7 @@ class ConsolePersistenceIntegrationTests {
 		showsFailuresUntilTheyAreOver();
 		staysUsableWithManySchedules();
 		this.instances.subList(1, 3).forEach(SampleProcess::killSoon);
-		this.browser.awaitText("#events", "The cluster was taken over");
+		this.browser.awaitText("#events", "taken over");
 		this.browser.awaitExactText("#verdict h2, #instances .count", "Healthy 1");
 		assertThat(this.browser.complaints()).isEmpty();
 	}
@@ -91,7 +91,7 @@ class ConsolePersistenceIntegrationTests {
 	private void showsAHealthyCluster() throws IOException {
 		this.browser.awaitText("#locks .count", "4");
 		this.browser.press(HISTORY);
-		this.browser.awaitText("#verdict", "keeps working if 1 instance fails");
+		this.browser.awaitText("#verdict", "if 1 instance");
 		this.browser.awaitText("#jobs .inset", "shop-2");
 		this.browser.awaitText("#jobs .inset", "shop-3");
 		this.browser.awaitText("#jobs .inset tbody tr:nth-child(3)", "Failed");

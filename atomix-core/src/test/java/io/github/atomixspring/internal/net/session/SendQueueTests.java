@@ -218,7 +218,7 @@ class SendQueueTests {
 		List<SlowSink> sinks = sendToFifty(impatient);
 		await().atMost(TestCluster.TIMEOUT)
 			.until(() -> sinks.stream().filter((one) -> one.failure() != null).count() == 48);
-		assertThat(sinks.get(0).failure()).hasMessage("it does not read what it is sent");
+		assertThat(sinks.get(0).failure()).hasMessageContaining("does not read");
 		assertThat(impatient.used()).isLessThanOrEqualTo(LIMIT);
 	}
 
@@ -259,7 +259,7 @@ class SendQueueTests {
 		assertThat(this.sink.failure()).isNull();
 		this.clock.addAndGet(TimeUnit.SECONDS.toNanos(10));
 		this.queue.received(alive(4));
-		assertThat(this.sink.failure()).hasMessage("it does not read what it is sent");
+		assertThat(this.sink.failure()).hasMessageContaining("does not read");
 		assertThat(this.budget.used()).isZero();
 	}
 

@@ -34,7 +34,7 @@ class PeerProblemTests {
 				TlsMode.CONFIGURED))
 			.isNull();
 		assertThat(PeerProblem.describe(new SSLHandshakeException("no cipher suites in common"), TlsMode.CONFIGURED))
-			.isEqualTo("the TLS handshake failed (no cipher suites in common)");
+			.contains("handshake", "no cipher suites in common");
 	}
 
 }

@@ -118,7 +118,7 @@ class StateHandoffTests {
 		this.handoff.prepare(this.storage);
 		this.handoff.closed(this.group, null, 6);
 		assertThatExceptionOfType(StorageException.class).isThrownBy(() -> this.handoff.prepare(this.storage))
-			.withMessageContaining("ends at 4, although entry 6 was written");
+			.withMessageContainingAll("at 4", "entry 6");
 	}
 
 	@Test

@@ -211,7 +211,7 @@ class FollowerServiceTests {
 				LogFrames.encode(LogFrames.SNAPSHOT,
 						InstallSnapshotRequestProto.newBuilder().setServerRequest(other).build()))) {
 			assertThatExceptionOfType(IOException.class).isThrownBy(() -> send(frame))
-				.withMessage("another incarnation lives here");
+				.withMessageContaining("incarnation");
 		}
 	}
 

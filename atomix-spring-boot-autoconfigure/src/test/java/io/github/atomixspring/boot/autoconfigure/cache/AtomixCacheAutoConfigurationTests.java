@@ -186,8 +186,8 @@ class AtomixCacheAutoConfigurationTests {
 			Cache untyped = context.getBean(CacheManager.class).getCache("untyped");
 			assertThatExceptionOfType(CodecException.class)
 				.isThrownBy(() -> untyped.put("tea", List.of(new Price("tea", 1))))
-				.withMessageEndingWith("Set atomix.cache.caches.untyped.value-type, for instance to java.util.List<%s>",
-						Price.class.getName());
+				.withMessageContainingAll("atomix.cache.caches.untyped.value-type",
+						"java.util.List<" + Price.class.getName() + ">");
 		});
 	}
 
@@ -359,11 +359,11 @@ class AtomixCacheAutoConfigurationTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			value = { "atomix.cache.time-to-live|0s|longer than zero", "atomix.cache.load-timeout|-1s|longer than zero",
-					"atomix.cache.near-cache-entries|-1|must not be negative", "atomix.cache.max-size|64|at least 1KB",
+					"atomix.cache.near-cache-entries|-1|negative", "atomix.cache.max-size|64|at least 1KB",
 					"atomix.cache.caches.tea.time-to-live|0s|longer than zero",
-					"atomix.cache.caches.tea.near-cache-entries|-1|must not be negative",
+					"atomix.cache.caches.tea.near-cache-entries|-1|negative",
 					"atomix.cache.caches.tea.value-type|com.example.Missing|com.example.Missing",
-					"atomix.cache.caches.tea.key-type|java.util.List<|there is no such type" })
+					"atomix.cache.caches.tea.key-type|java.util.List<|no such type" })
 	void mistakesFailTheStart(String property, String value, String reason) {
 		this.contextRunner.withPropertyValues(property + "=" + value)
 			.run((context) -> assertThat(context).getFailure().satisfies((ex) -> {

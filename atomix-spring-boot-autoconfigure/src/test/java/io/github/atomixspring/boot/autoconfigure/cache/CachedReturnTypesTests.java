@@ -143,7 +143,7 @@ class CachedReturnTypesTests {
 		runner.run((first) -> runner.run((second) -> {
 			Labels one = first.getBean(Labels.class);
 			Labels other = second.getBean(Labels.class);
-			assertThat(output).contains("Labels.label in cache 'label' are stored by their class");
+			assertThat(output).contains("Labels.label in cache 'label'", "by their class");
 			one.label(1, new Text("tea"));
 			assertThat(other.label(1, new Text("milk"))).isEqualTo(new Text("milk"));
 			assertShared(one::label, other::label, 2, new Text("coffee"));
@@ -160,8 +160,8 @@ class CachedReturnTypesTests {
 			assertThat(output).doesNotContain("Labels.labels");
 		});
 		runner.run((context) -> {
-			assertThat(output).contains("Labels.labels in cache 'labels' may not be storable",
-					"declare a bean of the type Codec<" + Page.class.getName() + "<" + Label.class.getName() + ">>");
+			assertThat(output).contains("Labels.labels in cache 'labels'",
+					"Codec<" + Page.class.getName() + "<" + Label.class.getName() + ">>");
 			assertThat(context.getBean(Labels.class).labels(2, page)).isSameAs(page);
 			assertThat(output).contains("Cache 'labels' cannot store");
 		});

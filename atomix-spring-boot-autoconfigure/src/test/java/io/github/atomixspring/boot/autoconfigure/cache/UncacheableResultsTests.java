@@ -176,10 +176,9 @@ class UncacheableResultsTests {
 		this.contextRunner.withBean(Controller.class).run((context) -> {
 			Map<String, Object> counts = Map.of("count", 5L);
 			assertThat(context.getBean(Bank.class).counts(1, counts)).isSameAs(counts);
-			assertReported(context, output, "Cache 'counts' cannot store",
-					"'[count]' would come back as java.lang.Integer");
-			assertThat(output).contains("Use a record, or declare the type of the values");
-			assertThat(output).doesNotContain("StoredSlice").contains("Controller.get", "Cache its body instead");
+			assertReported(context, output, "Cache 'counts' cannot store", "'[count]'");
+			assertThat(output).contains("a record");
+			assertThat(output).doesNotContain("StoredSlice").contains("Controller.get", "its body");
 			assertThat(context.getBean(Controller.class).get(1).getBody()).isEqualTo("body");
 		});
 	}
@@ -191,7 +190,7 @@ class UncacheableResultsTests {
 			assertThat(bank.names(Set.of(1L), Set.of("ann"))).containsExactly("ann");
 			assertThat(bank.linesOnce(Set.of(1L), List.of("a"))).containsExactly("a");
 			assertThat(bank.linesLater(Set.of(1L), List.of("a")).join()).containsExactly("a");
-			assertReported(context, output, "Cache 'names' cannot store a key", "'key' attribute");
+			assertReported(context, output, "'names' cannot store", "'key' attribute");
 		});
 	}
 
@@ -204,7 +203,7 @@ class UncacheableResultsTests {
 			assertThat(totals.put(Set.of(1L), 7)).isEqualTo(7);
 			totals.evict(Set.of(1L));
 			assertThat(totals.get(Set.of(1L))).isEqualTo(1);
-			assertReported(context, output, "Cache 'totals' cannot store a key", "'key' attribute");
+			assertReported(context, output, "'totals' cannot store", "'key' attribute");
 		});
 	}
 
@@ -228,8 +227,7 @@ class UncacheableResultsTests {
 		for (int name = 0; name < 10; name++) {
 			limiter.tryAcquire("caller-" + name, Duration.ZERO).join();
 		}
-		this.contextRunner.run((context) -> assertReported(context, output, "maximum number of limit names",
-				"atomix.limits.max-names"));
+		this.contextRunner.run((context) -> assertReported(context, output, "limit names", "atomix.limits.max-names"));
 	}
 
 	private static void assertReported(ApplicationContext context, CapturedOutput output, String problem,

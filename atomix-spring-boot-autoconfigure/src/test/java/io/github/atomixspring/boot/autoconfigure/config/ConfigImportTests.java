@@ -244,8 +244,7 @@ class ConfigImportTests {
 					"--atomix.session.timeout=6s", "--atomix.session.operation-timeout=1s")) {
 				Shop shop = context.getBean(Shop.class);
 				assertThat(shop.getName()).isEqualTo("none");
-				assertThat(this.output.getAll())
-					.contains("Configuration could not be imported from the map '" + this.map);
+				assertThat(this.output.getAll()).contains("imported from the map '" + this.map);
 				cable.mend();
 				await().atMost(TIMEOUT).until(() -> shop.getName().equals("tea"));
 			}
@@ -258,8 +257,7 @@ class ConfigImportTests {
 		assertFails("--spring.config.import=atomix:" + this.map, "--atomix.cluster.members=n1=127.0.0.1:" + nobody,
 				"--atomix.cluster.name=shops", "--atomix.config.timeout=300ms");
 		assertThat(this.output.getAll()).contains("APPLICATION FAILED TO START")
-			.contains("could not be imported from the map '" + this.map
-					+ "' of cluster 'shops' with the members [n1=127.0.0.1:" + nobody + "] within 300 ms")
+			.contains("map '" + this.map + "'", "'shops'", "[n1=127.0.0.1:" + nobody + "]", "300 ms")
 			.contains("write 'optional:atomix:" + this.map + "'")
 			.contains("atomix.config.timeout")
 			.doesNotContain("\tat io.github.atomixspring");
@@ -274,7 +272,7 @@ class ConfigImportTests {
 		assertFails("--spring.config.import=atomix:", "--atomix.cluster.members=");
 		assertThat(this.output.getAll()).contains("APPLICATION FAILED TO START")
 			.contains("'atomix.cluster.members' is not set")
-			.contains("Set atomix.cluster.members in a property source that is read before the import");
+			.contains("before the import");
 		try (ConfigurableApplicationContext context = start("--spring.config.import=optional:atomix:",
 				"--atomix.cluster.members=", "--atomix.cluster.single=true", "--atomix.mode=replica",
 				"--atomix.storage.directory=" + directory, "--atomix.node.address=127.0.0.1:" + FreePort.find())) {
@@ -289,7 +287,7 @@ class ConfigImportTests {
 		assertFails("--atomix.config.tiemout=1s");
 		assertThat(this.output.getAll()).contains("atomix.config.tiemout");
 		assertFails("--atomix.config.refresh.delay=-1s");
-		assertThat(this.output.getAll()).contains("must not be negative");
+		assertThat(this.output.getAll()).contains("negative");
 	}
 
 	@Test

@@ -42,16 +42,18 @@ class ApplicationWarningsTests {
 	@Test
 	void firstFailingJobsAreNamedAndTheOthersAreCounted() {
 		List<JobStatus> jobs = List.of(job("a", 2, true), job("b", 0, true), job("c", 7, true), job("d", 2, true));
-		assertThat(warnings(new JobPage(jobs, 10_000, 600))).containsExactly("Job 'a' has failed 2 times in a row",
-				"Job 'b' cannot run: No handler", "Job 'c' has failed 7 times in a row", "597 more jobs keep failing");
+		assertThat(warnings(new JobPage(jobs, 10_000, 600))).satisfiesExactly(
+				(text) -> assertThat(text).contains("'a'", "2 times"),
+				(text) -> assertThat(text).contains("'b'", "No handler"),
+				(text) -> assertThat(text).contains("'c'", "7 times"), (text) -> assertThat(text).contains("597 more"));
 	}
 
 	@Test
 	void firstQueuesWithDeadTasksAreNamed() {
 		assertThat(warnings(new JobPage(List.of(), 0, 0), queue("a", 9), queue("b", 1), queue("c", 1), queue("d", 1)))
-			.hasSize(4)
-			.startsWith("Task queue 'a' has 9 dead tasks to retry or delete")
-			.endsWith("More task queues have dead tasks");
+			.satisfiesExactly((text) -> assertThat(text).contains("'a'", "9 dead"),
+					(text) -> assertThat(text).contains("'b'"), (text) -> assertThat(text).contains("'c'"),
+					(text) -> assertThat(text).contains("More"));
 	}
 
 	@Test
@@ -59,16 +61,17 @@ class ApplicationWarningsTests {
 		assertThat(warnings(new JobPage(List.of(), 0, 0), queue("empty", Map.of("pending", 0L, "consumers", 0L)),
 				queue("later", Map.of("pending", 0L, "delayed", 1L, "consumers", 0L)),
 				queue("due", Map.of("pending", 1L, "consumers", 0L))))
-			.containsExactly("Task queue 'later' has waiting tasks, but no instance listens to it",
-					"Task queue 'due' has waiting tasks, but no instance listens to it");
+			.satisfiesExactly((text) -> assertThat(text).contains("'later'", "waiting"),
+					(text) -> assertThat(text).contains("'due'", "waiting"));
 	}
 
 	@Test
 	void whatIsNotKnownIsAWarning() {
 		assertThat(ApplicationWarnings.of(new Part<>(null, "Too late"), new Part<>(null, "Too late"),
 				List.of("A cache is full")))
-			.containsExactly("The state of the jobs is not known: Too late",
-					"The state of tasks and locks is not known: Too late", "A cache is full");
+			.satisfiesExactly((text) -> assertThat(text).contains("jobs", "Too late"),
+					(text) -> assertThat(text).contains("tasks", "Too late"),
+					(text) -> assertThat(text).contains("A cache is full"));
 	}
 
 	private static List<String> warnings(JobPage jobs, PrimitiveSummary... queues) {

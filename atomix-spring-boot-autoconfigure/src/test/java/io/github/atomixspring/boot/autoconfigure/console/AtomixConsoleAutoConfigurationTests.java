@@ -133,7 +133,7 @@ class AtomixConsoleAutoConfigurationTests {
 	@Test
 	void warnsWithoutAWebApplication(CapturedOutput output) {
 		withNode(new ApplicationContextRunner()).withPropertyValues(ENABLED)
-			.run((context) -> assertThat(output).contains("nothing serves the console"));
+			.run((context) -> assertThat(output).contains("nothing serves"));
 	}
 
 	@ParameterizedTest
@@ -203,7 +203,7 @@ class AtomixConsoleAutoConfigurationTests {
 			assertThat(post(RELEASE, form + "&dry-run=true" + csrf("otto"), SCRIPT, as("otto"))).isEqualTo(200);
 			assertThat(this.lock.isLocked()).isTrue();
 			assertThat(post(RELEASE, form + csrf("otto"), SCRIPT, as("otto"))).isEqualTo(200);
-			assertThat(output).contains(this.lock.name() + "' was released by force (asked by otto)");
+			assertThat(output).contains(this.lock.name() + "' was released", "asked by otto");
 		}, OPERATIONS);
 	}
 
@@ -226,9 +226,7 @@ class AtomixConsoleAutoConfigurationTests {
 	@Test
 	void refusesToUseAManagementPortThatDoesNotExist() {
 		withNode(new WebApplicationContextRunner()).withPropertyValues(ENABLED, MANAGEMENT_PORT)
-			.run((context) -> assertThat(context).getFailure()
-				.rootCause()
-				.hasMessageContaining("the application has no separate management port"));
+			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("management port"));
 	}
 
 	@Tag("slow")

@@ -65,17 +65,16 @@ class ClusterVerdictTests {
 	@Test
 	void singleInstanceHasTheOnlyCopyUnlessTheClusterIsPersistent() {
 		assertThat(alone(REGISTRY, archive(State.ON, 0)).verdict().severity()).isEqualTo(Severity.GOOD);
-		assertWarning(alone(REGISTRY, archive(State.OFF, 0)), "only copy of the data, which is lost when it stops");
-		assertWarning(alone(REGISTRY, archive(State.ENABLING, 0)),
-				"only copy of the data, which is lost when it stops");
-		assertWarning(alone(REGISTRY, null), "unless the cluster is persistent");
-		assertWarning(alone(null, null), "only copy of the data, on its disk");
+		assertWarning(alone(REGISTRY, archive(State.OFF, 0)), "lost when it stops");
+		assertWarning(alone(REGISTRY, archive(State.ENABLING, 0)), "lost when it stops");
+		assertWarning(alone(REGISTRY, null), "unless");
+		assertWarning(alone(null, null), "on its disk");
 	}
 
 	@Test
 	void archiveThatIsBehindIsAWarning() {
 		assertThat(alone(REGISTRY, archive(State.ON, 1)).verdict().severity()).isEqualTo(Severity.GOOD);
-		assertWarning(alone(REGISTRY, archive(State.ON, 7)), "The archive is 7 s behind");
+		assertWarning(alone(REGISTRY, archive(State.ON, 7)), "7 s");
 	}
 
 	@ParameterizedTest
@@ -103,8 +102,7 @@ class ClusterVerdictTests {
 	void instanceThatDoesNotAnswerIsNamed() {
 		ClusterReport report = new ClusterReport(List.of(running("a"), running("b"),
 				new MemberReport(new Member("c", "127.0.0.1", 1), null, "UNAVAILABLE: io exception")));
-		assertWarning(ClusterVerdict.of(null, report, SessionState.CONNECTED, null, null, List.of()),
-				"Instance 'c' does not answer");
+		assertWarning(ClusterVerdict.of(null, report, SessionState.CONNECTED, null, null, List.of()), "'c'");
 	}
 
 	private static void assertWarning(ClusterVerdict consensus, String problem) {

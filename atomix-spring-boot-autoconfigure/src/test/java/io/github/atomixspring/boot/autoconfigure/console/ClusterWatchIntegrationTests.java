@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -77,7 +78,7 @@ class ClusterWatchIntegrationTests {
 			.build());
 		AtomixReplica a = member.apply("a");
 		ClusterWatch watch = new ClusterWatch(a, null, () -> null);
-		awaitVerdict(watch, "Waiting for all members");
+		awaitVerdict(watch, "all members");
 		AtomixReplica b = member.apply("b");
 		AtomixReplica c = member.apply("c");
 		awaitVerdict(watch, "Healthy");
@@ -101,7 +102,8 @@ class ClusterWatchIntegrationTests {
 						&& view.inventory().problem() == null);
 		assertThat(alone.consensus().connected()).isFalse();
 		assertThat(holders(alone)).containsExactly("client");
-		assertThat(alone.events()).extracting(RecentEvents.Entry::text).contains("Instance 'b' does not answer");
+		assertThat(alone.events()).extracting(RecentEvents.Entry::text)
+			.anyMatch((text) -> text.contains("'b' does not answer"));
 	}
 
 	@Test
@@ -133,17 +135,17 @@ class ClusterWatchIntegrationTests {
 		MemoryRegistry registry = new MemoryRegistry();
 		registry.leaveKilledCluster(Duration.ofSeconds(4), OutagePolicy.PAUSE);
 		AtomixReplica node = start(registry.replica(Duration.ofSeconds(4), OutagePolicy.PAUSE).build());
-		String takeover = "The cluster was taken over after instances had stopped or failed (epoch 2). Data may have been lost";
+		Consumer<String> takeover = (text) -> assertThat(text).contains("taken over", "epoch 2", "lost");
 		ClusterWatch early = new ClusterWatch(node, null, () -> null);
 		await().untilAsserted(() -> {
 			ClusterView view = early.view("", false);
-			assertThat(view.events()).extracting(RecentEvents.Entry::text).contains(takeover);
-			assertThat(view.consensus().problems()).anyMatch((problem) -> problem.contains("has the only copy"));
+			assertThat(view.events()).extracting(RecentEvents.Entry::text).anySatisfy(takeover);
+			assertThat(view.consensus().problems()).anyMatch((problem) -> problem.contains("only copy"));
 		});
 		assertThat(new ClusterWatch(node, null, () -> null).view("", false).events())
 			.filteredOn(RecentEvents.Entry::late)
 			.extracting(RecentEvents.Entry::text)
-			.containsExactly(takeover);
+			.satisfiesExactly(takeover);
 	}
 
 	@Test

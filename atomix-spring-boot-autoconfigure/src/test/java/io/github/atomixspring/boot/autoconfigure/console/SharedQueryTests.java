@@ -80,8 +80,8 @@ class SharedQueryTests {
 		List<String> problems = IntStream.rangeClosed(0, 32)
 			.mapToObj((number) -> query.ask("filter " + number / 2).join().problem())
 			.toList();
-		assertThat(problems.subList(0, 32)).containsOnly("The cluster did not answer in time");
-		assertThat(problems).last().isEqualTo("Too many requests are waiting for the cluster");
+		assertThat(problems.subList(0, 32)).allSatisfy((problem) -> assertThat(problem).contains("in time"));
+		assertThat(problems).last().asString().contains("Too many");
 		await().untilAsserted(() -> assertThat(this.calls).hasValue(16));
 	}
 

@@ -96,7 +96,7 @@ class StartAdviceTests {
 	@ValueSource(strings = { "3.5.16", "2.7.18" })
 	void oldSpringBootIsRefused(String version) {
 		assertThatIllegalStateException().isThrownBy(() -> SpringBootVersionCheck.check(version))
-			.withMessageContainingAll("needs Spring Boot 4.0, 4.1 or 4.2", version);
+			.withMessageContainingAll("4.0, 4.1 or 4.2", version);
 	}
 
 	@ParameterizedTest

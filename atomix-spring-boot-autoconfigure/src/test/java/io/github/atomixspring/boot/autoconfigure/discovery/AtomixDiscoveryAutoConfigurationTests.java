@@ -150,7 +150,7 @@ class AtomixDiscoveryAutoConfigurationTests {
 		web(cluster.node(), "hosts").withPropertyValues("atomix.discovery.host=my_host")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
-				.hasMessageContaining("'atomix.discovery.host' is 'my_host': it is not a valid host name"));
+				.hasMessageContainingAll("'atomix.discovery.host'", "'my_host'"));
 	}
 
 	@Test
@@ -267,7 +267,7 @@ class AtomixDiscoveryAutoConfigurationTests {
 				.rootCause()
 				.hasMessageContaining("atomix.discovery.port"));
 		this.contextRunner.withPropertyValues("atomix.discovery.group= ")
-			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("must not be blank"));
+			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("blank"));
 		this.contextRunner.withPropertyValues("atomix.discovery.prot=1")
 			.run((context) -> assertThat(context).getFailure()
 				.hasRootCauseInstanceOf(UnboundConfigurationPropertiesException.class));

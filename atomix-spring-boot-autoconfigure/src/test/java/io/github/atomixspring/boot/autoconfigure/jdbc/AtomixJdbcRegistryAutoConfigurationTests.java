@@ -117,8 +117,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	@Test
 	void inMemoryDatabaseOnACloudPlatformIsAClusterOfOne(CapturedOutput output) {
 		this.withNode.withPropertyValues("spring.main.cloud-platform=kubernetes")
-			.run((context) -> assertThat(output)
-				.contains("a single-node cluster: its registry is an in-memory database. On Kubernetes"));
+			.run((context) -> assertThat(output).contains("single-node cluster", "in-memory database", "Kubernetes"));
 	}
 
 	@ParameterizedTest
@@ -179,7 +178,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	void unknownDataSourceIsSharedWithAWarning(CapturedOutput output) {
 		this.runner.withBean(DataSource.class, () -> new DelegatingDataSource(new DriverManagerDataSource(this.url)))
 			.run(this::assertWorks);
-		assertThat(output).contains("The registry shares the connections of the application", "@AtomixDataSource");
+		assertThat(output).contains("shares the connections", "@AtomixDataSource");
 	}
 
 	@Test
@@ -233,13 +232,13 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 		withScript("RUNSCRIPT FROM 'classpath:io/github/atomixspring/registry/schema-h2.sql'; "
 				+ "CREATE TABLE ATOMIX_CLUSTER (NAME INT);")
 			.run(this::assertWorks);
-		assertThat(output).contains("another instance may have been faster");
+		assertThat(output).contains("faster");
 	}
 
 	@Test
 	void scriptThatLeavesNoTableFailsTheStart() throws IOException {
 		withScript("CREATE TABLE ATOMIX_CLUSTER (NAME NONSENSE);").run((context) -> assertThat(context).getFailure()
-			.hasMessageContainingAll("the table ATOMIX_CLUSTER cannot be created", "NONSENSE"));
+			.hasMessageContainingAll("ATOMIX_CLUSTER cannot be created", "NONSENSE"));
 	}
 
 	@ParameterizedTest

@@ -220,8 +220,7 @@ class PostgresRegistryTests {
 	void aWriteThatOutlastsItsTimeoutIsNotConfirmedEvenWithoutAWarning() {
 		requireStandby("missing");
 		this.target = this.primary + NO_WARNINGS;
-		assertThatExceptionOfType(RegistryException.class).isThrownBy(this::create)
-			.withMessageContaining("after the timeout of 5 s");
+		assertThatExceptionOfType(RegistryException.class).isThrownBy(this::create).withMessageContaining("5 s");
 	}
 
 	@Test

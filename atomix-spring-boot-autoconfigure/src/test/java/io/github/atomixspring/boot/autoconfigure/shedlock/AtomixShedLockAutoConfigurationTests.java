@@ -91,7 +91,7 @@ class AtomixShedLockAutoConfigurationTests {
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
 				.hasMessageContaining("atomix.shedlock.map")
-				.hasMessageContaining("must not be blank"));
+				.hasMessageContaining("blank"));
 		this.contextRunner.withPropertyValues("atomix.shedlock.mpa=jobs")
 			.run((context) -> assertThat(context).getFailure()
 				.hasRootCauseInstanceOf(UnboundConfigurationPropertiesException.class));

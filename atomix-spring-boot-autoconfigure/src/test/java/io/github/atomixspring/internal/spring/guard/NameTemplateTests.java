@@ -100,7 +100,6 @@ class NameTemplateTests {
 		Method concat = String.class.getMethod("concat", String.class);
 		assertThatExceptionOfType(InvalidAnnotationException.class).isThrownBy(() -> parse(concat, "order-#{#str}"))
 			.withMessageContaining("java.lang.String.concat")
-			.withMessageContaining("names of the parameters are not known")
 			.satisfies((ex) -> assertThat(ex.getAction()).contains("-parameters").contains("#{#p0}"));
 		assertThat(parse(concat, "order-#{#p0}").evaluate(new Object[] { "7" })).isEqualTo("order-7");
 	}

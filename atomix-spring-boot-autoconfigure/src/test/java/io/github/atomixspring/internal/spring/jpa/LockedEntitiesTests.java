@@ -458,7 +458,7 @@ class LockedEntitiesTests {
 		this.work.deposit(first);
 		assertThat(stored("balance")).isEqualTo("6");
 		assertRejected(() -> second.deposit(1));
-		assertThat(output).contains("cannot read the JPA entity " + Account.class.getName(), "refreshEntities");
+		assertThat(output).contains("entity " + Account.class.getName(), "refreshEntities");
 	}
 
 	@Test
@@ -634,7 +634,7 @@ class LockedEntitiesTests {
 			.toList();
 		assertThat(failures).hasSizeBetween(1, 2)
 			.allSatisfy((failure) -> assertThat(failure).hasCauseInstanceOf(LockNotAcquiredException.class)
-				.hasMessageContaining("the holder of the lock cannot get a database connection"));
+				.hasMessageContaining("database connection"));
 		assertThat(stored("balance")).isEqualTo(Integer.toString(100 + CONNECTIONS - failures.size()));
 		assertThat(output).containsOnlyOnce("Calls that wait for the lock 'jpa-a' inside their transactions");
 	}
@@ -681,7 +681,7 @@ class LockedEntitiesTests {
 		account(1);
 		assertThat(lock.tryLock()).isTrue();
 		lock.unlock();
-		assertThat(output).contains("The lock 'jpa-by-hand' was acquired programmatically");
+		assertThat(output).contains("'jpa-by-hand' was acquired");
 		lock.lock();
 		lock.unlock();
 		assertThat(output).containsOnlyOnce("acquired programmatically");
