@@ -20,25 +20,25 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.messaging.Task;
-import io.github.atomixspring.spring.annotation.Clustered;
-import io.github.atomixspring.spring.annotation.Locked;
-import io.github.atomixspring.spring.annotation.RateLimited;
-import io.github.atomixspring.spring.annotation.TopicListener;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.ReflectionHints;
+import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.aot.hint.annotation.ReflectiveProcessor;
 import org.springframework.aot.hint.annotation.SimpleReflectiveProcessor;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The reflection hints that the annotations need in a native image.
+ * The reflection hints that the annotations need in a native image. Each annotation names
+ * its processor, which in turn knows no annotation, but only the attributes that it
+ * reads.
  */
 public final class ReflectiveProcessors {
 
@@ -46,9 +46,23 @@ public final class ReflectiveProcessors {
 	}
 
 	/**
-	 * Registers a method that is {@link Locked @Locked} or
-	 * {@link RateLimited @RateLimited}, and what an expression in the name can read of
-	 * its arguments.
+	 * Returns the values that an attribute has in those annotations of a method that name
+	 * a processor, the nearest first.
+	 */
+	private static Stream<String> values(Method method, ReflectiveProcessor processor, String attribute) {
+		return MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+			.stream()
+			.filter((annotation) -> names(annotation.getType().getAnnotation(Reflective.class), processor))
+			.flatMap((annotation) -> annotation.getValue(attribute, String.class).stream());
+	}
+
+	private static boolean names(@Nullable Reflective reflective, ReflectiveProcessor processor) {
+		return reflective != null && List.of(reflective.value()).contains(processor.getClass());
+	}
+
+	/**
+	 * Registers a method that is {@code @Locked} or {@code @RateLimited}, and what an
+	 * expression in the name can read of its arguments.
 	 */
 	public static class ForLocked extends SimpleReflectiveProcessor {
 
@@ -57,10 +71,7 @@ public final class ReflectiveProcessors {
 		@Override
 		protected void registerMethodHint(ReflectionHints hints, Method method) {
 			super.registerMethodHint(hints, method);
-			MergedAnnotations annotations = MergedAnnotations.from(method,
-					MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
-			Stream<String> names = Stream.concat(annotations.stream(Locked.class).map((lock) -> lock.getString("lock")),
-					annotations.stream(RateLimited.class).map((limit) -> limit.getString("name")));
+			Stream<String> names = Stream.concat(values(method, this, "lock"), values(method, this, "name"));
 			if (names.anyMatch((name) -> name.contains("#{"))) {
 				this.binding.registerReflectionHints(hints, method.getGenericParameterTypes());
 			}
@@ -69,8 +80,7 @@ public final class ReflectiveProcessors {
 	}
 
 	/**
-	 * Registers what is needed to read and write an event with
-	 * {@link Clustered @Clustered}.
+	 * Registers what is needed to read and write an event with {@code @Clustered}.
 	 */
 	public static class ForClustered implements ReflectiveProcessor {
 
@@ -104,20 +114,17 @@ public final class ReflectiveProcessors {
 	}
 
 	/**
-	 * Registers the method of a {@link TopicListener @TopicListener}, what it takes, and
-	 * the method it names for gaps.
+	 * Registers the method of a {@code @TopicListener}, what it takes, and the method it
+	 * names for gaps.
 	 */
 	public static class ForTopicListener extends ForListener {
 
 		@Override
 		protected void registerMethodHint(ReflectionHints hints, Method method) {
 			super.registerMethodHint(hints, method);
-			TopicListener annotation = AnnotatedElementUtils.findMergedAnnotation(method, TopicListener.class);
-			Method onResync = (annotation != null && !annotation.onResync().isEmpty())
-					? ReflectionUtils.findMethod(method.getDeclaringClass(), annotation.onResync()) : null;
-			if (onResync != null) {
-				hints.registerMethod(onResync, ExecutableMode.INVOKE);
-			}
+			values(method, this, "onResync").findFirst()
+				.map((name) -> ReflectionUtils.findMethod(method.getDeclaringClass(), name))
+				.ifPresent((onResync) -> hints.registerMethod(onResync, ExecutableMode.INVOKE));
 		}
 
 	}
