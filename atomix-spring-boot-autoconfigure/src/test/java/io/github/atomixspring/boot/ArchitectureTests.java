@@ -269,6 +269,32 @@ class ArchitectureTests {
 	}
 
 	@Test
+	void reflectiveProcessorsKnowNoAnnotation() {
+		noClasses().that()
+			.haveNameMatching(".*\\.ReflectiveProcessors.*")
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage("..spring.annotation")
+			.check(CLASSES);
+	}
+
+	@Test
+	void callsGoFromTheJobSchedulerToTheQueueToTheRunner() {
+		noClasses().that()
+			.haveNameMatching(".*\\.(JobQueue|JobRunner|MissingJobs)(\\$.*)?")
+			.should()
+			.dependOnClassesThat()
+			.haveSimpleName("JobScheduler")
+			.check(CLASSES);
+		noClasses().that()
+			.haveNameMatching(".*\\.JobRunner(\\$.*)?")
+			.should()
+			.dependOnClassesThat()
+			.haveNameMatching(".*\\.JobQueue(\\$.*)?")
+			.check(CLASSES);
+	}
+
+	@Test
 	void springPackagesKnowNothingOfAutoConfiguration() {
 		noClasses().that()
 			.resideInAnyPackage("io.github.atomixspring.spring..", INTERNAL + ".spring..")

@@ -278,7 +278,7 @@ final class JobQueue {
 	/**
 	 * A step in progress. A job has at most one.
 	 */
-	final class Step {
+	private final class Step implements JobRunner.Step {
 
 		private final JobRunner job;
 
@@ -295,24 +295,23 @@ final class JobQueue {
 			worker.step = this;
 		}
 
-		void runStarted(boolean annotated) {
+		@Override
+		public void runStarted(boolean annotated) {
 			this.endsThread = annotated;
 			this.thread = Thread.currentThread();
 			this.runStarted = JobQueue.this.clock.scheduler().nanoTime();
 		}
 
-		void runEnded() {
+		@Override
+		public void runEnded() {
 			// A run that is left behind still occupies its thread.
 			if (Thread.currentThread() == this.thread) {
 				this.runStarted = null;
 			}
 		}
 
-		/**
-		 * Ends the step. For a run that is left behind, another thread calls this.
-		 * @param next the time of the next step, or null if only a change causes one
-		 */
-		void end(@Nullable Instant next) {
+		@Override
+		public void end(@Nullable Instant next) {
 			locked(() -> {
 				if (JobQueue.this.steps.remove(this.job, this)) {
 					enqueue(this.job, (this.outdated) ? this.job.nextStep() : next);

@@ -23,9 +23,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.codec.CodecException;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.AtomixException;
@@ -72,11 +76,15 @@ final class JobRunner {
 
 	private final String name;
 
-	private final JobScheduler node;
-
 	private final JobStore store;
 
 	private final ClusterClock clock;
+
+	private final JobHandlers handlers;
+
+	private final LogThrottle outageLog;
+
+	private final BooleanSupplier stopped;
 
 	private final JobDeclaration declaration;
 
@@ -92,11 +100,19 @@ final class JobRunner {
 
 	private Duration lockRetry = FIRST_LOCK_RETRY;
 
-	JobRunner(String name, JobScheduler node, JobStore store, ClusterClock clock) {
+	/**
+	 * Creates a runner.
+	 * @param outageLog is shared by all jobs, since an outage fails them alike
+	 * @param stopped tells whether this node has stopped claiming
+	 */
+	JobRunner(String name, JobStore store, ClusterClock clock, JobHandlers handlers, LogThrottle outageLog,
+			BooleanSupplier stopped) {
 		this.name = name;
-		this.node = node;
 		this.store = store;
 		this.clock = clock;
+		this.handlers = handlers;
+		this.outageLog = outageLog;
+		this.stopped = stopped;
 		this.declaration = new JobDeclaration(store, clock);
 	}
 
@@ -126,7 +142,7 @@ final class JobRunner {
 
 	private boolean canRun(JobState state) {
 		String handler = state.handler();
-		return (handler != null) ? this.node.handlers().names().contains(handler) : this.declaration.job() != null;
+		return (handler != null) ? this.handlers.names().contains(handler) : this.declaration.job() != null;
 	}
 
 	/**
@@ -177,7 +193,7 @@ final class JobRunner {
 		return (job != null && state.handler() == null) ? job.settings().missedAfter() : state.missedAfter();
 	}
 
-	void takeStep(JobQueue.Step step) {
+	void takeStep(Step step) {
 		try {
 			act(step);
 			this.failure = null;
@@ -190,17 +206,17 @@ final class JobRunner {
 			// Whatever it is, a job must not end with it for good.
 			failed(ex);
 			step.end(this.clock.now().plus(AbstractLoop.RETRY_DELAY));
-			this.node.backOffAfter(ex);
+			backOffAfter(ex);
 		}
 	}
 
-	private void act(JobQueue.Step step) {
+	private void act(Step step) {
 		if (this.declaration.needsReview()) {
 			this.declaration.review();
 		}
 		JobState known = this.seen;
 		String handler = (known != null) ? known.handler() : null;
-		if (handler != null && this.node.handlers().awaitsLeadership(handler)) {
+		if (handler != null && this.handlers.awaitsLeadership(handler)) {
 			step.end(this.clock.now().plus(RUN_POLL));
 			return;
 		}
@@ -226,7 +242,7 @@ final class JobRunner {
 		}
 	}
 
-	private void compete(JobQueue.Step step) {
+	private void compete(Step step) {
 		LockHandle lock = this.store.lock(this.name).async().tryLock().join().orElse(null);
 		Duration retry = this.lockRetry;
 		this.lockRetry = (lock != null) ? FIRST_LOCK_RETRY
@@ -239,7 +255,7 @@ final class JobRunner {
 		this.turn = new CompletableFuture<>();
 		Claim claim = null;
 		try {
-			claim = (this.node.isStopped()) ? null : claim(lock);
+			claim = (this.stopped.getAsBoolean()) ? null : claim(lock);
 		}
 		finally {
 			if (claim == null) {
@@ -265,7 +281,7 @@ final class JobRunner {
 				ClaimedRun claimed = (job != null) ? state.claim(job, lock.fencingToken(), change) : null;
 				sent.set((job != null && claimed != null) ? new Claim(job, claimed) : null);
 			});
-			if (lock.isHeld() && !this.node.isStopped()) {
+			if (lock.isHeld() && !this.stopped.getAsBoolean()) {
 				return sent.get();
 			}
 		}
@@ -287,10 +303,10 @@ final class JobRunner {
 		}
 		StoredSchedule stored = transaction.map(this.store.schedules()).get(this.name);
 		Assert.state(stored != null, "The definition of the stored schedule is missing. Save the schedule again");
-		return this.node.handlers().define(this.name, stored);
+		return this.handlers.define(this.name, stored);
 	}
 
-	private void execute(Claim claim, LockHandle lock, JobQueue.Step step) {
+	private void execute(Claim claim, LockHandle lock, Step step) {
 		LocalRun started = new LocalRun(claim.job(), claim.run().execution(), lock, this.clock.scheduler(), (end) -> {
 			step.runEnded();
 			finish(claim, end, lock);
@@ -349,7 +365,7 @@ final class JobRunner {
 			}
 			catch (UnavailableException | UnknownOutcomeException | TransactionNotCommittedException ex) {
 				failed(ex);
-				this.node.pauseBeforeRetry();
+				pauseBeforeRetry();
 			}
 		}
 		while (!this.abandoned);
@@ -366,8 +382,35 @@ final class JobRunner {
 		Throwable before = this.failure;
 		this.failure = cause;
 		if (before == null || before.getClass() != cause.getClass()) {
-			this.node.logFailure(describe(cause), cause);
+			log(cause);
 		}
+	}
+
+	private void log(Throwable cause) {
+		if (this.stopped.getAsBoolean()) {
+			logger.debug(describe(cause), cause);
+		}
+		else if (!(cause instanceof AtomixException)) {
+			logger.warn(describe(cause), cause);
+		}
+		else if (this.outageLog.isDue("outage")) {
+			logger.warn(describe(cause));
+		}
+	}
+
+	/**
+	 * Holds the calling worker back if the cluster has failed, so that an outage costs a
+	 * few attempts each second, however many jobs are due.
+	 */
+	private void backOffAfter(Throwable failure) {
+		Throwable cause = AtomixException.unwrap(failure);
+		if (cause instanceof AtomixException && !(cause instanceof CodecException)) {
+			pauseBeforeRetry();
+		}
+	}
+
+	private void pauseBeforeRetry() {
+		this.clock.scheduler().delay(AbstractLoop.RETRY_DELAY.toNanos()).join();
 	}
 
 	private String describe(Throwable cause) {
@@ -431,15 +474,32 @@ final class JobRunner {
 
 	/**
 	 * Returns the status of the job, or null if this node has not seen it in the cluster.
+	 * @param missing tells whether no instance has the code of a job
 	 */
-	@Nullable JobStatus status(Instant now) {
+	@Nullable JobStatus status(Instant now, BiPredicate<String, JobState> missing) {
 		JobState state = this.seen;
 		if (state == null) {
 			return null;
 		}
 		Duration overdueAfter = (isManualOnly(state)) ? Schedule.NEVER : missedAfter(state);
-		return JobStatus.of(this.name, state, now, overdueAfter, this.node.missing().includes(this.name, state),
-				localProblem());
+		return JobStatus.of(this.name, state, now, overdueAfter, missing.test(this.name, state), localProblem());
+	}
+
+	/**
+	 * A step in progress, through which the runner reports to whoever gave it a thread.
+	 */
+	interface Step {
+
+		void runStarted(boolean annotated);
+
+		void runEnded();
+
+		/**
+		 * Ends the step. For a run that is left behind, another thread calls this.
+		 * @param next the time of the next step, or null if only a change causes one
+		 */
+		void end(@Nullable Instant next);
+
 	}
 
 	private record Claim(JobDefinition job, ClaimedRun run) {

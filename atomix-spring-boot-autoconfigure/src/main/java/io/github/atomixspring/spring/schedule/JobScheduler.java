@@ -34,25 +34,21 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.codec.CodecException;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.spring.KeepAliveThread;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.MapEvent;
-import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What runs on a node that has jobs, from a start to the next stop. One listener keeps a
  * copy of the states of all jobs, and the steps of this loop are the timer of their
- * {@link JobQueue}.
+ * {@link JobQueue}. Calls go one way: from here to the queue, and from there to the
+ * {@link JobRunner} of a job.
  */
 final class JobScheduler extends AbstractLoop {
-
-	private static final Log logger = LogFactory.getLog(JobScheduler.class);
 
 	/**
 	 * An outage fails all jobs alike, and is logged for one of them in this time.
@@ -62,10 +58,6 @@ final class JobScheduler extends AbstractLoop {
 	private static final Duration CLOCK_JITTER = Duration.ofSeconds(1);
 
 	private final Map<String, JobRunner> runners = new ConcurrentHashMap<>();
-
-	private final Set<String> declared = ConcurrentHashMap.newKeySet();
-
-	private final Set<String> manualOnly = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * The jobs that have had an event since the states began to be read. The event is
@@ -81,7 +73,11 @@ final class JobScheduler extends AbstractLoop {
 
 	private final JobHandlers handlers;
 
+	private final OfferedJobs offered;
+
 	private final ClusterClock clock;
+
+	private final LogThrottle outageLog;
 
 	private final JobQueue queue;
 
@@ -95,8 +91,6 @@ final class JobScheduler extends AbstractLoop {
 
 	private volatile boolean loaded;
 
-	private volatile long nextOutageLog;
-
 	private Instant lastTime = Instant.EPOCH;
 
 	JobScheduler(Atomix atomix, String application, String role, JobStore store, JobHandlers handlers, Clock clock,
@@ -104,12 +98,12 @@ final class JobScheduler extends AbstractLoop {
 		super("This node cannot read the jobs of the cluster");
 		this.store = store;
 		this.handlers = handlers;
-		this.missing = new MissingJobs(this, store, role);
+		this.offered = new OfferedJobs(handlers.names());
 		this.clock = new ClusterClock(atomix, store, application, clock,
 				() -> (isStopped()) ? JobOffer.of(Set.of(), Set.of(), Set.of()) : offer(), this::nodesChanged);
-		this.queue = new JobQueue(this.clock, threads, maxThreads,
-				() -> handlers.names().size() + this.declared.size() + this.manualOnly.size(), this::wake);
-		this.nextOutageLog = this.clock.scheduler().nanoTime();
+		this.outageLog = new LogThrottle(OUTAGE_LOG_INTERVAL.toNanos(), this.clock.scheduler()::nanoTime);
+		this.missing = new MissingJobs(store, this.clock, role, this.offered, runners(), this::isLoaded);
+		this.queue = new JobQueue(this.clock, threads, maxThreads, this.offered::size, this::wake);
 		this.listener = RetryingRegistration.ofListener(Schedulers.of(atomix), "The listener for changes of jobs",
 				() -> store.states().async().addListener(this::changed));
 		this.listener.registered().thenRun(() -> request(this.mustLoad));
@@ -135,7 +129,7 @@ final class JobScheduler extends AbstractLoop {
 	}
 
 	JobOffer offer() {
-		return JobOffer.of(this.handlers.names(), this.declared, this.manualOnly);
+		return this.offered.toOffer();
 	}
 
 	private void nodesChanged() {
@@ -151,16 +145,14 @@ final class JobScheduler extends AbstractLoop {
 	void put(JobDefinition job) {
 		keepProcessAlive();
 		update(job.name(), (runner) -> runner.declaration().define(job));
-		// Other nodes must not leave ticks to a node that takes none.
-		if (((job.manualOnly()) ? this.manualOnly : this.declared).add(job.name())) {
-			((job.manualOnly()) ? this.declared : this.manualOnly).remove(job.name());
+		if (this.offered.add(job)) {
 			this.clock.wake();
 		}
 	}
 
 	void remove(String job) {
 		update(job, (runner) -> runner.declaration().define(null));
-		if (this.declared.remove(job) || this.manualOnly.remove(job)) {
+		if (this.offered.remove(job)) {
 			this.clock.wake();
 		}
 	}
@@ -179,7 +171,8 @@ final class JobScheduler extends AbstractLoop {
 
 	private void update(String job, Consumer<JobRunner> change) {
 		this.runners.compute(job, (name, existing) -> {
-			JobRunner runner = (existing != null) ? existing : new JobRunner(name, this, this.store, this.clock);
+			JobRunner runner = (existing != null) ? existing
+					: new JobRunner(name, this.store, this.clock, this.handlers, this.outageLog, this::isStopped);
 			change.accept(runner);
 			this.queue.reschedule(runner);
 			return (runner.seen() != null || runner.declaration().job() != null) ? runner : null;
@@ -195,7 +188,7 @@ final class JobScheduler extends AbstractLoop {
 			boolean setBack = now.isBefore(this.lastTime.minus(CLOCK_JITTER));
 			this.lastTime = now;
 			if (this.nodesChanged.getAndSet(false) || setBack) {
-				((setBack) ? this.runners.keySet() : this.declared)
+				((setBack) ? this.runners.keySet() : this.offered.scheduled())
 					.forEach((job) -> update(job, (runner) -> runner.declaration().nodesChanged(runner.seen())));
 			}
 			pause = this.queue.dispatch(now);
@@ -237,35 +230,6 @@ final class JobScheduler extends AbstractLoop {
 		});
 	}
 
-	void logFailure(String message, Throwable cause) {
-		long nanoTime = this.clock.scheduler().nanoTime();
-		if (isStopped()) {
-			logger.debug(message, cause);
-		}
-		else if (!(cause instanceof AtomixException)) {
-			logger.warn(message, cause);
-		}
-		else if (nanoTime - this.nextOutageLog >= 0) {
-			this.nextOutageLog = nanoTime + OUTAGE_LOG_INTERVAL.toNanos();
-			logger.warn(message);
-		}
-	}
-
-	/**
-	 * Holds the calling worker back if the cluster has failed, so that an outage costs a
-	 * few attempts each second, however many jobs are due.
-	 */
-	void backOffAfter(Throwable failure) {
-		Throwable cause = AtomixException.unwrap(failure);
-		if (cause instanceof AtomixException && !(cause instanceof CodecException)) {
-			pauseBeforeRetry();
-		}
-	}
-
-	void pauseBeforeRetry() {
-		this.clock.scheduler().delay(RETRY_DELAY.toNanos()).join();
-	}
-
 	Optional<JobRunner> runner(String job) {
 		return Optional.ofNullable(this.runners.get(job));
 	}
@@ -276,7 +240,10 @@ final class JobScheduler extends AbstractLoop {
 
 	List<JobStatus> statuses() {
 		Instant now = this.clock.now();
-		return runners().stream().map((runner) -> runner.status(now)).filter(Objects::nonNull).toList();
+		return runners().stream()
+			.map((runner) -> runner.status(now, this.missing::includes))
+			.filter(Objects::nonNull)
+			.toList();
 	}
 
 	/**
@@ -284,15 +251,6 @@ final class JobScheduler extends AbstractLoop {
 	 */
 	boolean isLoaded() {
 		return this.loaded;
-	}
-
-	/**
-	 * Returns whether this node has the code of a job.
-	 * @param handler the handler of a stored schedule, or null
-	 */
-	boolean has(String job, @Nullable String handler) {
-		return (handler != null) ? this.handlers.names().contains(handler)
-				: this.declared.contains(job) || this.manualOnly.contains(job);
 	}
 
 	MissingJobs missing() {

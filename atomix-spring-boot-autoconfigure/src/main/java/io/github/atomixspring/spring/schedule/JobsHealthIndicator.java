@@ -77,7 +77,7 @@ public class JobsHealthIndicator implements HealthIndicator {
 		Set<String> missingJobs = new TreeSet<>();
 		int stored = 0;
 		for (JobRunner runner : scheduler.runners()) {
-			JobStatus status = runner.status(now);
+			JobStatus status = runner.status(now, scheduler.missing()::includes);
 			String handler = (status != null) ? status.handler() : null;
 			JobState state = runner.seen();
 			boolean missing = state != null && scheduler.missing().includes(runner.name(), state);

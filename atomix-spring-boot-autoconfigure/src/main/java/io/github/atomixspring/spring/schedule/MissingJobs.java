@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -65,21 +67,36 @@ final class MissingJobs extends AbstractLoop {
 
 	private final Set<String> confirmed = ConcurrentHashMap.newKeySet();
 
-	private final JobScheduler node;
-
 	private final JobStore store;
 
+	private final ClusterClock clock;
+
 	private final String role;
+
+	private final OfferedJobs offered;
+
+	private final Collection<JobRunner> runners;
+
+	private final BooleanSupplier loaded;
 
 	private @Nullable JobOffer published;
 
 	private volatile @Nullable List<JobOffer> remembered;
 
-	MissingJobs(JobScheduler node, JobStore store, String role) {
+	/**
+	 * Creates an instance.
+	 * @param runners a live view of the jobs that this node knows
+	 * @param loaded tells whether those are all jobs of the cluster
+	 */
+	MissingJobs(JobStore store, ClusterClock clock, String role, OfferedJobs offered, Collection<JobRunner> runners,
+			BooleanSupplier loaded) {
 		super("This node cannot check for jobs that no instance has any more");
-		this.node = node;
 		this.store = store;
+		this.clock = clock;
 		this.role = role;
+		this.offered = offered;
+		this.runners = runners;
+		this.loaded = loaded;
 	}
 
 	static String roleOf(String application, String... activeProfiles) {
@@ -108,12 +125,12 @@ final class MissingJobs extends AbstractLoop {
 		// Handlers are known from the start of an instance, so there is none to wait for.
 		return (this.confirmed.contains(idOf(job, state))
 				|| (state.handler() != null && roles != null && !anyMayHave(roles, job, state))) && isAbsent(job, state)
-				&& this.node.clock().isKnown();
+				&& this.clock.isKnown();
 	}
 
 	private boolean isAbsent(String job, JobState state) {
-		return !state.isFinished() && !this.node.has(job, state.handler())
-				&& !this.node.clock().othersMayHave(job, state.handler());
+		return !state.isFinished() && !this.offered.includes(job, state.handler())
+				&& !this.clock.othersMayHave(job, state.handler());
 	}
 
 	private static String idOf(String job, JobState state) {
@@ -123,13 +140,13 @@ final class MissingJobs extends AbstractLoop {
 
 	@Override
 	Duration step() {
-		if (!this.node.isLoaded()) {
+		if (!this.loaded.getAsBoolean()) {
 			return RETRY_DELAY;
 		}
 		try {
 			List<JobOffer> roles = exchangeOffers();
 			this.remembered = roles;
-			check(roles, this.node.clock().now());
+			check(roles, this.clock.now());
 		}
 		catch (UnavailableException | UnknownOutcomeException ex) {
 			// The clock warns of the outage, after which the other nodes need time too.
@@ -142,7 +159,7 @@ final class MissingJobs extends AbstractLoop {
 	private List<JobOffer> exchangeOffers() {
 		Map<String, JobOffer> roles = new HashMap<>();
 		this.store.roles().forEach(roles::put);
-		JobOffer own = this.node.offer();
+		JobOffer own = this.offered.toOffer();
 		JobOffer stored = roles.get(this.role);
 		// An offer that a later instance has replaced stays replaced.
 		if (stored == null || (!own.equals(this.published) && !own.equals(stored))) {
@@ -157,7 +174,7 @@ final class MissingJobs extends AbstractLoop {
 		Map<String, Absence> before = Map.copyOf(this.absences);
 		this.absences.clear();
 		Set<String> jobs = new TreeSet<>();
-		for (JobRunner runner : this.node.runners()) {
+		for (JobRunner runner : this.runners) {
 			String job = runner.name();
 			JobState state = runner.seen();
 			if (state == null || !isAbsent(job, state)) {
@@ -169,7 +186,7 @@ final class MissingJobs extends AbstractLoop {
 			Absence absence = (known != null && known.patience().equals(patience)) ? known : new Absence(now, patience);
 			this.absences.put(id, absence);
 			// The time counts while this node waits for others, which may be long dead.
-			if (absence.isTooLong(now) && this.node.clock().isKnown() && this.confirmed.add(id)) {
+			if (absence.isTooLong(now) && this.clock.isKnown() && this.confirmed.add(id)) {
 				if (state.handler() != null) {
 					logger.warn("No instance that runs jobs has a JobHandler bean named '" + state.handler()
 							+ "', so its stored schedules do not run, such as '" + job + "'. Deploy that bean, or "
