@@ -32,10 +32,10 @@ import io.github.atomixspring.internal.net.session.ClientConnector;
 import io.github.atomixspring.internal.net.session.KnownClusterId;
 import io.github.atomixspring.internal.net.session.Links;
 import io.github.atomixspring.internal.net.session.LocalReader;
-import io.github.atomixspring.internal.registry.AsyncRegistry;
 import io.github.atomixspring.internal.registry.ClientTransport;
 import io.github.atomixspring.internal.registry.RegistryConnector;
 import io.github.atomixspring.internal.registry.Startup;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
@@ -224,8 +224,9 @@ public final class AtomixClient extends AbstractNode {
 				checkRegistry(!this.preferredMembers.isEmpty());
 				Scheduler scheduler = Scheduler.system(node);
 				ClientTransport transport = new ClientTransport(found, clusterName(), node, tlsForAnyHost(), scheduler);
-				return new AtomixClient(session(node, scheduler), new RegistryConnector(found.toString(),
-						() -> AsyncRegistry.of(found, node, scheduler), clusterName(), node, transport, scheduler),
+				return new AtomixClient(session(node, scheduler),
+						new RegistryConnector(found.toString(), () -> AsyncStore.of(found, "registry", node, scheduler),
+								clusterName(), node, transport, scheduler),
 						transport);
 			}
 			if (members().isEmpty()) {

@@ -23,11 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import io.github.atomixspring.internal.archive.AsyncArchive;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterArchive.Piece;
 import io.github.atomixspring.registry.RegistryException;
@@ -79,33 +80,13 @@ final class ArchiveModel {
 	/**
 	 * Returns the archive as an instance reaches it.
 	 */
-	AsyncArchive connect(Instance caller) {
-		return new AsyncArchive() {
+	AsyncStore<ClusterArchive> connect(Instance caller) {
+		ClusterArchive table = new Table(caller);
+		return new AsyncStore<>() {
 
 			@Override
-			public CompletableFuture<?> put(String key, byte[] content) {
-				return call(caller, true, () -> insert(key, content));
-			}
-
-			@Override
-			public CompletableFuture<List<Piece>> list() {
-				return call(caller, false, ArchiveModel.this::pieces);
-			}
-
-			@Override
-			public CompletableFuture<Map<String, byte[]>> get(List<String> keys) {
-				checkCount(keys);
-				return call(caller, false, () -> keys.stream()
-					.filter(ArchiveModel.this.rows::containsKey)
-					.collect(Collectors.toMap((key) -> key, (key) -> ArchiveModel.this.rows.get(key).content())));
-			}
-
-			@Override
-			public CompletableFuture<?> delete(List<String> keys) {
-				checkCount(keys);
-				return (ArchiveModel.this.deletesFail)
-						? CompletableFuture.failedFuture(new RegistryException("The delete has timed out", null))
-						: call(caller, true, () -> ArchiveModel.this.rows.keySet().removeAll(keys));
+			public <T> CompletableFuture<T> call(Function<ClusterArchive, T> call) {
+				return ArchiveModel.this.call(caller, () -> call.apply(table));
 			}
 
 			@Override
@@ -143,7 +124,7 @@ final class ArchiveModel {
 				() -> "A call of the archive has " + keys.size() + " keys");
 	}
 
-	private <T> CompletableFuture<T> call(Instance caller, boolean write, Supplier<T> operation) {
+	private <T> CompletableFuture<T> call(Instance caller, Supplier<T> operation) {
 		this.calls++;
 		if (this.missing) {
 			return CompletableFuture
@@ -152,13 +133,53 @@ final class ArchiveModel {
 		if (hasFailedSince(caller, this.world.now())) {
 			return CompletableFuture.failedFuture(new RegistryException("The archive has failed", this.error));
 		}
-		return this.database.call(caller, write, operation);
+		return this.database.call(caller, operation);
 	}
 
 	/**
 	 * A stored piece.
 	 */
 	record Row(byte[] content, long writtenAt) {
+	}
+
+	/**
+	 * The archive as the calls of an instance find it.
+	 */
+	private final class Table implements ClusterArchive {
+
+		private final Instance caller;
+
+		Table(Instance caller) {
+			this.caller = caller;
+		}
+
+		@Override
+		public void put(String cluster, String key, byte[] content) {
+			ArchiveModel.this.database.write(this.caller, () -> insert(key, content));
+		}
+
+		@Override
+		public List<Piece> list(String cluster) {
+			return pieces();
+		}
+
+		@Override
+		public Map<String, byte[]> get(String cluster, List<String> keys) {
+			checkCount(keys);
+			return keys.stream()
+				.filter(ArchiveModel.this.rows::containsKey)
+				.collect(Collectors.toMap((key) -> key, (key) -> ArchiveModel.this.rows.get(key).content()));
+		}
+
+		@Override
+		public void delete(String cluster, List<String> keys) {
+			checkCount(keys);
+			if (ArchiveModel.this.deletesFail) {
+				throw new RegistryException("The delete has timed out", null);
+			}
+			ArchiveModel.this.database.write(this.caller, () -> ArchiveModel.this.rows.keySet().removeAll(keys));
+		}
+
 	}
 
 	private record Outage(Predicate<Instance> callers, long until) {

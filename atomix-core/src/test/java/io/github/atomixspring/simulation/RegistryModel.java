@@ -23,12 +23,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.registry.AsyncRegistry;
+import io.github.atomixspring.internal.runtime.AsyncStore;
+import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistryException;
 import org.jspecify.annotations.Nullable;
@@ -113,19 +115,13 @@ final class RegistryModel {
 	/**
 	 * Returns the registry as an instance reaches it.
 	 */
-	AsyncRegistry connect(Instance caller) {
-		return new AsyncRegistry() {
+	AsyncStore<ClusterRegistry> connect(Instance caller) {
+		return new AsyncStore<>() {
 
 			@Override
-			public CompletableFuture<@Nullable RegistryEntry> read(String cluster) {
-				return call(caller, false, RegistryModel.this::entry);
-			}
-
-			@Override
-			public CompletableFuture<@Nullable String> compareAndSet(String cluster, @Nullable String expectedVersion,
-					String text) {
-				Write write = new Write(caller, RegistryModel.this.world.now(), text);
-				return call(caller, true, () -> apply(expectedVersion, write));
+			public <T> CompletableFuture<T> call(Function<ClusterRegistry, T> call) {
+				ClusterRegistry request = new Request(caller);
+				return RegistryModel.this.call(caller, () -> call.apply(request));
 			}
 
 			@Override
@@ -159,25 +155,36 @@ final class RegistryModel {
 	}
 
 	// The operation takes effect outside of the caller, which may be dead by then.
-	<T> CompletableFuture<T> call(Instance caller, boolean write, Supplier<T> operation) {
+	<T> CompletableFuture<T> call(Instance caller, Supplier<T> operation) {
 		CompletableFuture<T> result = new CompletableFuture<>();
-		Runnable fail = () -> caller.process.schedule(latency(caller),
-				() -> result.completeExceptionally(new RegistryException("The registry has failed", null)));
 		long held = Math.max(0, until(Mode.HANGING, caller) - this.world.now());
 		this.world.time.schedule(held + latency(caller), () -> {
-			if (is(Mode.AWAY, caller) || (write && is(Mode.READ_ONLY, caller))) {
-				fail.run();
-				return;
-			}
-			T answer = operation.get();
-			if (write && is(Mode.LOSING_ANSWERS, caller)) {
-				fail.run();
-			}
-			else {
+			try {
+				failIf(Mode.AWAY, caller);
+				T answer = operation.get();
 				caller.process.schedule(latency(caller), () -> result.complete(answer));
+			}
+			catch (RegistryException ex) {
+				caller.process.schedule(latency(caller), () -> result.completeExceptionally(ex));
 			}
 		});
 		return result;
+	}
+
+	/**
+	 * Performs a write that has reached the database, with the faults of writes.
+	 */
+	<T> T write(Instance caller, Supplier<T> operation) {
+		failIf(Mode.READ_ONLY, caller);
+		T answer = operation.get();
+		failIf(Mode.LOSING_ANSWERS, caller);
+		return answer;
+	}
+
+	private void failIf(Mode mode, Instance caller) {
+		if (is(mode, caller)) {
+			throw new RegistryException("The registry has failed", null);
+		}
 	}
 
 	boolean hasFailedSince(Instance caller, long since) {
@@ -235,6 +242,31 @@ final class RegistryModel {
 	 * A successful write.
 	 */
 	record Write(Instance writer, long sentAt, String content) {
+
+	}
+
+	/**
+	 * The registry as one call finds it.
+	 */
+	private final class Request implements ClusterRegistry {
+
+		private final Instance caller;
+
+		private final long sentAt = RegistryModel.this.world.now();
+
+		Request(Instance caller) {
+			this.caller = caller;
+		}
+
+		@Override
+		public @Nullable RegistryEntry read(String cluster) {
+			return entry();
+		}
+
+		@Override
+		public @Nullable String compareAndSet(String cluster, @Nullable String expectedVersion, String text) {
+			return write(this.caller, () -> apply(expectedVersion, new Write(this.caller, this.sentAt, text)));
+		}
 
 	}
 

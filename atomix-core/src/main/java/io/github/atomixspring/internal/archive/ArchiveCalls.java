@@ -19,49 +19,37 @@ package io.github.atomixspring.internal.archive;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.StoreCalls;
+import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterArchive.Piece;
 
 /**
- * Calls an archive with a timeout, and counts the calls. Thread-safe.
+ * Calls the {@link ClusterArchive} of one cluster. Thread-safe.
  */
-public final class ArchiveCalls implements AsyncArchive {
+public final class ArchiveCalls extends StoreCalls<ClusterArchive> {
 
 	private static final long TIMEOUT_SECONDS = 20;
 
-	private final AsyncArchive archive;
-
-	private final Scheduler scheduler;
-
-	private final AtomicLong calls = new AtomicLong();
+	private final String cluster;
 
 	private final AtomicLong writes = new AtomicLong();
 
-	private final AtomicLong failures = new AtomicLong();
-
-	public ArchiveCalls(AsyncArchive archive, Scheduler scheduler) {
-		this.archive = archive;
-		this.scheduler = scheduler;
+	public ArchiveCalls(AsyncStore<ClusterArchive> archive, String cluster, Scheduler scheduler) {
+		super(archive, TIMEOUT_SECONDS, scheduler);
+		this.cluster = cluster.strip();
 	}
 
-	/**
-	 * Describes the failure of a call for a person.
-	 */
-	public static String describe(Throwable failure) {
-		return StoreFailures.describe(failure, TIMEOUT_SECONDS);
+	CompletableFuture<?> put(String key, byte[] content) {
+		return run((archive) -> archive.put(this.cluster, key, content)).thenRun(this.writes::incrementAndGet);
 	}
 
-	@Override
-	public CompletableFuture<?> put(String key, byte[] content) {
-		return track(this.archive.put(key, content)).thenRun(this.writes::incrementAndGet);
-	}
-
-	@Override
 	public CompletableFuture<List<Piece>> list() {
-		return track(this.archive.list());
+		return call((archive) -> List.copyOf(archive.list(this.cluster)));
 	}
 
 	/**
@@ -71,28 +59,19 @@ public final class ArchiveCalls implements AsyncArchive {
 		return list().thenApply((pieces) -> new ArchiveListing(pieces).lastIndex(history));
 	}
 
-	@Override
-	public CompletableFuture<Map<String, byte[]>> get(List<String> keys) {
-		return track(this.archive.get(keys));
+	CompletableFuture<Map<String, byte[]>> get(List<String> keys) {
+		return call((archive) -> Map.copyOf(archive.get(this.cluster, keys)));
 	}
 
-	@Override
-	public CompletableFuture<?> delete(List<String> keys) {
-		return track(this.archive.delete(keys));
+	CompletableFuture<?> delete(List<String> keys) {
+		return run((archive) -> archive.delete(this.cluster, keys));
 	}
 
-	private <T> CompletableFuture<T> track(CompletableFuture<T> call) {
-		this.calls.incrementAndGet();
-		return this.scheduler.orTimeout(call, TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS))
-			.whenComplete((answer, failure) -> {
-				if (failure != null) {
-					this.failures.incrementAndGet();
-				}
-			});
-	}
-
-	public long calls() {
-		return this.calls.get();
+	private CompletableFuture<?> run(Consumer<ClusterArchive> write) {
+		return call((archive) -> {
+			write.accept(archive);
+			return true;
+		});
 	}
 
 	/**
@@ -100,20 +79,6 @@ public final class ArchiveCalls implements AsyncArchive {
 	 */
 	long writes() {
 		return this.writes.get();
-	}
-
-	public long failures() {
-		return this.failures.get();
-	}
-
-	@Override
-	public void close() {
-		this.archive.close();
-	}
-
-	@Override
-	public String toString() {
-		return this.archive.toString();
 	}
 
 }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ArchiveReader {
 
-	private final AsyncArchive archive;
+	private final ArchiveCalls archive;
 
 	private final int knownLevel;
 
@@ -41,7 +41,7 @@ public final class ArchiveReader {
 	 * @param knownLevel the greatest feature level that this release supports
 	 * @param loop runs the replay, which may take long
 	 */
-	public ArchiveReader(AsyncArchive archive, int knownLevel, Executor loop) {
+	public ArchiveReader(ArchiveCalls archive, int knownLevel, Executor loop) {
 		this.archive = archive;
 		this.knownLevel = knownLevel;
 		this.loop = loop;

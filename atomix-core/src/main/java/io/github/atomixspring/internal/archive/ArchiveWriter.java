@@ -69,7 +69,7 @@ final class ArchiveWriter {
 	 */
 	private static final Duration MAX_SNAPSHOT_AGE = Duration.ofDays(1);
 
-	private final AsyncArchive archive;
+	private final ArchiveCalls archive;
 
 	private final ArchiveGate gate;
 
@@ -145,7 +145,7 @@ final class ArchiveWriter {
 
 	private volatile long size;
 
-	ArchiveWriter(AsyncArchive archive, ArchiveGate gate, ArchiveCheck check, ArchiveProgress progress,
+	ArchiveWriter(ArchiveCalls archive, ArchiveGate gate, ArchiveCheck check, ArchiveProgress progress,
 			Scheduler scheduler, Executor loop) {
 		this.archive = archive;
 		this.gate = gate;

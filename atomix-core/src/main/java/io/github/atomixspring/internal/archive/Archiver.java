@@ -198,7 +198,7 @@ public final class Archiver implements AutoCloseable {
 			else {
 				this.loop.schedule(RETRY_DELAY, () -> execute(this::resume));
 				current.failed();
-				String reason = ArchiveCalls.describe(failure);
+				String reason = StoreFailures.describe(failure);
 				logger.debug("The call of the archive has failed", failure);
 				this.outages.failed(reason);
 				this.problemAffectsAllNodes = StoreFailures.affectsAllNodes(failure);

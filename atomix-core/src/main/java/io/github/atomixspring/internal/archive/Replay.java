@@ -45,7 +45,7 @@ final class Replay {
 
 	private static final int MAX_BYTES_PER_CALL = 4 << 20;
 
-	private final AsyncArchive archive;
+	private final ArchiveCalls archive;
 
 	private final Executor loop;
 
@@ -65,7 +65,7 @@ final class Replay {
 
 	private boolean newerRelease;
 
-	Replay(AsyncArchive archive, ArchiveListing.Chain chain, int knownLevel, Executor loop) {
+	Replay(ArchiveCalls archive, ArchiveListing.Chain chain, int knownLevel, Executor loop) {
 		this.archive = archive;
 		this.loop = loop;
 		this.knownLevel = knownLevel;

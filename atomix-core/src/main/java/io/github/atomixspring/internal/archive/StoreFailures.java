@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.archive;
 
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 
 import io.github.atomixspring.internal.runtime.Texts;
@@ -51,15 +50,11 @@ public final class StoreFailures {
 
 	/**
 	 * Returns why a call has failed.
-	 * @param timeoutSeconds the timeout that the call had
 	 */
-	public static String describe(Throwable failure, long timeoutSeconds) {
+	public static String describe(Throwable failure) {
 		Throwable cause = AtomixException.unwrap(failure);
-		// A call is rejected while too many earlier ones hang.
-		if (cause instanceof TimeoutException || cause instanceof RejectedExecutionException) {
-			return "There was no answer within " + timeoutSeconds + " s";
-		}
-		return (cause instanceof RegistryException) ? String.valueOf(cause.getMessage()) : cause.toString();
+		return (cause instanceof RegistryException || cause instanceof TimeoutException)
+				? String.valueOf(cause.getMessage()) : cause.toString();
 	}
 
 	/**

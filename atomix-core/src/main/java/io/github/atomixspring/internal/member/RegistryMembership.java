@@ -29,7 +29,6 @@ import java.util.function.Consumer;
 import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.StorageException;
-import io.github.atomixspring.internal.archive.AsyncArchive;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftGroups;
 import io.github.atomixspring.internal.consensus.RaftStatus;
@@ -41,12 +40,12 @@ import io.github.atomixspring.internal.net.calls.JoinRequest;
 import io.github.atomixspring.internal.net.calls.ReturnRequest;
 import io.github.atomixspring.internal.ratis.log.DirectoryLogStorage;
 import io.github.atomixspring.internal.ratis.log.StateHandoff;
-import io.github.atomixspring.internal.registry.AsyncRegistry;
 import io.github.atomixspring.internal.registry.LeaderFinder;
 import io.github.atomixspring.internal.registry.RegistryNode;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.registry.RegistryNodeStatus;
 import io.github.atomixspring.internal.registry.Startup;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
@@ -99,8 +98,8 @@ final class RegistryMembership implements Membership {
 				registry.backupDirectory());
 		ClusterArchive archive = registry.archive();
 		this.registryNode = new RegistryNode(context.config(), registry, context.engines().get(0), this.logStorage,
-				AsyncRegistry.of(registry.registry(), this.self, context.scheduler()), (archive != null)
-						? AsyncArchive.of(archive, context.config().cluster(), this.self, context.scheduler()) : null,
+				AsyncStore.of(registry.registry(), "registry", this.self, context.scheduler()), (archive != null)
+						? AsyncStore.of(archive, "archive", this.self, context.scheduler()) : null,
 				context.client(), levels::exclusively);
 		this.digests = new DigestChecks(context);
 		context.memberList().follow(this.registryNode::voters);

@@ -25,6 +25,7 @@ import io.github.atomixspring.internal.net.tls.KeyDirectory;
 import io.github.atomixspring.internal.net.tls.KeyRole;
 import io.github.atomixspring.internal.net.tls.NodeKey;
 import io.github.atomixspring.internal.net.tls.UntrustedKeyException;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistrySetupException;
@@ -94,8 +95,9 @@ public final class AutomaticTls implements KeyDirectory {
 		}
 		logger.debug("Node '{}' uses automatic TLS, and publishes the fingerprint {} of its key in the registry ({})",
 				this.owner.node(), this.owner.fingerprint(), this.registry);
-		PublishedKeys started = new PublishedKeys(AsyncRegistry.of(this.registry, this.owner.node(), this.scheduler),
-				this.cluster, this.owner, this.scheduler);
+		PublishedKeys started = new PublishedKeys(
+				AsyncStore.of(this.registry, "registry", this.owner.node(), this.scheduler), this.cluster, this.owner,
+				this.scheduler);
 		this.keys = started;
 		return started.start();
 	}

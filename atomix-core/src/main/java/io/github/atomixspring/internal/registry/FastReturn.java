@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.internal.archive.ArchiveCalls;
 import io.github.atomixspring.internal.archive.ArchiveMark;
+import io.github.atomixspring.internal.archive.StoreFailures;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.Leftovers;
 import io.github.atomixspring.internal.consensus.Leftovers.Leftover;
@@ -277,7 +278,7 @@ final class FastReturn {
 		else if (this.warnings.isDue("archive")) {
 			logger.warn(
 					"Node '{}' cannot compare the log of the killed voter with the archive ({}), and tries again: {}",
-					this.context.node(), archive, ArchiveCalls.describe(failure));
+					this.context.node(), archive, StoreFailures.describe(failure));
 		}
 	}
 

@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.archive.ArchiveCalls;
 import io.github.atomixspring.internal.archive.ArchiveContent;
 import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.archive.ArchiveReader;
+import io.github.atomixspring.internal.archive.StoreFailures;
 import io.github.atomixspring.internal.consensus.LogStorage;
 import io.github.atomixspring.internal.net.calls.Gossip;
 import io.github.atomixspring.internal.runtime.EventLoop;
@@ -153,10 +154,10 @@ final class Founding implements AutoCloseable {
 	private void failed(CompletionException failure) {
 		if (this.context.persistence().restoreProblem() == null) {
 			logger.warn("Node '{}' cannot restore cluster '{}' from its archive, and tries again: {}",
-					this.context.node(), this.context.member().cluster(), ArchiveCalls.describe(failure));
+					this.context.node(), this.context.member().cluster(), StoreFailures.describe(failure));
 			logger.debug("The restore has failed", failure);
 		}
-		this.context.persistence().setRestoreOutcome(null, ArchiveCalls.describe(failure));
+		this.context.persistence().setRestoreOutcome(null, StoreFailures.describe(failure));
 		this.retryAt = this.context.scheduler().nanoTime() + RETRY_DELAY;
 	}
 

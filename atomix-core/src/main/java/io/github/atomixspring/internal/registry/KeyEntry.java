@@ -22,8 +22,10 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.internal.archive.StoreFailures;
 import io.github.atomixspring.internal.net.tls.KeyRole;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.StoreCalls;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistrySetupException;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +40,6 @@ import org.slf4j.LoggerFactory;
 final class KeyEntry {
 
 	private static final Logger logger = LoggerFactory.getLogger(KeyEntry.class);
-
-	private static final long CALL_TIMEOUT_SECONDS = 5;
 
 	/**
 	 * Each handshake asks for an exchange, so this interval only serves to renew the own
@@ -64,7 +64,7 @@ final class KeyEntry {
 
 	private final CompletableFuture<Void> started = new CompletableFuture<>();
 
-	private final AsyncRegistry registry;
+	private final StoreCalls<ClusterRegistry> registry;
 
 	private final String name;
 
@@ -90,7 +90,7 @@ final class KeyEntry {
 
 	private boolean closed;
 
-	KeyEntry(AsyncRegistry registry, String cluster, KeyRole role, Owner owner, Scheduler scheduler) {
+	KeyEntry(StoreCalls<ClusterRegistry> registry, String cluster, KeyRole role, Owner owner, Scheduler scheduler) {
 		this.registry = registry;
 		this.name = KeyList.entryName(cluster, role);
 		this.role = role;
@@ -106,7 +106,7 @@ final class KeyEntry {
 	 */
 	CompletableFuture<Void> start() {
 		refresh();
-		Registration timeout = this.scheduler.schedule(TimeUnit.SECONDS.toNanos(CALL_TIMEOUT_SECONDS),
+		Registration timeout = this.scheduler.schedule(TimeUnit.SECONDS.toNanos(RegistryCalls.TIMEOUT_SECONDS),
 				() -> this.started.complete(null));
 		this.started.whenComplete((done, failure) -> timeout.close());
 		return this.started;
@@ -178,15 +178,16 @@ final class KeyEntry {
 	}
 
 	private CompletableFuture<Void> exchange(int attempt) {
-		return limit(this.registry.read(this.name)).thenCompose((entry) -> {
+		return this.registry.<@Nullable RegistryEntry>call((store) -> store.read(this.name)).thenCompose((entry) -> {
 			KeyList found = (entry != null) ? KeyList.parse(entry.content(), this.name) : KeyList.EMPTY;
 			this.trusted.add(found.fingerprints());
 			KeyList wanted = update(entry, found);
 			if (wanted == null) {
 				return settle(found);
 			}
-			return limit(
-					this.registry.compareAndSet(this.name, (entry != null) ? entry.version() : null, wanted.content()))
+			String expected = (entry != null) ? entry.version() : null;
+			return this.registry
+				.<@Nullable String>call((store) -> store.compareAndSet(this.name, expected, wanted.content()))
 				.thenCompose((version) -> (version != null) ? settle(wanted) : repeatAfterConflict(attempt));
 		});
 	}
@@ -212,10 +213,6 @@ final class KeyEntry {
 	private CompletableFuture<Void> repeatAfterConflict(int attempt) {
 		return this.scheduler.delay(this.scheduler.random().nextLong(attempt * CONFLICT_DELAY))
 			.thenCompose((elapsed) -> exchange(Math.min(attempt + 1, MAX_CONFLICT_FACTOR)));
-	}
-
-	private <T extends @Nullable Object> CompletableFuture<T> limit(CompletableFuture<T> call) {
-		return this.scheduler.orTimeout(call, TimeUnit.SECONDS.toNanos(CALL_TIMEOUT_SECONDS));
 	}
 
 	private synchronized void end(@Nullable Throwable failure) {
@@ -250,7 +247,7 @@ final class KeyEntry {
 				? new RegistrySetupException(found.problem() + consequence(), found.action() + alternatives(), found)
 				: null;
 		String text = (setup != null) ? setup.getMessage()
-				: StoreFailures.describe(failure, CALL_TIMEOUT_SECONDS) + consequence() + alternatives();
+				: StoreFailures.describe(failure) + consequence() + alternatives();
 		if (this.problem == null) {
 			logger.warn("Node '{}': {}", this.owner.node(), text);
 			logger.debug("The exchange of keys has failed", failure);

@@ -24,7 +24,6 @@ import io.github.atomixspring.internal.archive.ArchiveCalls;
 import io.github.atomixspring.internal.archive.ArchiveCheck;
 import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.archive.Archiver;
-import io.github.atomixspring.internal.archive.AsyncArchive;
 import io.github.atomixspring.internal.archive.DurabilityRules;
 import io.github.atomixspring.internal.consensus.ServingEngine;
 import io.github.atomixspring.internal.gateway.ArchiveGate;
@@ -34,8 +33,10 @@ import io.github.atomixspring.internal.gateway.Durability;
 import io.github.atomixspring.internal.net.calls.Gossip;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Texts;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.PersistenceOptions;
 import io.github.atomixspring.registry.RegistrySetupException;
 import org.jspecify.annotations.Nullable;
@@ -81,14 +82,15 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 	private volatile @Nullable String restoreProblem;
 
 	Persistence(MemberConfig member, RegistryNodeConfig config, ServingEngine engine, RecordStore store,
-			RegistryCalls calls, @Nullable AsyncArchive archive) {
+			RegistryCalls calls, @Nullable AsyncStore<ClusterArchive> archive) {
 		this.member = member;
 		this.options = config.persistence();
 		this.maxLag = config.options().lease().toNanos();
 		this.engine = engine;
 		this.store = store;
 		this.rules = new DurabilityRules(this.options.async());
-		this.archive = (archive != null && !isOff()) ? new ArchiveCalls(archive, member.scheduler()) : null;
+		this.archive = (archive != null && !isOff()) ? new ArchiveCalls(archive, member.cluster(), member.scheduler())
+				: null;
 		this.archiver = (this.archive != null) ? new Archiver(this.archive, engine.archiveGate(), this.check,
 				this::isWriter, member.self().id(), member.scheduler()) : null;
 		this.losses = new ArchiveLosses(member, store, calls);

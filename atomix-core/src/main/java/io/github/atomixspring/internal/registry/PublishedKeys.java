@@ -25,7 +25,10 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.internal.net.tls.KeyDirectory;
 import io.github.atomixspring.internal.net.tls.KeyRole;
 import io.github.atomixspring.internal.net.tls.UntrustedKeyException;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.StoreCalls;
+import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistrySetupException;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +51,7 @@ final class PublishedKeys implements KeyDirectory {
 	 */
 	private final Map<String, Long> unknownSince = new LinkedHashMap<>();
 
-	private final AsyncRegistry registry;
+	private final StoreCalls<ClusterRegistry> registry;
 
 	private final KeyEntry.Owner owner;
 
@@ -58,11 +61,11 @@ final class PublishedKeys implements KeyDirectory {
 
 	private final Scheduler scheduler;
 
-	PublishedKeys(AsyncRegistry registry, String cluster, KeyEntry.Owner owner, Scheduler scheduler) {
-		this.registry = registry;
+	PublishedKeys(AsyncStore<ClusterRegistry> registry, String cluster, KeyEntry.Owner owner, Scheduler scheduler) {
+		this.registry = new StoreCalls<>(registry, RegistryCalls.TIMEOUT_SECONDS, scheduler);
 		this.owner = owner;
-		this.members = new KeyEntry(registry, cluster, KeyRole.MEMBER, owner, scheduler);
-		this.clients = new KeyEntry(registry, cluster, KeyRole.CLIENT, owner, scheduler);
+		this.members = new KeyEntry(this.registry, cluster, KeyRole.MEMBER, owner, scheduler);
+		this.clients = new KeyEntry(this.registry, cluster, KeyRole.CLIENT, owner, scheduler);
 		this.scheduler = scheduler;
 	}
 

@@ -20,8 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -29,8 +27,11 @@ import java.util.function.Predicate;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.archive.StoreFailures;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.StoreCalls;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
@@ -39,25 +40,21 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Calls a registry with a timeout, and tracks whether it works. A registry that is
- * read-only, locked or full still answers reads, so only a successful write clears the
- * problem of a failed write.
+ * Calls a registry, and tracks whether it works. A registry that is read-only, locked or
+ * full still answers reads, so only a successful write clears the problem of a failed
+ * write.
  */
 final class RegistryCalls implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(RegistryCalls.class);
 
-	private static final long TIMEOUT_SECONDS = 5;
+	static final long TIMEOUT_SECONDS = 5;
 
-	private final AsyncRegistry registry;
+	private final StoreCalls<ClusterRegistry> registry;
 
 	private final String node;
 
 	private final Scheduler scheduler;
-
-	private final AtomicLong calls = new AtomicLong();
-
-	private final AtomicLong failures = new AtomicLong();
 
 	private volatile @Nullable String problem;
 
@@ -65,7 +62,7 @@ final class RegistryCalls implements AutoCloseable {
 
 	private volatile boolean lastCallFailed;
 
-	private volatile long failedAt;
+	private volatile @Nullable Long failedAt;
 
 	/**
 	 * When the first call began that no sign of a working registry has followed.
@@ -76,8 +73,8 @@ final class RegistryCalls implements AutoCloseable {
 
 	private volatile boolean closed;
 
-	RegistryCalls(AsyncRegistry registry, String node, Scheduler scheduler) {
-		this.registry = registry;
+	RegistryCalls(AsyncStore<ClusterRegistry> registry, String node, Scheduler scheduler) {
+		this.registry = new StoreCalls<>(registry, TIMEOUT_SECONDS, scheduler);
 		this.node = node;
 		this.scheduler = scheduler;
 	}
@@ -87,7 +84,7 @@ final class RegistryCalls implements AutoCloseable {
 	 * @param parser converts the entry; if it throws, the call counts as failed
 	 */
 	<T> CompletableFuture<T> read(String cluster, Function<@Nullable RegistryEntry, T> parser) {
-		return track(this.registry.read(cluster).thenApply(parser), false, (answer) -> false);
+		return track(this.registry.call((store) -> store.read(cluster), parser), false, (answer) -> false);
 	}
 
 	/**
@@ -108,21 +105,20 @@ final class RegistryCalls implements AutoCloseable {
 
 	private CompletableFuture<Optional<String>> compareAndSet(String cluster, @Nullable String expectedVersion,
 			String content) {
-		return this.registry.compareAndSet(cluster, expectedVersion, content).thenApply(Optional::ofNullable);
+		return this.registry
+			.call((store) -> Optional.ofNullable(store.compareAndSet(cluster, expectedVersion, content)));
 	}
 
 	private <T> CompletableFuture<T> track(CompletableFuture<T> call, boolean write, Predicate<T> showsWritable) {
-		this.calls.incrementAndGet();
 		this.silentSince.compareAndSet(null, this.scheduler.nanoTime());
-		return this.scheduler.orTimeout(call, TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS))
-			.whenComplete((answer, failure) -> {
-				if (failure == null) {
-					answered(showsWritable.test(answer));
-				}
-				else if (!this.closed) {
-					failed(AtomixException.unwrap(failure), write);
-				}
-			});
+		return call.whenComplete((answer, failure) -> {
+			if (failure == null) {
+				answered(showsWritable.test(answer));
+			}
+			else if (!this.closed) {
+				failed(AtomixException.unwrap(failure), write);
+			}
+		});
 	}
 
 	private void answered(boolean writable) {
@@ -141,14 +137,13 @@ final class RegistryCalls implements AutoCloseable {
 	}
 
 	private void failed(Throwable failure, boolean write) {
-		String text = StoreFailures.describe(failure, TIMEOUT_SECONDS);
+		String text = StoreFailures.describe(failure);
 		if (this.problem == null) {
 			logger.atLevel((this.quiet) ? Level.DEBUG : Level.WARN)
 				.log("Node '{}' cannot use its registry ({}): {}", this.node, this.registry, text);
 			logger.debug("The call of the registry has failed", failure);
 		}
 		this.failedAt = this.scheduler.nanoTime();
-		this.failures.incrementAndGet();
 		this.lastCallFailed = true;
 		if (write) {
 			this.writeProblem = text;
@@ -184,7 +179,8 @@ final class RegistryCalls implements AutoCloseable {
 	}
 
 	boolean hasFailedWithin(long nanos) {
-		return this.failures.get() > 0 && this.scheduler.nanoTime() - this.failedAt < nanos;
+		Long last = this.failedAt;
+		return last != null && this.scheduler.nanoTime() - last < nanos;
 	}
 
 	/**
@@ -203,7 +199,7 @@ final class RegistryCalls implements AutoCloseable {
 		List<Member> voters = (record != null) ? record.members() : List.of();
 		return new RegistryStatus(this.registry.toString(), (own != null) ? own : problemOfLeader, epoch.number(),
 				epoch.history(), epoch.lossy() || (mark != null && mark.followsLoss()), voters, spares, voter, lease,
-				paused, this.calls.get(), this.failures.get());
+				paused, this.registry.calls(), this.registry.failures());
 	}
 
 	@Override

@@ -28,8 +28,10 @@ import io.github.atomixspring.internal.net.session.Link;
 import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +47,7 @@ public final class RegistryConnector implements Connector {
 
 	private final String registryName;
 
-	private final Supplier<AsyncRegistry> registries;
+	private final Supplier<AsyncStore<ClusterRegistry>> registries;
 
 	private final String cluster;
 
@@ -69,8 +71,8 @@ public final class RegistryConnector implements Connector {
 	 * Creates a connector that has yet to be started.
 	 * @param registries opens the registry, once for each start
 	 */
-	public RegistryConnector(String registryName, Supplier<AsyncRegistry> registries, String cluster, String node,
-			Dialer links, Scheduler scheduler) {
+	public RegistryConnector(String registryName, Supplier<AsyncStore<ClusterRegistry>> registries, String cluster,
+			String node, Dialer links, Scheduler scheduler) {
 		this.registryName = registryName;
 		this.registries = registries;
 		this.cluster = cluster.strip();

@@ -31,7 +31,6 @@ import java.util.function.Supplier;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NodeState;
-import io.github.atomixspring.internal.archive.AsyncArchive;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.LogStorage;
 import io.github.atomixspring.internal.consensus.RaftGroups;
@@ -41,11 +40,14 @@ import io.github.atomixspring.internal.net.calls.GossipClient;
 import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Poller;
 import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
+import io.github.atomixspring.registry.ClusterArchive;
+import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -136,7 +138,7 @@ public final class RegistryNode implements AutoCloseable {
 	 * raised
 	 */
 	public RegistryNode(MemberConfig member, RegistryNodeConfig config, ServingEngine engine, LogStorage storage,
-			AsyncRegistry registry, @Nullable AsyncArchive archive, GossipClient client,
+			AsyncStore<ClusterRegistry> registry, @Nullable AsyncStore<ClusterArchive> archive, GossipClient client,
 			Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
 		this.context = RegistryNodeContext.of(member, config, engine, storage, registry, archive, client);
 		this.store = this.context.store();

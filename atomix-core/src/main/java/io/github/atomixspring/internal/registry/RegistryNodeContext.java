@@ -16,14 +16,16 @@
 
 package io.github.atomixspring.internal.registry;
 
-import io.github.atomixspring.internal.archive.AsyncArchive;
 import io.github.atomixspring.internal.consensus.LogStorage;
 import io.github.atomixspring.internal.consensus.ServingEngine;
 import io.github.atomixspring.internal.net.calls.GossipClient;
 import io.github.atomixspring.internal.net.tls.TlsMode;
 import io.github.atomixspring.internal.peer.MemberConfig;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.Signal;
+import io.github.atomixspring.registry.ClusterArchive;
+import io.github.atomixspring.registry.ClusterRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +40,8 @@ record RegistryNodeContext(MemberConfig member, RegistryNodeConfig config, Servi
 		LeaveDeadline leaveDeadline, Signal changes, long electionTimeout) {
 
 	static RegistryNodeContext of(MemberConfig member, RegistryNodeConfig config, ServingEngine engine,
-			LogStorage storage, AsyncRegistry registry, @Nullable AsyncArchive archive, GossipClient client) {
+			LogStorage storage, AsyncStore<ClusterRegistry> registry, @Nullable AsyncStore<ClusterArchive> archive,
+			GossipClient client) {
 		Scheduler scheduler = member.scheduler();
 		RegistryCalls calls = new RegistryCalls(registry, member.self().id(), scheduler);
 		RecordStore store = new RecordStore(calls, member.cluster().strip(), scheduler);

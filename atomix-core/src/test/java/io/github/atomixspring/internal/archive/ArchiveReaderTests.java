@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.SnapshotFile;
@@ -265,7 +266,8 @@ class ArchiveReaderTests {
 
 	private ArchiveContent read(@Nullable ArchiveMark mark) {
 		Scheduler scheduler = this.time.newProcess("reader");
-		try (AsyncArchive calls = AsyncArchive.of(this.archive, "cluster", "node", scheduler)) {
+		try (ArchiveCalls calls = new ArchiveCalls(AsyncStore.of(this.archive, "archive", "node", scheduler), "cluster",
+				scheduler)) {
 			return this.time.join(new ArchiveReader(calls, FeatureLevel.LATEST, Runnable::run).read(mark, HISTORY + 10),
 					Duration.ZERO);
 		}

@@ -22,6 +22,8 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.net.tls.TlsMode;
+import io.github.atomixspring.internal.runtime.AsyncStore;
+import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.testing.VirtualProcess;
 import io.github.atomixspring.testing.VirtualTime;
@@ -168,7 +170,7 @@ class ClusterLeaseTests {
 		assertThat(stored().clock()).isGreaterThan(2 * ahead);
 	}
 
-	private RecordStore store(AsyncRegistry registry, VirtualProcess process) {
+	private RecordStore store(AsyncStore<ClusterRegistry> registry, VirtualProcess process) {
 		RecordStore started = new RecordStore(new RegistryCalls(registry, "a", process), "shop", process);
 		join(started.start());
 		return started;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The registry of one cluster in memory, without a clock, which can fail.
  */
-final class MemoryRegistry implements ClusterRegistry {
+public final class MemoryRegistry implements ClusterRegistry {
 
 	volatile boolean away;
 

@@ -23,8 +23,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryEntry;
@@ -90,21 +91,12 @@ final class SharedRegistry implements ClusterRegistry {
 	/**
 	 * Returns this registry with calls that take a moment on a scheduler.
 	 */
-	AsyncRegistry on(Scheduler scheduler) {
-		return new AsyncRegistry() {
+	AsyncStore<ClusterRegistry> on(Scheduler scheduler) {
+		return new AsyncStore<>() {
 
 			@Override
-			public CompletableFuture<RegistryEntry> read(String cluster) {
-				return later(() -> SharedRegistry.this.read(cluster));
-			}
-
-			@Override
-			public CompletableFuture<String> compareAndSet(String cluster, String expectedVersion, String content) {
-				return later(() -> SharedRegistry.this.compareAndSet(cluster, expectedVersion, content));
-			}
-
-			private <T> CompletableFuture<T> later(Supplier<T> call) {
-				return scheduler.delay(LATENCY).thenApply((elapsed) -> call.get());
+			public <T> CompletableFuture<T> call(Function<ClusterRegistry, T> call) {
+				return scheduler.delay(LATENCY).thenApply((elapsed) -> call.apply(SharedRegistry.this));
 			}
 
 			@Override

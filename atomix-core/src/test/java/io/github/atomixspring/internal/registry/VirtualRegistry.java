@@ -18,18 +18,17 @@ package io.github.atomixspring.internal.registry;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
+import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.ClusterRegistry;
-import io.github.atomixspring.registry.RegistryEntry;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Calls a registry in virtual time. A call takes effect at once, and is answered after
  * the latency.
  */
-final class VirtualRegistry implements AsyncRegistry {
+final class VirtualRegistry implements AsyncStore<ClusterRegistry> {
 
 	Duration latency = Duration.ZERO;
 
@@ -43,18 +42,8 @@ final class VirtualRegistry implements AsyncRegistry {
 	}
 
 	@Override
-	public CompletableFuture<@Nullable RegistryEntry> read(String cluster) {
-		return call(() -> this.registry.read(cluster));
-	}
-
-	@Override
-	public CompletableFuture<@Nullable String> compareAndSet(String cluster, @Nullable String expectedVersion,
-			String content) {
-		return call(() -> this.registry.compareAndSet(cluster, expectedVersion, content));
-	}
-
-	private <T> CompletableFuture<T> call(Supplier<T> operation) {
-		CompletableFuture<T> outcome = CompletableFuture.supplyAsync(operation, Runnable::run);
+	public <T> CompletableFuture<T> call(Function<ClusterRegistry, T> call) {
+		CompletableFuture<T> outcome = CompletableFuture.completedFuture(this.registry).thenApply(call);
 		return this.scheduler.delay(this.latency.toNanos()).thenCompose((elapsed) -> outcome);
 	}
 

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +29,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs each blocking call of a store on an event loop that has no other call, so that a
  * call that hangs does not hold up the next one. Thread-safe.
+ *
+ * @param <S> the type of the store
  */
-public final class BlockingCalls implements AutoCloseable {
+final class ThreadedStore<S> implements AsyncStore<S> {
 
 	/**
 	 * Calls that have timed out keep their threads, since some databases do not survive
@@ -39,6 +41,8 @@ public final class BlockingCalls implements AutoCloseable {
 	private static final int MAX_CALLS = 16;
 
 	private static final long IDLE_TIMEOUT = TimeUnit.MINUTES.toNanos(1);
+
+	private final S store;
 
 	private final String threadName;
 
@@ -50,7 +54,8 @@ public final class BlockingCalls implements AutoCloseable {
 
 	private boolean closed;
 
-	public BlockingCalls(String threadName, Scheduler scheduler) {
+	ThreadedStore(S store, String threadName, Scheduler scheduler) {
+		this.store = store;
 		this.threadName = threadName;
 		this.scheduler = scheduler;
 	}
@@ -60,7 +65,8 @@ public final class BlockingCalls implements AutoCloseable {
 	 * @return its result; fails with a {@link RejectedExecutionException} if too many
 	 * calls hang, or after {@link #close()}
 	 */
-	public synchronized <T extends @Nullable Object> CompletableFuture<T> call(Supplier<T> call) {
+	@Override
+	public synchronized <T extends @Nullable Object> CompletableFuture<T> call(Function<S, T> call) {
 		if (this.closed || this.running == MAX_CALLS) {
 			return CompletableFuture.failedFuture(new RejectedExecutionException());
 		}
@@ -72,8 +78,8 @@ public final class BlockingCalls implements AutoCloseable {
 		return result;
 	}
 
-	private <T extends @Nullable Object> void run(Supplier<T> call, EventLoop loop, CompletableFuture<T> result) {
-		CompletableFuture<T> outcome = CompletableFuture.supplyAsync(call, Runnable::run);
+	private <T extends @Nullable Object> void run(Function<S, T> call, EventLoop loop, CompletableFuture<T> result) {
+		CompletableFuture<T> outcome = CompletableFuture.supplyAsync(() -> call.apply(this.store), Runnable::run);
 		// Released first, so that a call that follows from this one wakes no other
 		// thread.
 		release(loop);
@@ -119,6 +125,11 @@ public final class BlockingCalls implements AutoCloseable {
 		this.closed = true;
 		this.idle.forEach((worker) -> worker.loop().stop());
 		this.idle.clear();
+	}
+
+	@Override
+	public String toString() {
+		return this.store.toString();
 	}
 
 	private record Worker(EventLoop loop, Registration idleTimeout) {

@@ -14,14 +14,17 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.registry;
+package io.github.atomixspring.internal.runtime;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.registry.MemoryRegistry;
+import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.testing.VirtualEventLoop;
 import io.github.atomixspring.testing.VirtualProcess;
@@ -31,21 +34,22 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ThreadedRegistry}.
+ * Tests for {@link ThreadedStore}.
  */
-class ThreadedRegistryTests {
+class ThreadedStoreTests {
 
 	private final VirtualTime time = new VirtualTime(1);
 
 	private final VirtualProcess process = this.time.newProcess("a");
 
-	private final AsyncRegistry registry = AsyncRegistry.of(new MemoryRegistry(), "a", this.process);
+	private final AsyncStore<ClusterRegistry> registry = AsyncStore.of(new MemoryRegistry(), "registry", "a",
+			this.process);
 
 	@Test
 	void aCallThatHangsDoesNotHoldUpTheNextOne() {
-		CompletableFuture<RegistryEntry> hanging = this.registry.read("shop");
+		CompletableFuture<RegistryEntry> hanging = read();
 		threads().get(0).block();
-		CompletableFuture<String> next = this.registry.compareAndSet("shop", null, "text");
+		CompletableFuture<String> next = this.registry.call((store) -> store.compareAndSet("shop", null, "text"));
 		this.time.runDueTasks();
 		assertThat(hanging).isNotDone();
 		assertThat(next).isCompletedWithValue("1");
@@ -53,8 +57,8 @@ class ThreadedRegistryTests {
 
 	@Test
 	void callsBeyondTheLimitOfThreadsFail() {
-		assertThat(Stream.generate(() -> this.registry.read("shop")).limit(16)).noneMatch(CompletableFuture::isDone);
-		assertThat(this.registry.read("shop")).failsWithin(Duration.ZERO)
+		assertThat(Stream.generate(() -> read()).limit(16)).noneMatch(CompletableFuture::isDone);
+		assertThat(read()).failsWithin(Duration.ZERO)
 			.withThrowableThat()
 			.withCauseInstanceOf(RejectedExecutionException.class);
 	}
@@ -62,7 +66,7 @@ class ThreadedRegistryTests {
 	@Test
 	void aThreadIsReusedAndEndsWhenItIsIdle() {
 		for (int i = 0; i < 3; i++) {
-			this.registry.read("shop");
+			read();
 			this.time.runFor(Duration.ofSeconds(50));
 		}
 		assertThat(threads()).hasSize(1).noneMatch(VirtualEventLoop::isStopped);
@@ -72,11 +76,30 @@ class ThreadedRegistryTests {
 
 	@Test
 	void aCallThatHasBegunEndsItsThreadAfterTheClose() {
-		CompletableFuture<RegistryEntry> read = this.registry.read("shop");
+		CompletableFuture<RegistryEntry> read = read();
 		this.registry.close();
 		this.time.runDueTasks();
 		assertThat(read).isCompleted();
 		assertThat(threads()).hasSize(1).allMatch(VirtualEventLoop::isStopped);
+	}
+
+	@Test
+	void aCallWithoutAnAnswerAndOneBeyondTheLimitFailAlikeAndAreCounted() {
+		StoreCalls<ClusterRegistry> calls = new StoreCalls<>(this.registry, 5, this.process);
+		List<CompletableFuture<RegistryEntry>> reads = Stream.generate(() -> calls.call((store) -> store.read("shop")))
+			.limit(17)
+			.toList();
+		threads().forEach(VirtualEventLoop::block);
+		this.time.runFor(Duration.ofSeconds(6));
+		assertThat(reads).allSatisfy((read) -> assertThat(read).failsWithin(Duration.ZERO)
+			.withThrowableThat()
+			.withCauseInstanceOf(TimeoutException.class)
+			.withMessageContaining("5 s"));
+		assertThat(calls.failures()).isEqualTo(calls.calls()).isEqualTo(17);
+	}
+
+	private CompletableFuture<RegistryEntry> read() {
+		return this.registry.call((store) -> store.read("shop"));
 	}
 
 	private List<VirtualEventLoop> threads() {
