@@ -18,16 +18,16 @@ package io.github.atomixspring.internal.archive;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 import io.github.atomixspring.internal.gateway.ArchiveGate;
 import io.github.atomixspring.internal.gateway.ArchiveProgress;
+import io.github.atomixspring.internal.runtime.AsyncPoller;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
 import io.github.atomixspring.internal.runtime.DrainQueue;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,7 +77,7 @@ public final class Archiver implements AutoCloseable {
 
 	private final OutageDetector outages = new OutageDetector();
 
-	private final AtomicBoolean woken = new AtomicBoolean();
+	private final AsyncPoller poller;
 
 	private volatile @Nullable ArchiveWriter writer;
 
@@ -87,17 +87,9 @@ public final class Archiver implements AutoCloseable {
 
 	private volatile boolean problemAffectsAllNodes;
 
-	private @Nullable Registration timer;
-
-	private long timerDueAt;
-
-	private boolean busy;
-
 	private boolean checking;
 
 	private volatile boolean quiet;
-
-	private volatile boolean closed;
 
 	/**
 	 * Creates an archiver, which does nothing until it is woken.
@@ -112,21 +104,20 @@ public final class Archiver implements AutoCloseable {
 		this.node = node;
 		this.scheduler = scheduler;
 		this.loop = scheduler.newEventLoop("atomix-" + node + "-archiver");
+		this.poller = new AsyncPoller(scheduler, this::execute, 0, this::step);
 	}
 
 	/**
 	 * Makes the archiver look for work.
 	 */
 	public void wake() {
-		if (!this.woken.getAndSet(true)) {
-			execute(this::step);
-		}
+		this.poller.wake();
 	}
 
 	// The thread that has applied an entry begins its write, and the thread that has
 	// written it sends the answers. Waking the loop would delay both.
 	private void execute(Runnable task) {
-		if (this.closed) {
+		if (this.poller.isStopped()) {
 			return;
 		}
 		this.tasks.add(task);
@@ -144,15 +135,11 @@ public final class Archiver implements AutoCloseable {
 		}
 	}
 
-	private void step() {
-		this.woken.set(false);
+	private CompletableFuture<Long> step() {
 		ArchiveProgress progress = this.gate.progress();
-		if (this.busy) {
-			return;
-		}
 		if (progress == null || !this.wanted.getAsBoolean()) {
-			pause(progress);
-			return;
+			deactivate();
+			return CompletableFuture.completedFuture((progress != null) ? IDLE_INTERVAL : AsyncPoller.UNTIL_WOKEN);
 		}
 		ArchiveWriter current = this.writer;
 		if (current == null || current.progress() != progress) {
@@ -160,21 +147,18 @@ public final class Archiver implements AutoCloseable {
 			this.writer = current;
 		}
 		noticeRecovery(progress);
-		call(current);
+		return call(current);
 	}
 
-	private void pause(@Nullable ArchiveProgress progress) {
+	private void deactivate() {
 		if (this.writer != null) {
 			this.writer = null;
 			this.outages.succeeded(true);
 			this.gate.deactivated();
 		}
-		if (progress != null) {
-			stepAfter(IDLE_INTERVAL);
-		}
 	}
 
-	private void call(ArchiveWriter current) {
+	private CompletableFuture<Long> call(ArchiveWriter current) {
 		long writes = this.archive.writes();
 		CompletableFuture<?> call;
 		try {
@@ -185,26 +169,27 @@ public final class Archiver implements AutoCloseable {
 		}
 		if (call == null) {
 			succeeded(true);
-			stepAfter(Math.min(IDLE_INTERVAL, current.timeUntilRun()));
-			return;
+			return CompletableFuture.completedFuture(Math.max(1, Math.min(IDLE_INTERVAL, current.timeUntilRun())));
 		}
-		this.busy = true;
 		checkSoon();
-		call.whenCompleteAsync((done, failure) -> {
+		return call.handleAsync((done, failure) -> {
 			if (failure == null) {
 				succeeded(this.archive.writes() > writes);
-				resume();
+				return CompletableFuture.completedFuture(0L);
 			}
-			else {
-				this.loop.schedule(RETRY_DELAY, () -> execute(this::resume));
-				current.failed();
-				String reason = StoreFailures.describe(failure);
-				logger.debug("The call of the archive has failed", failure);
-				this.outages.failed(reason);
-				this.problemAffectsAllNodes = StoreFailures.affectsAllNodes(failure);
-				report(reason);
-			}
-		}, this::execute);
+			current.failed();
+			failed(failure);
+			// The delay is part of the step, so that new work does not cut it short.
+			return this.scheduler.delay(RETRY_DELAY).thenApply((elapsed) -> 0L);
+		}, this::execute).thenCompose(Function.identity());
+	}
+
+	private void failed(Throwable failure) {
+		String reason = StoreFailures.describe(failure);
+		logger.debug("The call of the archive has failed", failure);
+		this.outages.failed(reason);
+		this.problemAffectsAllNodes = StoreFailures.affectsAllNodes(failure);
+		report(reason);
 	}
 
 	private void succeeded(boolean written) {
@@ -225,7 +210,7 @@ public final class Archiver implements AutoCloseable {
 	private void check() {
 		this.checking = false;
 		ArchiveProgress progress = this.gate.progress();
-		if (!this.busy) {
+		if (!this.poller.isBusy()) {
 			return;
 		}
 		// A call of an earlier leadership may still hang when the next one begins.
@@ -235,24 +220,6 @@ public final class Archiver implements AutoCloseable {
 			report(reason);
 			this.gate.setOutage(StoreFailures.outage(this.archive.toString(), "archive", reason));
 		}
-	}
-
-	private void resume() {
-		this.busy = false;
-		step();
-	}
-
-	// An earlier timer stays, so that a stream of writes does not set one for each.
-	private void stepAfter(long delay) {
-		long now = this.scheduler.nanoTime();
-		if (this.timer != null) {
-			if (this.timerDueAt - now > 0 && this.timerDueAt - now <= delay) {
-				return;
-			}
-			this.timer.close();
-		}
-		this.timerDueAt = now + delay;
-		this.timer = this.loop.schedule(delay, this::wake);
 	}
 
 	private void report(String text) {
@@ -305,7 +272,7 @@ public final class Archiver implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.closed = true;
+		this.poller.stop();
 		this.loop.stop();
 	}
 

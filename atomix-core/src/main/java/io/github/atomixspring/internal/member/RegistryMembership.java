@@ -98,8 +98,8 @@ final class RegistryMembership implements Membership {
 				registry.backupDirectory());
 		ClusterArchive archive = registry.archive();
 		this.registryNode = new RegistryNode(context.config(), registry, context.engines().get(0), this.logStorage,
-				AsyncStore.of(registry.registry(), "registry", this.self, context.scheduler()), (archive != null)
-						? AsyncStore.of(archive, "archive", this.self, context.scheduler()) : null,
+				AsyncStore.of(registry.registry(), "registry", this.self, context.scheduler()),
+				(archive != null) ? AsyncStore.of(archive, "archive", this.self, context.scheduler()) : null,
 				context.client(), levels::exclusively);
 		this.digests = new DigestChecks(context);
 		context.memberList().follow(this.registryNode::voters);

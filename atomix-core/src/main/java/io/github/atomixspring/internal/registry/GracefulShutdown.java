@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.Gossip;
+import io.github.atomixspring.internal.runtime.AsyncPoller;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,10 @@ final class GracefulShutdown {
 	 */
 	private final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
 
+	private final AsyncPoller checks;
+
+	private volatile long lastNeededAt;
+
 	private volatile boolean begun;
 
 	private volatile boolean checkRequested;
@@ -71,6 +76,8 @@ final class GracefulShutdown {
 	GracefulShutdown(RegistryNodeContext context, ShutdownOutage outage) {
 		this.context = context;
 		this.outage = outage;
+		this.checks = new AsyncPoller(context.scheduler(), context.scheduler()::execute, 0, this::step);
+		this.outcome.whenComplete((released, failure) -> this.checks.stop());
 	}
 
 	void begin() {
@@ -152,44 +159,42 @@ final class GracefulShutdown {
 	 * @return completes with false if the time is up; canceling it ends the wait
 	 */
 	CompletableFuture<Boolean> await() {
-		scheduleCheck(this.context.scheduler().nanoTime());
+		this.lastNeededAt = this.context.scheduler().nanoTime();
+		this.checks.wakeWithin(POLL_INTERVAL);
 		CompletableFuture<Boolean> waiting = this.outcome.copy();
 		waiting.whenComplete((released, canceled) -> end(false));
 		return waiting;
 	}
 
-	private void scheduleCheck(long lastNeededAt) {
-		if (this.outcome.isDone()) {
-			return;
+	private CompletableFuture<Long> step() {
+		try {
+			check();
+			return CompletableFuture.completedFuture(POLL_INTERVAL);
 		}
-		this.context.scheduler().schedule(POLL_INTERVAL, () -> {
+		catch (RuntimeException | Error ex) {
+			// If each check failed like this, the stop would wait forever.
 			try {
-				check(lastNeededAt);
+				end(false);
 			}
-			catch (RuntimeException | Error ex) {
-				// No further check is scheduled, so the stop would wait forever.
-				try {
-					end(false);
-				}
-				finally {
-					this.outcome.completeExceptionally(ex);
-				}
-				throw ex;
+			finally {
+				this.outcome.completeExceptionally(ex);
 			}
-		});
+			throw ex;
+		}
 	}
 
-	private void check(long lastNeededAt) {
+	private void check() {
 		long now = this.context.scheduler().nanoTime();
 		if (!this.outcome.isDone() && this.outage.check()) {
 			this.outage.warn();
 			end();
 		}
-		long neededAt = (isNeeded()) ? now : lastNeededAt;
-		if (this.context.leaveDeadline().hasPassed() || now - neededAt >= IDLE_TIMEOUT) {
+		if (isNeeded()) {
+			this.lastNeededAt = now;
+		}
+		if (this.context.leaveDeadline().hasPassed() || now - this.lastNeededAt >= IDLE_TIMEOUT) {
 			end(false);
 		}
-		scheduleCheck(neededAt);
 	}
 
 	// While a new voter receives or loads the data, the leader needs its followers for a

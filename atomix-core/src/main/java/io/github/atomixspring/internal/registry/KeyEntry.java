@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.archive.StoreFailures;
 import io.github.atomixspring.internal.net.tls.KeyRole;
+import io.github.atomixspring.internal.runtime.AsyncPoller;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.StoreCalls;
 import io.github.atomixspring.primitive.AtomixException;
@@ -74,21 +75,11 @@ final class KeyEntry {
 
 	private final Scheduler scheduler;
 
+	private final AsyncPoller exchanges;
+
 	private volatile @Nullable String problem;
 
 	private volatile boolean ready;
-
-	private @Nullable Registration timer;
-
-	private long dueAt;
-
-	private long lastBegunAt;
-
-	private boolean exchanging;
-
-	private boolean refreshRequested;
-
-	private boolean closed;
 
 	KeyEntry(StoreCalls<ClusterRegistry> registry, String cluster, KeyRole role, Owner owner, Scheduler scheduler) {
 		this.registry = registry;
@@ -96,7 +87,7 @@ final class KeyEntry {
 		this.role = role;
 		this.owner = owner;
 		this.scheduler = scheduler;
-		this.lastBegunAt = scheduler.nanoTime() - MIN_INTERVAL;
+		this.exchanges = new AsyncPoller(scheduler, scheduler::execute, MIN_INTERVAL, this::step);
 	}
 
 	/**
@@ -133,48 +124,18 @@ final class KeyEntry {
 	/**
 	 * Asks for an exchange that begins after this call.
 	 */
-	synchronized void refresh() {
-		if (this.exchanging) {
-			this.refreshRequested = true;
-		}
-		else {
-			scheduleWithin(Math.max(0, this.lastBegunAt + MIN_INTERVAL - this.scheduler.nanoTime()));
-		}
+	void refresh() {
+		this.exchanges.wake();
 	}
 
-	private void scheduleWithin(long delay) {
-		long due = this.scheduler.nanoTime() + delay;
-		if (!this.closed && (this.timer == null || due - this.dueAt < 0)) {
-			cancelTimer();
-			this.dueAt = due;
-			this.timer = this.scheduler.schedule(delay, this::run);
-		}
-	}
-
-	private void cancelTimer() {
-		if (this.timer != null) {
-			this.timer.close();
-			this.timer = null;
-		}
-	}
-
-	private void run() {
-		if (begin()) {
-			// As a stage, so that a thread that cannot be started counts as a failure.
-			CompletableFuture.completedFuture(1)
-				.thenCompose(this::exchange)
-				.whenComplete((done, failure) -> end((failure != null) ? AtomixException.unwrap(failure) : null));
-		}
-	}
-
-	private synchronized boolean begin() {
-		if (this.exchanging || this.closed) {
-			return false;
-		}
-		cancelTimer();
-		this.exchanging = true;
-		this.lastBegunAt = this.scheduler.nanoTime();
-		return true;
+	private CompletableFuture<Long> step() {
+		// As a stage, so that a thread that cannot be started counts as a failure.
+		return CompletableFuture.completedFuture(1).thenCompose(this::exchange).handle((done, failure) -> {
+			if (this.exchanges.isStopped()) {
+				return AsyncPoller.UNTIL_WOKEN;
+			}
+			return (failure != null) ? failed(AtomixException.unwrap(failure)) : succeeded();
+		});
 	}
 
 	private CompletableFuture<Void> exchange(int attempt) {
@@ -215,34 +176,17 @@ final class KeyEntry {
 			.thenCompose((elapsed) -> exchange(Math.min(attempt + 1, MAX_CONFLICT_FACTOR)));
 	}
 
-	private synchronized void end(@Nullable Throwable failure) {
-		this.exchanging = false;
-		if (this.closed) {
-			return;
-		}
-		if (failure == null) {
-			succeeded();
-		}
-		else {
-			failed(failure);
-		}
-		if (this.refreshRequested) {
-			this.refreshRequested = false;
-			refresh();
-		}
-	}
-
-	private void succeeded() {
+	private long succeeded() {
 		if (this.problem != null) {
 			logger.info("Node '{}' can use the {} keys in its registry again", this.owner.node(), this.role.label());
 		}
 		this.problem = null;
 		this.ready = true;
-		scheduleWithin(POLL_INTERVAL);
 		this.started.complete(null);
+		return POLL_INTERVAL;
 	}
 
-	private void failed(Throwable failure) {
+	private long failed(Throwable failure) {
 		RegistrySetupException setup = (failure instanceof RegistrySetupException found)
 				? new RegistrySetupException(found.problem() + consequence(), found.action() + alternatives(), found)
 				: null;
@@ -253,13 +197,12 @@ final class KeyEntry {
 			logger.debug("The exchange of keys has failed", failure);
 		}
 		this.problem = text;
-		scheduleWithin((setup != null) ? SETUP_RETRY_DELAY : RETRY_DELAY);
 		if (setup != null) {
 			this.started.completeExceptionally(setup);
+			return SETUP_RETRY_DELAY;
 		}
-		else {
-			this.started.complete(null);
-		}
+		this.started.complete(null);
+		return RETRY_DELAY;
 	}
 
 	// The cause comes first, since it is mostly a missing table and unrelated to TLS.
@@ -279,9 +222,8 @@ final class KeyEntry {
 				: "";
 	}
 
-	synchronized void close() {
-		this.closed = true;
-		cancelTimer();
+	void close() {
+		this.exchanges.stop();
 	}
 
 	/**

@@ -82,6 +82,13 @@ public interface Scheduler {
 	EventLoop newEventLoop(String name);
 
 	/**
+	 * Runs a task that does not block on the timer thread.
+	 */
+	default void execute(Runnable task) {
+		schedule(0, task);
+	}
+
+	/**
 	 * Returns a future that completes after a delay.
 	 */
 	default CompletableFuture<Void> delay(long delayNanos) {
