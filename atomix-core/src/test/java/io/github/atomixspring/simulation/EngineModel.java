@@ -18,12 +18,17 @@ package io.github.atomixspring.simulation;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.consensus.AbstractEngine;
+import io.github.atomixspring.internal.consensus.EngineContext;
+import io.github.atomixspring.internal.consensus.LogDurability;
 import io.github.atomixspring.internal.gateway.DivisionListener;
 import io.github.atomixspring.internal.gateway.RaftLogAccess;
+import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.peer.Admission;
+import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.storage.SnapshotCounts;
@@ -45,9 +50,9 @@ final class EngineModel extends AbstractEngine {
 
 	private String clusterId = "";
 
-	EngineModel(Instance host) {
-		super(Settings.CLUSTER, host.name, 1, FeatureLevel.LATEST, host.process);
-		foundedBy(() -> CompletableFuture.completedFuture(FeatureLevel.LATEST));
+	EngineModel(MemberConfig config, Supplier<ServingLease> lease) {
+		super(new EngineContext(config, LogDurability.TEMPORARY, lease,
+				() -> CompletableFuture.completedFuture(FeatureLevel.LATEST)), FeatureLevel.LATEST);
 	}
 
 	DivisionListener listener() {

@@ -32,6 +32,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.consensus.FailureListener;
 import io.github.atomixspring.internal.consensus.RaftGroups;
+import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.member.ReplicaConnector;
 import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.internal.member.Supervised;
@@ -71,7 +72,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 
 	final DiskModel disk = new DiskModel(this);
 
-	final EngineModel engine = new EngineModel(this);
+	final EngineModel engine;
 
 	final RegistryNode node;
 
@@ -109,6 +110,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 		ServerConfig config = new ServerConfig(Settings.CLUSTER, self, List.of(self), Path.of(name), self.host(),
 				cluster.settings.sessionTimeout(), Settings.ELECTION_TIMEOUT, 100_000, Map.of(), true, null, 1, 0, 90,
 				false, registry, this.process);
+		this.engine = new EngineModel(config, this::servingLease);
 		this.node = new RegistryNode(config, registry, this.engine, this.disk, cluster.registry.connect(this),
 				cluster.archive.connect(this), this, Supplier::get);
 		this.supervisor = new Supervisor<>(config, this);
@@ -117,6 +119,10 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 			startSession(new ReplicaConnector(this.engine, () -> Optional.of(this.node.finder()), dialer()),
 					this.engine.localReader());
 		});
+	}
+
+	private ServingLease servingLease() {
+		return this.node.servingLease();
 	}
 
 	@Override

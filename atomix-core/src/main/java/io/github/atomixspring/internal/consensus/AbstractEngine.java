@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.consensus;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.gateway.ArchiveGate;
 import io.github.atomixspring.internal.gateway.Gateway;
@@ -45,36 +44,23 @@ public abstract class AbstractEngine implements ServingEngine, GatewayInfo {
 	 */
 	private static final Duration LEADER_WAIT = Duration.ofMillis(500);
 
-	private final String cluster;
-
-	private final String node;
-
-	private final int partitions;
+	private final EngineContext context;
 
 	private final int known;
-
-	private final Scheduler scheduler;
 
 	private final Gateway gateway;
 
 	private final DivisionEvents events;
-
-	private volatile Supplier<CompletableFuture<Integer>> founders = () -> CompletableFuture
-		.completedFuture(FeatureLevel.BASE);
 
 	/**
 	 * The feature level that all founders of the cluster know and are ready for.
 	 */
 	private volatile int founderLevel = FeatureLevel.BASE;
 
-	private volatile ServingLease lease = ServingLease.UNLIMITED;
-
-	protected AbstractEngine(String cluster, String node, int partitions, int known, Scheduler scheduler) {
-		this.cluster = cluster;
-		this.node = node;
-		this.partitions = partitions;
+	protected AbstractEngine(EngineContext context, int known) {
+		this.context = context;
 		this.known = known;
-		this.scheduler = scheduler;
+		Scheduler scheduler = context.config().scheduler();
 		this.events = new DivisionEvents(scheduler::nanoTime);
 		this.gateway = new Gateway(this, scheduler, LEADER_WAIT);
 	}
@@ -84,7 +70,7 @@ public abstract class AbstractEngine implements ServingEngine, GatewayInfo {
 	}
 
 	protected final Scheduler scheduler() {
-		return this.scheduler;
+		return this.context.config().scheduler();
 	}
 
 	@Override
@@ -109,59 +95,47 @@ public abstract class AbstractEngine implements ServingEngine, GatewayInfo {
 
 	@Override
 	public String cluster() {
-		return this.cluster;
+		return this.context.config().cluster();
 	}
 
 	@Override
 	public String node() {
-		return this.node;
+		return this.context.config().self().id();
 	}
 
 	@Override
 	public int partitions() {
-		return this.partitions;
+		return this.context.config().partitions();
 	}
 
 	@Override
 	public @Nullable LongFunction<LogEntry.Item> bootstrapItem(ReplicatedState state) {
-		long history = this.lease.history();
+		long history = servingLease().history();
 		if (history != 0) {
 			return ClusterBootstrap.ofHistory(state, history, this.founderLevel);
 		}
 		// Older releases began a cluster without a bootstrap entry.
 		return (this.known > FeatureLevel.RESTORE)
-				? ClusterBootstrap.next(state, this.scheduler.wallMillis(), this.founderLevel) : null;
+				? ClusterBootstrap.next(state, scheduler().wallMillis(), this.founderLevel) : null;
 	}
 
 	@Override
 	public CompletableFuture<Void> prepareBootstrap() {
-		return this.founders.get().handle((level, failure) -> {
+		return this.context.founders().get().handle((level, failure) -> {
 			// The level is then raised later, as after an upgrade.
 			this.founderLevel = (failure != null) ? FeatureLevel.BASE : level;
 			return null;
 		});
 	}
 
-	/**
-	 * Sets what determines the feature level with which a new cluster begins.
-	 */
-	public void foundedBy(Supplier<CompletableFuture<Integer>> newFounders) {
-		this.founders = newFounders;
-	}
-
-	@Override
-	public void limitBy(ServingLease newLease) {
-		this.lease = newLease;
-	}
-
 	@Override
 	public ServingLease servingLease() {
-		return this.lease;
+		return this.context.lease().get();
 	}
 
 	@Override
 	public boolean isPaused() {
-		return !this.lease.isValid() && isLeading();
+		return !servingLease().isValid() && isLeading();
 	}
 
 	@Override

@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.consensus;
 
 import io.github.atomixspring.internal.gateway.ArchiveGate;
-import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.session.LinkAcceptor;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.metrics.ReplicaStatistics;
@@ -47,11 +46,6 @@ public interface ServingEngine {
 	 * leads or knows no leader.
 	 */
 	@Nullable String remoteLeader();
-
-	/**
-	 * Lets the engine serve only while a lease is valid.
-	 */
-	void limitBy(ServingLease lease);
 
 	/**
 	 * Returns what holds answers back until the archive has their data.

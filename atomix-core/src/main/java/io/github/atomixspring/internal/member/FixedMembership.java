@@ -31,6 +31,7 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.PendingRejoin;
 import io.github.atomixspring.internal.consensus.RaftGroups;
+import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.calls.ChangeReply;
 import io.github.atomixspring.internal.net.calls.ChangeRequest;
 import io.github.atomixspring.internal.net.calls.DescribeRequest;
@@ -268,6 +269,11 @@ final class FixedMembership implements Membership {
 	@Override
 	public CompletableFuture<Void> forceTakeover() {
 		return noRegistry();
+	}
+
+	@Override
+	public ServingLease servingLease() {
+		return ServingLease.UNLIMITED;
 	}
 
 }

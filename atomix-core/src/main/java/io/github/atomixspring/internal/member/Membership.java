@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftGroups;
+import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.calls.ChangeReply;
 import io.github.atomixspring.internal.net.calls.ChangeRequest;
 import io.github.atomixspring.internal.net.calls.DescribeRequest;
@@ -156,6 +157,11 @@ interface Membership {
 	 */
 	default void expectStop(Consumer<@Nullable String> obstacles) {
 	}
+
+	/**
+	 * Returns the lease within which the engines may serve.
+	 */
+	ServingLease servingLease();
 
 	/**
 	 * Returns what finds the leader by gossip, on a node with a registry.

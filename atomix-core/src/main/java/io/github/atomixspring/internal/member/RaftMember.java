@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.ClusterReport;
@@ -37,6 +38,8 @@ import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.consensus.Consensus;
+import io.github.atomixspring.internal.consensus.EngineContext;
+import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.session.Connector;
 import io.github.atomixspring.internal.net.session.Links;
 import io.github.atomixspring.internal.net.session.LocalReader;
@@ -82,27 +85,37 @@ public final class RaftMember implements AutoCloseable {
 	private volatile @Nullable RunningMember running;
 
 	/**
+	 * The run that was assembled last. Its lease limits the engines also while it starts
+	 * and stops.
+	 */
+	private volatile @Nullable RunningMember lastRun;
+
+	/**
 	 * Creates a member.
 	 * @param config the configuration
 	 * @param filter decides which messages reach it, or null if all do
 	 */
 	public RaftMember(ServerConfig config, @Nullable NetworkFilter filter) {
-		this(config, Engine.of(config, config.logDurability()), filter);
+		this(config, Engine::new, filter);
 	}
 
-	RaftMember(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter) {
+	RaftMember(ServerConfig config, Function<EngineContext, ReplicaEngine> engines, @Nullable NetworkFilter filter) {
 		this(config, engines, filter, SpaceProbe.FILE_STORE, new OldGenerationProbe());
 	}
 
 	/**
 	 * Creates a member with given engines and probes.
-	 * @param engines the state machine and the gateway of each partition
+	 * @param engines creates the state machine and the gateway of each partition
 	 * @param filter decides which messages reach the member, or null if all do
 	 */
-	RaftMember(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter, SpaceProbe space,
-			HeapProbe heap) {
+	RaftMember(ServerConfig config, Function<EngineContext, ReplicaEngine> engines, @Nullable NetworkFilter filter,
+			SpaceProbe space, HeapProbe heap) {
 		this.config = config;
-		this.engines = List.copyOf(engines);
+		this.engines = IntStream.range(0, config.partitions())
+			.mapToObj((partition) -> new EngineContext(config, config.logDurability(), this::servingLease,
+					() -> levels().prepare(partition)))
+			.map(engines)
+			.toList();
 		this.filter = filter;
 		this.space = space;
 		this.heap = heap;
@@ -119,6 +132,7 @@ public final class RaftMember implements AutoCloseable {
 			if (this.running == null) {
 				RunningMember run = new RunningMember(this.config, this.engines, this.filter, this.metrics,
 						new Headroom(this.config, this.space, this.heap));
+				this.lastRun = run;
 				run.start();
 				this.running = run;
 			}
@@ -420,7 +434,12 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	FeatureLevelUpgrader levels() {
-		return Objects.requireNonNull(this.running).levels();
+		return Objects.requireNonNull(this.lastRun).levels();
+	}
+
+	private ServingLease servingLease() {
+		RunningMember run = this.lastRun;
+		return (run != null) ? run.membership().servingLease() : ServingLease.UNLIMITED;
 	}
 
 	/**

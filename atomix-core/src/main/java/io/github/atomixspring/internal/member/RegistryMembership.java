@@ -32,6 +32,7 @@ import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftGroups;
 import io.github.atomixspring.internal.consensus.RaftStatus;
+import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.calls.ChangeReply;
 import io.github.atomixspring.internal.net.calls.ChangeRequest;
 import io.github.atomixspring.internal.net.calls.Gossip;
@@ -251,6 +252,11 @@ final class RegistryMembership implements Membership {
 	@Override
 	public Optional<Path> lastAutomaticBackup() {
 		return Optional.ofNullable(this.registryNode.lastBackup());
+	}
+
+	@Override
+	public ServingLease servingLease() {
+		return this.registryNode.servingLease();
 	}
 
 }

@@ -125,10 +125,6 @@ final class RunningMember implements Supervised<RaftNode> {
 
 		// How the member takes part in its cluster.
 		this.levels = new FeatureLevelUpgrader(context);
-		for (int partition = 0; partition < engines.size(); partition++) {
-			int number = partition;
-			engines.get(partition).foundedBy(() -> this.levels.prepare(number));
-		}
 		this.peers = new PeerMonitor(memberList, this.view, this.client::describe, config.scheduler());
 		StateHandoff handoff = engines.get(0).handoff();
 		RegistryNodeConfig registry = config.registry();

@@ -19,9 +19,9 @@ package io.github.atomixspring.internal.ratis;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
 import io.github.atomixspring.internal.consensus.AbstractEngine;
+import io.github.atomixspring.internal.consensus.EngineContext;
 import io.github.atomixspring.internal.consensus.EngineStatus;
 import io.github.atomixspring.internal.consensus.FailureListener;
 import io.github.atomixspring.internal.consensus.LeadershipCheck;
@@ -32,12 +32,10 @@ import io.github.atomixspring.internal.gateway.PartitionBackups;
 import io.github.atomixspring.internal.gateway.RaftLogAccess;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.peer.Admission;
-import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.ratis.log.SnapshotStore;
 import io.github.atomixspring.internal.ratis.log.StateHandoff;
 import io.github.atomixspring.internal.ratis.patch.ApplyThread;
-import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.SnapshotCounts;
 import io.github.atomixspring.metrics.ReplicaStatistics;
@@ -69,26 +67,20 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 
 	private volatile String clusterId = "";
 
+	public Engine(EngineContext context) {
+		this(context, FeatureLevel.LATEST);
+	}
+
 	/**
 	 * Creates an engine.
 	 * @param known the greatest supported feature level, which tests lower to act as an
 	 * older release
 	 */
-	Engine(String cluster, String node, int partitions, int known, LogDurability durability, Scheduler scheduler) {
-		super(cluster, node, partitions, known, scheduler);
-		this.durability = durability;
+	Engine(EngineContext context, int known) {
+		super(context, known);
+		this.durability = context.durability();
 		this.levels = new PartitionLevels(this, gateway());
 		this.backups = new PartitionBackups(this, gateway());
-	}
-
-	/**
-	 * Creates the engines of a member, by partition.
-	 */
-	public static List<ReplicaEngine> of(MemberConfig config, LogDurability durability) {
-		return IntStream.range(0, config.partitions())
-			.<ReplicaEngine>mapToObj((partition) -> new Engine(config.cluster(), config.self().id(),
-					config.partitions(), FeatureLevel.LATEST, durability, config.scheduler()))
-			.toList();
 	}
 
 	@Override

@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.ratis;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.consensus.EngineStatus;
 import io.github.atomixspring.internal.consensus.FailureListener;
@@ -48,13 +47,6 @@ public interface ReplicaEngine extends ServingEngine {
 	 * @param check confirms for reads that the division leads
 	 */
 	void serve(RaftServer.Division division, String clusterId, LeadershipCheck check);
-
-	/**
-	 * Sets what prepares the members of a new cluster for its first feature level.
-	 * @param founders called on the first leader; completes with that level
-	 */
-	default void foundedBy(Supplier<CompletableFuture<Integer>> founders) {
-	}
 
 	/**
 	 * Returns what keeps the state in memory from one division to the next.

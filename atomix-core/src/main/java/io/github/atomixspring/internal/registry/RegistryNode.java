@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.LogStorage;
 import io.github.atomixspring.internal.consensus.RaftGroups;
 import io.github.atomixspring.internal.consensus.ServingEngine;
+import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.calls.Gossip;
 import io.github.atomixspring.internal.net.calls.GossipClient;
 import io.github.atomixspring.internal.peer.ClusterNames;
@@ -157,12 +158,18 @@ public final class RegistryNode implements AutoCloseable {
 		this.warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), member.scheduler()::nanoTime);
 		this.rounds = new Poller(this.gossipLoop, member.scheduler()::nanoTime, BUSY_INTERVAL,
 				this.context.electionTimeouts(MAX_ROUND_PAUSE_TIMEOUTS), this::round);
-		engine.limitBy(this.context.servingLease());
 		engine.events().changes().subscribe(this.rounds::wake);
 		this.context.changes().subscribe(this.rounds::wake);
 		this.context.changes().subscribe(this.steps::fire);
 		this.context.admission().requests().subscribe(this.rounds::wake);
 		this.store.callEnds().subscribe(this::registryCallEnded);
+	}
+
+	/**
+	 * Returns the lease within which the engine of this node may serve.
+	 */
+	public ServingLease servingLease() {
+		return this.context.servingLease();
 	}
 
 	/**

@@ -31,7 +31,6 @@ import io.github.atomixspring.internal.consensus.LeadershipCheck;
 import io.github.atomixspring.internal.consensus.PartitionLevels;
 import io.github.atomixspring.internal.gateway.ArchiveGate;
 import io.github.atomixspring.internal.gateway.PartitionBackups;
-import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.session.LinkAcceptor;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
@@ -118,11 +117,6 @@ final class CountingEngine implements ReplicaEngine {
 		return (handler) -> {
 			throw new UnsupportedOperationException();
 		};
-	}
-
-	@Override
-	public void limitBy(ServingLease mandate) {
-		throw new UnsupportedOperationException();
 	}
 
 	@Override

@@ -27,7 +27,6 @@ import io.github.atomixspring.internal.consensus.LeadershipCheck;
 import io.github.atomixspring.internal.consensus.PartitionLevels;
 import io.github.atomixspring.internal.gateway.ArchiveGate;
 import io.github.atomixspring.internal.gateway.PartitionBackups;
-import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.session.LinkAcceptor;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.ratis.ReplicaEngine;
@@ -79,11 +78,6 @@ final class DecoratedEngine implements ReplicaEngine {
 	@Override
 	public LinkAcceptor acceptor() {
 		return this.acceptor;
-	}
-
-	@Override
-	public void limitBy(ServingLease mandate) {
-		this.engine.limitBy(mandate);
 	}
 
 	@Override

@@ -27,10 +27,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
+import io.github.atomixspring.internal.consensus.EngineContext;
 import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.net.session.LinkAcceptor;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MessageCodec;
+import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.ratis.TestEngines;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.Registration;
@@ -59,8 +62,7 @@ public final class EngineSeams {
 	 */
 	public static TestCluster.Factory withLinks(UnaryOperator<LinkAcceptor> links) {
 		return (config, filter) -> new RaftMember(config,
-				List.of(new DecoratedEngine(TestEngines.create(config.cluster(), config.self().id()), links, null)),
-				filter);
+				(context) -> new DecoratedEngine(atBaseLevel(context), links, null), filter);
 	}
 
 	/**
@@ -69,8 +71,7 @@ public final class EngineSeams {
 	 * @param permits the permits, one for each server
 	 */
 	public static TestCluster.Factory withPermits(Semaphore permits) {
-		return (config, filter) -> new RaftMember(config,
-				List.of(TestEngines.withStart(config.cluster(), config.self().id(), permits::acquireUninterruptibly)),
+		return (config, filter) -> new RaftMember(config, TestEngines.withStart(permits::acquireUninterruptibly),
 				filter);
 	}
 
@@ -80,8 +81,8 @@ public final class EngineSeams {
 	 * log, before it forces the file
 	 */
 	public static TestCluster.Factory withForce(Consumer<String> beforeForce) {
-		return (config, filter) -> new RaftMember(config, List.of(TestEngines.withForce(config.cluster(),
-				config.self().id(), () -> beforeForce.accept(config.self().id()))), filter);
+		return (config, filter) -> new RaftMember(config,
+				TestEngines.withForce(() -> beforeForce.accept(config.self().id())), filter);
 	}
 
 	/**
@@ -89,8 +90,8 @@ public final class EngineSeams {
 	 * @param afterReading called with the id of a member, in the thread that loads
 	 */
 	public static TestCluster.Factory withReload(Consumer<String> afterReading) {
-		return (config, filter) -> new RaftMember(config, List.of(TestEngines.withReload(config.cluster(),
-				config.self().id(), () -> afterReading.accept(config.self().id()))), filter);
+		return (config, filter) -> new RaftMember(config,
+				TestEngines.withReload(() -> afterReading.accept(config.self().id())), filter);
 	}
 
 	/**
@@ -100,9 +101,7 @@ public final class EngineSeams {
 	public static TestCluster.Factory withLeadershipCheck(
 			Function<RaftServer.Division, CompletableFuture<Void>> check) {
 		return (config, filter) -> new RaftMember(config,
-				List.of(new DecoratedEngine(TestEngines.create(config.cluster(), config.self().id()),
-						UnaryOperator.identity(), check)),
-				filter);
+				(context) -> new DecoratedEngine(atBaseLevel(context), UnaryOperator.identity(), check), filter);
 	}
 
 	/**
@@ -229,6 +228,12 @@ public final class EngineSeams {
 		catch (IOException ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
+	}
+
+	// The cluster of such engines begins at the base feature level.
+	private static Engine atBaseLevel(EngineContext context) {
+		return new Engine(new EngineContext(context.config(), context.durability(), context.lease(),
+				() -> CompletableFuture.completedFuture(FeatureLevel.BASE)));
 	}
 
 }

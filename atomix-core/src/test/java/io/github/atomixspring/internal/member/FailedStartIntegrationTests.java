@@ -23,7 +23,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -85,7 +84,7 @@ class FailedStartIntegrationTests {
 	@Test
 	void aHostOfAnotherMachineIsNamed() {
 		ServerConfig config = TestConfig.from(this.cluster.config("n1")).withBindHost("192.0.2.1", true).build();
-		RaftMember member = new RaftMember(config, List.of(new CountingEngine()), null);
+		RaftMember member = new RaftMember(config, (context) -> new CountingEngine(), null);
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(member::start)
 			.withMessageContaining("192.0.2.1")
 			.withMessageContaining("not an address of this machine");
@@ -97,7 +96,7 @@ class FailedStartIntegrationTests {
 		form();
 		this.cluster.start("n1");
 		this.cluster.awaitLeader();
-		RaftMember second = new RaftMember(this.cluster.config("n1"), List.of(new CountingEngine()), null);
+		RaftMember second = new RaftMember(this.cluster.config("n1"), (context) -> new CountingEngine(), null);
 		assertThatExceptionOfType(StorageLockedException.class).isThrownBy(second::start);
 		assertThat(second.status().state()).isEqualTo(NodeState.STOPPED);
 		ClusterFormationIntegrationTests.submit(this.cluster, "n1", "b");

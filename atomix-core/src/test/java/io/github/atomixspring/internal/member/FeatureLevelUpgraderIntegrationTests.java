@@ -281,7 +281,7 @@ class FeatureLevelUpgraderIntegrationTests {
 			// The long timeout keeps a busy machine from deposing the leader.
 			.withTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(5))
 			.build();
-		RaftMember member = new RaftMember(config, List.of(TestEngines.create("aging", id, known)), null);
+		RaftMember member = new RaftMember(config, TestEngines.create(known), null);
 		this.nodes.put(id, member);
 		TestMembers.start(member);
 	}

@@ -57,7 +57,7 @@ class FoundersIntegrationTests {
 	}
 
 	private static RaftMember create(ServerConfig config, int known) {
-		return new RaftMember(config, List.of(TestEngines.create("aging", config.self().id(), known)), null);
+		return new RaftMember(config, TestEngines.create(known), null);
 	}
 
 }

@@ -17,10 +17,13 @@
 package io.github.atomixspring.internal.member;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.consensus.EngineContext;
 import io.github.atomixspring.internal.net.session.Link;
 import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.protocol.ClientFrame;
@@ -51,8 +54,13 @@ class LevelOfOneMemberIntegrationTests {
 	@Test
 	void allPartitionsOfANewClusterBeginAtTheLatestLevel() {
 		ServerConfig config = TestConfig.from(config()).withPartitions(4).build();
-		List<ReplicaEngine> engines = Engine.of(config, config.logDurability());
-		try (RaftMember member = new RaftMember(config, engines, null)) {
+		List<ReplicaEngine> engines = new ArrayList<>();
+		Function<EngineContext, ReplicaEngine> factory = (context) -> {
+			Engine engine = new Engine(context);
+			engines.add(engine);
+			return engine;
+		};
+		try (RaftMember member = new RaftMember(config, factory, null)) {
 			TestMembers.start(member);
 			Awaitility.await().until(() -> engines.stream().allMatch((engine) -> engine.lastNumber() > 0));
 			assertThat(engines).extracting(ReplicaEngine::level).containsOnly(FeatureLevel.LATEST);
@@ -83,7 +91,7 @@ class LevelOfOneMemberIntegrationTests {
 	}
 
 	private RaftMember start(int known) {
-		RaftMember member = new RaftMember(config(), List.of(TestEngines.create("aging", "n1", known)), null);
+		RaftMember member = new RaftMember(config(), TestEngines.create(known), null);
 		TestMembers.start(member);
 		return member;
 	}

@@ -104,7 +104,7 @@ class LoneMemberIntegrationTests {
 	}
 
 	private static RaftMember member(ServerConfig config) {
-		return new RaftMember(config, List.of(new CountingEngine()), null);
+		return new RaftMember(config, (context) -> new CountingEngine(), null);
 	}
 
 	private static ServerConfig alone(TestCluster cluster, String id) {

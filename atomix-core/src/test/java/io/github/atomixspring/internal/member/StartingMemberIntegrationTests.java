@@ -21,9 +21,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
+import io.github.atomixspring.internal.consensus.EngineContext;
+import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.ratis.ReplicaEngine;
 import io.github.atomixspring.internal.ratis.TestEngines;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -50,7 +53,7 @@ class StartingMemberIntegrationTests {
 		Member second = new Member("n2", "127.0.0.1", ports.get(1));
 		CountDownLatch starts = new CountDownLatch(1);
 		CountDownLatch mayStart = new CountDownLatch(1);
-		try (RaftMember leader = member(directory, "n1", List.of(first), TestEngines.create("late", "n1"));
+		try (RaftMember leader = member(directory, "n1", List.of(first), Engine::new);
 				RaftMember late = member(directory, "n2", List.of(first, second), slow(starts, mayStart))) {
 			try {
 				leader.start();
@@ -74,11 +77,12 @@ class StartingMemberIntegrationTests {
 		}
 	}
 
-	private static RaftMember member(Path directory, String id, List<Member> members, ReplicaEngine engine) {
+	private static RaftMember member(Path directory, String id, List<Member> members,
+			Function<EngineContext, ReplicaEngine> engine) {
 		ServerConfig config = TestConfig.of("late", id, members, directory.resolve(id))
 			.withTimeouts(Duration.ofSeconds(4), Duration.ofSeconds(1))
 			.build();
-		return new RaftMember(config, List.of(engine), null);
+		return new RaftMember(config, engine, null);
 	}
 
 	private static void await(RaftMember member, NodeState state) {
@@ -87,8 +91,8 @@ class StartingMemberIntegrationTests {
 			.until(() -> member.status(), (status) -> status.state() == state && status.leader() != null);
 	}
 
-	private static ReplicaEngine slow(CountDownLatch starts, CountDownLatch mayStart) {
-		return TestEngines.withStart("late", "n2", () -> {
+	private static Function<EngineContext, ReplicaEngine> slow(CountDownLatch starts, CountDownLatch mayStart) {
+		return TestEngines.withStart(() -> {
 			starts.countDown();
 			Awaitility.await().atMost(TIMEOUT).until(() -> mayStart.getCount() == 0);
 		});

@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.member;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
@@ -25,7 +24,6 @@ import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.StorageLockedException;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.ratis.Engine;
-import io.github.atomixspring.internal.ratis.ReplicaEngine;
 import io.github.atomixspring.internal.ratis.TestEngines;
 import io.github.atomixspring.internal.storage.HeapProbe;
 import io.github.atomixspring.internal.storage.HeapUse;
@@ -50,7 +48,7 @@ public final class TestMembers {
 	 * @param filter decides which messages reach it
 	 */
 	static RaftMember createCounting(ServerConfig config, NetworkFilter filter) {
-		return new RaftMember(config, List.of(new CountingEngine()), filter);
+		return new RaftMember(config, (context) -> new CountingEngine(), filter);
 	}
 
 	/**
@@ -67,7 +65,7 @@ public final class TestMembers {
 	 * @param filter decides which messages reach it
 	 */
 	public static RaftMember withEngine(ServerConfig config, NetworkFilter filter) {
-		return new RaftMember(config, Engine.of(config, config.logDurability()), filter);
+		return new RaftMember(config, filter);
 	}
 
 	/**
@@ -102,8 +100,7 @@ public final class TestMembers {
 	}
 
 	private static RaftMember create(ServerConfig config, NetworkFilter filter, SpaceProbe space, HeapProbe heap) {
-		ReplicaEngine engine = TestEngines.create(config.cluster(), config.self().id());
-		return new RaftMember(config, List.of(engine), filter, space, heap);
+		return new RaftMember(config, Engine::new, filter, space, heap);
 	}
 
 	/**

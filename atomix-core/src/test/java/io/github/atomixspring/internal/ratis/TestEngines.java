@@ -18,15 +18,15 @@ package io.github.atomixspring.internal.ratis;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import io.github.atomixspring.internal.consensus.Consensus;
+import io.github.atomixspring.internal.consensus.EngineContext;
 import io.github.atomixspring.internal.consensus.FailureListener;
 import io.github.atomixspring.internal.consensus.LogDurability;
 import io.github.atomixspring.internal.gateway.DivisionListener;
 import io.github.atomixspring.internal.gateway.StateTask;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.ratis.log.SnapshotStore;
-import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.Headroom;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
@@ -41,32 +41,19 @@ public final class TestEngines {
 	}
 
 	/**
-	 * Creates the engine of a fixed member with one partition.
-	 * @param cluster the name of the cluster
-	 * @param node the id of the node
-	 */
-	public static ReplicaEngine create(String cluster, String node) {
-		return create(cluster, node, FeatureLevel.LATEST);
-	}
-
-	/**
 	 * Creates an engine with the software of some time.
-	 * @param cluster the name of the cluster
-	 * @param node the id of the node
 	 * @param known the greatest feature level that the software knows
 	 */
-	public static ReplicaEngine create(String cluster, String node, int known) {
-		return new Engine(cluster, node, 1, known, LogDurability.DURABLE, Scheduler.system(node));
+	public static Function<EngineContext, ReplicaEngine> create(int known) {
+		return (context) -> new Engine(context, known);
 	}
 
 	/**
 	 * Creates an engine whose start can be held up.
-	 * @param cluster the name of the cluster
-	 * @param node the id of the node
 	 * @param beforeStart called before the state machine of a server is made
 	 */
-	public static ReplicaEngine withStart(String cluster, String node, Runnable beforeStart) {
-		return new Engine(cluster, node, 1, FeatureLevel.LATEST, LogDurability.DURABLE, Scheduler.system(node)) {
+	public static Function<EngineContext, ReplicaEngine> withStart(Runnable beforeStart) {
+		return (context) -> new Engine(context) {
 
 			@Override
 			public StateMachine newStateMachine(FailureListener failures, Headroom headroom) {
@@ -79,13 +66,11 @@ public final class TestEngines {
 
 	/**
 	 * Creates an engine whose disk can be slow.
-	 * @param cluster the name of the cluster
-	 * @param node the id of the node
 	 * @param beforeForce called in the thread that writes the log, before it forces the
 	 * file
 	 */
-	public static ReplicaEngine withForce(String cluster, String node, Runnable beforeForce) {
-		return new Engine(cluster, node, 1, FeatureLevel.LATEST, LogDurability.DURABLE, Scheduler.system(node)) {
+	public static Function<EngineContext, ReplicaEngine> withForce(Runnable beforeForce) {
+		return (context) -> new Engine(context) {
 
 			@Override
 			RatisStateMachine create(SnapshotStore snapshots, DivisionListener listener, FailureListener failures,
@@ -113,12 +98,10 @@ public final class TestEngines {
 
 	/**
 	 * Creates an engine that can be slow to load the snapshot of a leader.
-	 * @param cluster the name of the cluster
-	 * @param node the id of the node
 	 * @param afterReading called in the thread that loads, before Ratis goes on
 	 */
-	public static ReplicaEngine withReload(String cluster, String node, Runnable afterReading) {
-		return new Engine(cluster, node, 1, FeatureLevel.LATEST, LogDurability.DURABLE, Scheduler.system(node)) {
+	public static Function<EngineContext, ReplicaEngine> withReload(Runnable afterReading) {
+		return (context) -> new Engine(context) {
 
 			@Override
 			RatisStateMachine create(SnapshotStore snapshots, DivisionListener listener, FailureListener failures,
