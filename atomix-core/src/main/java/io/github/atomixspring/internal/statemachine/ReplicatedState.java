@@ -593,7 +593,7 @@ public final class ReplicatedState {
 			heads.add(new SnapshotPart.Level(this.level));
 		}
 		if (this.level >= FeatureLevel.KEY_MIGRATION) {
-			heads.add(new SnapshotPart.Renewal(this.keyMigrationVersion));
+			heads.add(new SnapshotPart.KeyMigration(this.keyMigrationVersion));
 		}
 		if (this.restored != null) {
 			heads.add(new SnapshotPart.Restored(this.restored, this.offset));
@@ -635,7 +635,7 @@ public final class ReplicatedState {
 			else if (part instanceof SnapshotPart.Level reached) {
 				state.level = reached.level();
 			}
-			else if (part instanceof SnapshotPart.Renewal begun) {
+			else if (part instanceof SnapshotPart.KeyMigration begun) {
 				state.keyMigrationVersion = begun.first();
 			}
 			else if (part instanceof SnapshotPart.Session session) {

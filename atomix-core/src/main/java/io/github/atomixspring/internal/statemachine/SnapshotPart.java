@@ -26,12 +26,12 @@ import io.github.atomixspring.internal.protocol.Setting;
 
 /**
  * A part of a snapshot. The order of the parts is {@link State}, {@link Level},
- * {@link Renewal}, what was {@linkplain Restored restored}, sessions by id, what is
+ * {@link KeyMigration}, what was {@linkplain Restored restored}, sessions by id, what is
  * {@linkplain Restoring being restored}, the durability marks, and for each primitive by
  * id a {@link Primitive} followed by its chosen limits and the parts of its service.
  */
 public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Session, SnapshotPart.Primitive,
-		SnapshotPart.Level, SnapshotPart.Renewal, SnapshotPart.Restored, SnapshotPart.Restoring, ChosenLimits.Part,
+		SnapshotPart.Level, SnapshotPart.KeyMigration, SnapshotPart.Restored, SnapshotPart.Restoring, ChosenLimits.Part,
 		LockService.Part, LockService.GrantTime, ElectionService.Part, Cells.Part, LongService.Part,
 		SemaphoreService.Part, IdService.Part, TopicService.Part, TaskService.Part, TaskService.Tasks, BusService.Part,
 		BusService.Messages, LatchService.Part, BarrierService.Part, QueueService.Part, GroupMembers.Part,
@@ -85,7 +85,7 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION}
 	 */
 	@Kind(112)
-	record Renewal(long first) implements SnapshotPart {
+	record KeyMigration(long first) implements SnapshotPart {
 
 	}
 
