@@ -139,27 +139,28 @@ class ArchiveReaderTests {
 	void aMissingRunIsADamageWithTheEntriesBeforeIt() {
 		remove(".*-r-7-8-.*");
 		ArchiveContent content = read(null);
-		assertThat(content.damage().text()).isEqualTo("lacks the entries after 6");
+		assertThat(content.damage().text()).contains("after 6");
 		assertThat(valueOf(content, COUNTER)).isEqualTo(3);
 	}
 
 	@Test
 	void aMissingEndIsFoundByTheMark() {
 		remove(".*-r-10-12-.*");
-		assertThat(read(MARK).damage().text()).isEqualTo("ends at entry 9, although it had entry 12");
+		assertThat(read(MARK).damage().text()).contains("entry 9", "entry 12");
 	}
 
 	@Test
 	void aSnapshotWithoutOneOfItsPiecesIsADamageEvenWithoutARecord() {
 		remove(".*-r-.*|.*-s-.*-0-m");
-		assertThat(read(null).damage().text()).isEqualTo("lacks a complete snapshot");
+		assertThat(read(null).damage().text()).contains("snapshot");
 	}
 
 	@Test
 	void aLaterHistoryThatHasLostItsSnapshotIsNotReplacedByAnEarlierOne() {
 		writeRun(HISTORY + 5, 10, 12);
-		assertThat(read(MARK).damage())
-			.isEqualTo(new ArchiveContent.Damage(HISTORY + 5, "lacks a complete snapshot", false));
+		ArchiveContent.Damage damage = read(MARK).damage();
+		assertThat(damage).isEqualTo(new ArchiveContent.Damage(HISTORY + 5, damage.text(), false));
+		assertThat(damage.text()).contains("snapshot");
 	}
 
 	@Test

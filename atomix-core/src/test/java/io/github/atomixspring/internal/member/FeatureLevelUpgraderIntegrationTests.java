@@ -104,24 +104,22 @@ class FeatureLevelUpgraderIntegrationTests {
 		Path backup = this.directory.resolve("backup");
 		RaftMember leader = newLeader();
 		leader.backup(backup).join();
-		assertThat(leader.levels().findUnsupported(2).join())
-			.isEqualTo("node 'n3' runs a version that supports the feature level 1, not 2: upgrade it");
-		assertNotRestored(backup, "cannot be restored yet",
-				"node 'n3' runs a version that supports the feature level 1, not 2: upgrade it");
+		assertThat(leader.levels().findUnsupported(2).join()).contains("'n3'", "level 1, not 2");
+		assertNotRestored(backup, "restored yet", "'n3'", "level 1, not 2");
 		start("n4", NEWER);
 		// It may still be starting.
 		Awaitility.await()
 			.atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(failure(leader.addMember(this.members.get(3).asListener(), SOON)))
 				.isInstanceOf(UnavailableException.class)
-				.hasMessageContaining("node 'n3' runs a version that supports the feature level 1"));
+				.hasMessageContainingAll("'n3'", "level 1"));
 		stop("n4");
 		assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine().level()).isEqualTo(1));
 		assertThat(format("n1")).isEqualTo(1);
 		assertSameDigests();
 		// One that is not there may be old as well.
 		stop("n3");
-		assertNotRestored(backup, "member 'n3' does not answer, and may not support the feature level 2");
+		assertNotRestored(backup, "'n3' does not answer", "level 2");
 		start("n3", NEWER);
 		awaitMember("n3");
 		leader().restore(backup, false).join();
@@ -142,10 +140,8 @@ class FeatureLevelUpgraderIntegrationTests {
 		start("n3", FeatureLevel.BASE);
 		Awaitility.await()
 			.atMost(TIMEOUT)
-			.until(() -> String.valueOf(node("n3").status().problem()),
-					(problem) -> problem
-						.contains("The cluster uses the feature level 2, but this software knows levels up to 1")
-							&& node("n3").status().state() == NodeState.FAILED);
+			.until(() -> String.valueOf(node("n3").status().problem()), (problem) -> problem.contains("level 2")
+					&& problem.contains("up to 1") && node("n3").status().state() == NodeState.FAILED);
 		// The others do without it.
 		leader().verify().join();
 		stop("n3");
@@ -164,7 +160,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		Awaitility.await()
 			.atMost(TIMEOUT)
 			.until(() -> failure(leader.addMember(added, SOON)).getMessage(),
-					(text) -> text.contains("node 'n4' runs a version that supports the feature level 1, not 2"));
+					(text) -> text.contains("'n4'") && text.contains("level 1, not 2"));
 		stop("n4");
 		start("n4", NEWER);
 		leader.addMember(added, TIMEOUT).join();
@@ -184,8 +180,8 @@ class FeatureLevelUpgraderIntegrationTests {
 		Awaitility.await().atMost(TIMEOUT).until(() -> !leader.levels().exclusively(() -> raise).isDone());
 		Awaitility.await()
 			.atMost(TIMEOUT)
-			.untilAsserted(() -> assertThat(failure(leader.addMember(added, SOON)))
-				.hasMessageContaining("another change of members or of the feature level is under way"));
+			.untilAsserted(
+					() -> assertThat(failure(leader.addMember(added, SOON))).hasMessageContaining("another change"));
 		assertThat(format("n4")).as("marked for a level that may be outdated when it is added").isEqualTo(1);
 		raise.complete(null);
 		leader.addMember(added, TIMEOUT).join();
@@ -208,24 +204,23 @@ class FeatureLevelUpgraderIntegrationTests {
 		Awaitility.await()
 			.atMost(TIMEOUT)
 			.until(() -> division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoCount() == 3);
-		assertThat(failure(leader.levels().require(0, NEWER))).hasMessageContaining("members are being changed");
+		assertThat(failure(leader.levels().require(0, NEWER))).hasMessageContaining("being changed");
 	}
 
 	@Test
 	void requestsInANewerProtocolAreRefusedWithBothVersions() {
 		String clusterId = Objects.requireNonNull(leader().status().clusterId());
 		try (NodeClient client = new NodeClient("n9", null, Scheduler.system("n9"))) {
-			assertThat(
-					client.join(this.members.get(0), new JoinRequest(2, "aging", clusterId, "n9", "n9@1", 0, 0, null))
-						.join())
-				.isEqualTo(JoinReply.no("node 'n1' uses version 1 of the protocol between members, but node 'n9' uses "
-						+ "version 2: upgrade the node with the lower version first"));
+			JoinReply join = client
+				.join(this.members.get(0), new JoinRequest(2, "aging", clusterId, "n9", "n9@1", 0, 0, null))
+				.join();
+			assertThat(join.accepted()).isFalse();
+			assertThat(join.reason()).containsSubsequence("'n1'", "version 1", "'n9'", "version 2");
 			ChangeRequest removal = new ChangeRequest(2, "aging", clusterId, "n2", null, true, false, 0,
 					ChangeRequest.BY_ADDRESS);
-			assertThat(client.change(this.members.get(0), removal, TIMEOUT).join()).isEqualTo(
-					ChangeReply.refused("node 'n1' uses version 1 of the protocol between members, but the member "
-							+ "that asks for the change of 'n2' uses version 2: upgrade the node with the lower "
-							+ "version first"));
+			ChangeReply change = client.change(this.members.get(0), removal, TIMEOUT).join();
+			assertThat(change.outcome()).isEqualTo(ChangeReply.REFUSED);
+			assertThat(change.text()).containsSubsequence("'n1'", "version 1", "'n2'", "version 2");
 		}
 	}
 

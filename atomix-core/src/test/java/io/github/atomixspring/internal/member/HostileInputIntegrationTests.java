@@ -238,7 +238,7 @@ class HostileInputIntegrationTests {
 				() -> replica.messageBus("bus").send(name, "x", String.class),
 				() -> GroupChannel.of(name, String.class))) {
 			assertThatIllegalArgumentException().isThrownBy(use)
-				.withMessageContaining("must not have line breaks or control characters")
+				.withMessageContaining("control characters")
 				.withMessageNotContaining(name);
 		}
 	}

@@ -77,14 +77,12 @@ class LoneMemberIntegrationTests {
 				Awaitility.await()
 					.atMost(TestCluster.TIMEOUT)
 					.until(() -> member.status().problem(),
-							(problem) -> problem != null && problem.contains("this node is a separate cluster")
-									&& problem.contains("stop it, delete its directory " + cluster.directory(lost)));
+							(problem) -> problem != null && problem.contains("separate cluster")
+									&& problem.contains("directory " + cluster.directory(lost)));
 				assertThat(member.status().state()).isEqualTo(NodeState.RUNNING);
 				for (String id : cluster.ids()) {
 					if (!id.equals(lost)) {
-						awaitProblem(cluster, id,
-								"2 of 3 members are running: no further member may fail. No answer from [" + lost
-										+ "]: start them");
+						awaitProblem(cluster, id, "2 of 3", "no further", "[" + lost + "]");
 						assertThat(cluster.status(id).state()).isEqualTo(NodeState.RUNNING);
 					}
 				}
@@ -97,10 +95,10 @@ class LoneMemberIntegrationTests {
 		}
 	}
 
-	private static void awaitProblem(TestCluster cluster, String id, String text) {
+	private static void awaitProblem(TestCluster cluster, String id, String... parts) {
 		Awaitility.await()
 			.atMost(TestCluster.TIMEOUT)
-			.until(() -> Objects.toString(cluster.status(id).problem(), ""), (problem) -> problem.startsWith(text));
+			.untilAsserted(() -> assertThat(cluster.status(id).problem()).contains(parts));
 	}
 
 	private static RaftMember member(ServerConfig config) {

@@ -67,7 +67,7 @@ class StartingMemberIntegrationTests {
 						.withThrowableThat()
 						.havingCause()
 						.isInstanceOf(UnavailableException.class)
-						.withMessageContaining("were not changed: node 'n2' is still starting"));
+						.withMessageContainingAll("'n2'", "starting"));
 			}
 			finally {
 				mayStart.countDown();

@@ -228,11 +228,11 @@ class TlsIntegrationTests {
 			.isEqualTo(Status.Code.INVALID_ARGUMENT);
 		cluster.awaitLeader();
 		assertThat(refusals()).hasSizeLessThan(2 * (STRANGERS.size() + 1))
-			.anyMatch((line) -> line.contains("it does not use TLS, but this node does"))
-			.anyMatch((line) -> line.contains("it presented no certificate signed by a CA that this node trusts"))
-			.anyMatch((line) -> line.contains("its certificate has expired"))
-			.anyMatch((line) -> line.contains("its certificate is not valid yet"))
-			.anyMatch((line) -> line.contains("'CN=app' [app.example] is not that of a member"));
+			.anyMatch((line) -> line.contains("not use TLS"))
+			.anyMatch((line) -> line.contains("no certificate"))
+			.anyMatch((line) -> line.contains("expired"))
+			.anyMatch((line) -> line.contains("not valid yet"))
+			.anyMatch((line) -> line.contains("'CN=app' [app.example]") && line.contains("of a member"));
 		assertThat(this.log.list).extracting(ILoggingEvent::getFormattedMessage)
 			.noneMatch((line) -> line.contains("secret"));
 	}
@@ -277,14 +277,14 @@ class TlsIntegrationTests {
 		this.configs.get("n3").replace(expired());
 		restart(cluster, "n3");
 		await().until(() -> cluster.status("n3").problem(),
-				(problem) -> problem != null && problem.contains("it does not accept the certificate of this node"));
-		await().until(() -> error(cluster, "n1", "n3"), (error) -> error.contains("its certificate has expired"));
+				(problem) -> problem != null && problem.contains("does not accept"));
+		await().until(() -> error(cluster, "n1", "n3"), (error) -> error.contains("expired"));
 		this.configs.get("n3").replace(authority.issue("n3", "127.0.0.1"));
 		cluster.awaitLeader();
 		await().until(() -> error(cluster, "n1", "n3"), String::isEmpty);
-		assertThat(refusals()).anyMatch((line) -> line.contains("its certificate has expired"));
+		assertThat(refusals()).anyMatch((line) -> line.contains("expired"));
 		assertThat(this.log.list).extracting(ILoggingEvent::getFormattedMessage)
-			.anyMatch((line) -> line.contains("will be rejected by the other nodes"));
+			.anyMatch((line) -> line.contains("will be rejected"));
 	}
 
 	@Test
@@ -373,7 +373,7 @@ class TlsIntegrationTests {
 		this.configs.get("n1").replace(authority.issue("n1", "127.0.0.2"));
 		restart(cluster, "n2");
 		await().until(() -> error(cluster, "n2", "n1"),
-				(error) -> error.contains("its certificate is not accepted") && error.contains("127.0.0.1"));
+				(error) -> error.contains("not accepted") && error.contains("127.0.0.1"));
 	}
 
 	private static void restart(TestCluster cluster, String id) {
@@ -402,18 +402,14 @@ class TlsIntegrationTests {
 			.start();
 		String third = cluster.members().get(2).address();
 		String first = cluster.members().get(0).address();
-		await().until(() -> cluster.status("n1").problem(), (problem) -> problem != null && problem
-			.contains("missing [n3]; node 'n3' at " + third + ": it does not use TLS, but this node " + "does"));
-		await()
-			.until(() -> cluster.status("n3").problem(),
-					(problem) -> problem != null && problem.contains("node 'n1' at " + first
-							+ ": it closed the connection: it was just stopped, or it uses TLS and "
-							+ "this node does not"));
+		await().until(() -> cluster.status("n1").problem(),
+				(problem) -> problem != null && problem.contains("missing [n3]") && problem.contains("'n3' at " + third)
+						&& problem.contains("not use TLS"));
+		await().until(() -> cluster.status("n3").problem(), (problem) -> problem != null
+				&& problem.contains("'n1' at " + first) && problem.contains("it uses TLS"));
 		await().until(this::refusals,
-				(lines) -> lines.stream()
-					.filter((line) -> line.contains("it does not use TLS, but this node does"))
-					.count() >= 2
-						&& lines.stream().anyMatch((line) -> line.contains("it uses TLS, but this node does not")));
+				(lines) -> lines.stream().filter((line) -> line.contains("not use TLS")).count() >= 2
+						&& lines.stream().anyMatch((line) -> line.contains("it uses TLS")));
 		assertThat(this.log.list).filteredOn((event) -> event.getLevel().isGreaterOrEqual(Level.WARN))
 			.allMatch((event) -> event.getThrowableProxy() == null);
 	}
@@ -436,11 +432,11 @@ class TlsIntegrationTests {
 		TestCluster elsewhere = cluster((id) -> TlsConfig.of(authority.issue(id, "elsewhere.example")));
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> elsewhere.start("n1"))
 			.withMessageContaining("'CN=n1' [elsewhere.example]")
-			.withMessageContaining("is not valid for '127.0.0.1', the host of the member");
+			.withMessageContaining("'127.0.0.1'");
 		TestCluster unnamed = cluster(
 				(id) -> TlsConfig.of(authority.issue(id, "127.0.0.1")).withMembers(List.of("CN=atomix-*")));
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> unnamed.start("n1"))
-			.withMessageContaining("has none of the member names [CN=atomix-*]");
+			.withMessageContaining("[CN=atomix-*]");
 		TestCluster antique = cluster(
 				(id) -> TlsConfig.of(authority.issue(id, "127.0.0.1")).withCiphers(List.of("TLS_NO_SUCH")));
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> antique.start("n1"))

@@ -205,8 +205,8 @@ class PendingRestoreTests {
 			.stream()
 			.map(wire::decode)
 			.flatMap((part) -> (part instanceof SnapshotPart.State || part instanceof SnapshotPart.Level
-					|| part instanceof SnapshotPart.Renewal || part instanceof SnapshotPart.Restored) ? Stream.empty()
-							: Stream.of(java.util.HexFormat.of().formatHex(wire.encode(part))))
+					|| part instanceof SnapshotPart.KeyMigration || part instanceof SnapshotPart.Restored)
+							? Stream.empty() : Stream.of(java.util.HexFormat.of().formatHex(wire.encode(part))))
 			.toList();
 	}
 

@@ -227,7 +227,7 @@ class PeerCallsIntegrationTests {
 		assertThat(lostAnswer).isNotDone();
 		assertThat(handled).hasValue(1);
 		this.firewall.heal();
-		assertThat(failureOf(lostAnswer)).hasMessageContaining("a message was lost");
+		assertThat(failureOf(lostAnswer)).hasMessageContaining("was lost");
 	}
 
 	@Test

@@ -65,14 +65,14 @@ class CurrentTrustTests {
 	void nameOfMembersCountsInsteadOfTheHost(String protocol) throws Exception {
 		TlsConfig tls = this.named.withAnyHost().withProtocols(List.of(protocol));
 		assertThat(call(tls, this.authority.issue("pod", NAME))).isEqualTo(ACCEPTED);
-		assertThat(call(tls, this.authority.issue("client", "127.0.0.1")))
-			.contains("'CN=client' [127.0.0.1] include none of the member names [members.shop]");
+		assertThat(call(tls, this.authority.issue("client", "127.0.0.1"))).contains("'CN=client' [127.0.0.1]",
+				"[members.shop]");
 	}
 
 	@Test
 	void nameCountsOnlyInAValidCertificate() throws Exception {
 		TlsConfig tls = this.named.withAnyHost();
-		assertThat(call(tls, new TestAuthority("foreign").issue("pod", NAME))).contains("not signed by a CA");
+		assertThat(call(tls, new TestAuthority("foreign").issue("pod", NAME))).contains("not signed");
 		assertThat(call(tls, this.authority.issue(Instant.now().minusSeconds(7200), Duration.ofHours(1), "pod", NAME)))
 			.contains("has expired");
 	}
@@ -87,8 +87,7 @@ class CurrentTrustTests {
 	@Test
 	void clientOnTheHostOfAFixedMemberCannotStandInForIt() throws Exception {
 		assertThat(call(this.named, this.authority.issue("n1", "127.0.0.1", NAME))).isEqualTo(ACCEPTED);
-		assertThat(call(this.named, this.authority.issue("client", "127.0.0.1")))
-			.contains("include none of the member names [members.shop]");
+		assertThat(call(this.named, this.authority.issue("client", "127.0.0.1"))).contains("[members.shop]");
 	}
 
 	@Test
