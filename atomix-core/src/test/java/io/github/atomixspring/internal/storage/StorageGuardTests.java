@@ -132,7 +132,7 @@ class StorageGuardTests {
 	@Test
 	void aNegativeLimitIsRefused() {
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> guard(-1))
-			.withMessageContaining("free disk space");
+			.withMessageContaining("atomix.storage.min-free-space");
 	}
 
 }
