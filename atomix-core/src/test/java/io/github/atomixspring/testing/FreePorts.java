@@ -31,11 +31,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class FreePorts {
 
-	private static final int PORTS = 2_000;
+	private static final int PORTS = 750;
 
-	// Below the range from which the system takes ports for outgoing connections. Each
-	// JVM has its own ports: that of a stopped member looks free.
-	private static final int FIRST_PORT = 15_000 + Integer.getInteger("test.fork", 0) % 4 * PORTS;
+	// Below the ports that the system, a node with a registry and the test starter choose
+	// at random. Each JVM has its own ports, since that of a stopped member looks free.
+	private static final int FIRST_PORT = 12_000 + Integer.getInteger("test.fork", 0) % 4 * PORTS;
 
 	private static final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
 

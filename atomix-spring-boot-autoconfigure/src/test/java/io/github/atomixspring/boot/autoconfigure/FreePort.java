@@ -28,11 +28,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class FreePort {
 
-	private static final int PORTS = 2_000;
+	private static final int PORTS = 750;
 
-	// Below the range from which the system takes ports for outgoing connections. Apart
-	// from those of other JVMs and of the core: that of a stopped member looks free.
-	private static final int FIRST_PORT = 23_000 + Integer.getInteger("test.fork", 0) % 4 * PORTS;
+	// Below the ports that the system, a node with a registry and the test starter choose
+	// at random. Each JVM has its own ports, since that of a stopped member looks free.
+	private static final int FIRST_PORT = 9_000 + Integer.getInteger("test.fork", 0) % 4 * PORTS;
 
 	private static final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
 
