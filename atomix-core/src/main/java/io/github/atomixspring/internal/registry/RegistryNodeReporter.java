@@ -119,8 +119,9 @@ final class RegistryNodeReporter {
 		}
 		if (isPaused(leader)) {
 			problem = "The cluster is paused until a node has renewed its lease in the registry "
-					+ "(atomix.registry.on-outage)" + ((this.context.store().mark() != null) ? ""
-							: "; do not restart the nodes, because they hold its data");
+					+ "(atomix.registry.on-outage); do not restart the nodes, because they "
+					+ ((this.context.store().mark() != null) ? "may hold writes that the archive lacks"
+							: "hold its data");
 		}
 		boolean starting = loading || (!running && leader.connected() && isAdmissible(record, self, lead)
 				&& (obstacle == null || this.persistence.isFirstWriteUnderWay(self, leader)));
