@@ -78,7 +78,7 @@ class ClusterWatchIntegrationTests {
 			.build());
 		AtomixReplica a = member.apply("a");
 		ClusterWatch watch = new ClusterWatch(a, null, () -> null);
-		awaitVerdict(watch, "all members");
+		awaitVerdict(watch, "Waiting for all members");
 		AtomixReplica b = member.apply("b");
 		AtomixReplica c = member.apply("c");
 		awaitVerdict(watch, "Healthy");
