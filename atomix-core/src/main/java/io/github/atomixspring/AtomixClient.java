@@ -30,8 +30,8 @@ import io.github.atomixspring.internal.member.ClusterProbe;
 import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.internal.net.session.ClientConnector;
 import io.github.atomixspring.internal.net.session.KnownClusterId;
-import io.github.atomixspring.internal.net.session.Links;
 import io.github.atomixspring.internal.net.session.LocalReader;
+import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.registry.ClientTransport;
 import io.github.atomixspring.internal.registry.RegistryConnector;
 import io.github.atomixspring.internal.registry.Startup;
@@ -66,7 +66,7 @@ public final class AtomixClient extends AbstractNode {
 			@Nullable TlsConfig tls) {
 		super(IntStream.range(0, config.partitions())
 			.mapToObj((partition) -> new SessionClient(config,
-					new ClientConnector(new Links(config.node(), partition, tls), members, preferred, clusterId,
+					new ClientConnector(Transports.links(config.node(), partition, tls), members, preferred, clusterId,
 							config.scheduler().random()),
 					null))
 			.toList());
@@ -223,7 +223,8 @@ public final class AtomixClient extends AbstractNode {
 			if (found != null) {
 				checkRegistry(!this.preferredMembers.isEmpty());
 				Scheduler scheduler = Scheduler.system(node);
-				ClientTransport transport = new ClientTransport(found, clusterName(), node, tlsForAnyHost(), scheduler);
+				ClientTransport transport = new ClientTransport(found, clusterName(), node, tlsForAnyHost(),
+						(tls) -> Transports.links(node, 0, tls), scheduler);
 				return new AtomixClient(session(node, scheduler),
 						new RegistryConnector(found.toString(), () -> AsyncStore.of(found, "registry", node, scheduler),
 								clusterName(), node, transport, scheduler),

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Properties;
 
 import io.github.atomixspring.cluster.UntestedRatisException;
+import io.github.atomixspring.internal.ratis.Transports;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +42,8 @@ final class RatisVersionCheck {
 	private static final String VERSION = "3.3.0";
 
 	static final List<Jar> JARS = List.of(new Jar("ratis-client", VERSION, "client/RaftClient"),
-			new Jar("ratis-common", VERSION, "protocol/RaftPeer"), new Jar("ratis-grpc", VERSION, "grpc/GrpcFactory"),
+			new Jar("ratis-common", VERSION, "protocol/RaftPeer"),
+			new Jar(Transports.FALLBACK_JAR, VERSION, Transports.FALLBACK_CLASS),
 			new Jar("ratis-metrics-api", VERSION, "metrics/MetricRegistries"),
 			new Jar("ratis-proto", VERSION, "proto/RaftProtos"),
 			new Jar("ratis-server", VERSION, "server/impl/RaftServerImpl"),

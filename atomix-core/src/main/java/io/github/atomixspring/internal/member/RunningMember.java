@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.ratis.FileMonitor;
 import io.github.atomixspring.internal.ratis.PartitionDivisions;
 import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.ratis.ReplicaEngine;
+import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.ratis.VoteGuard;
 import io.github.atomixspring.internal.ratis.log.StateHandoff;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
@@ -118,7 +119,7 @@ final class RunningMember implements Supervised<RaftNode> {
 		// What all parts share.
 		this.storage = StorageDirectory.open(config.directory(), config.cluster(), config.self().id(),
 				config.partitions(), config.scheduler()::randomUuid);
-		this.client = new NodeClient(config.self().id(), config.tls(), config.scheduler());
+		this.client = Transports.calls(config.self().id(), config.tls(), config.scheduler());
 		MemberList memberList = new MemberList(config, this.storage);
 		this.view = new MemberView(config, engines, this.storage, memberList, this.client, headroom);
 		MemberContext context = new MemberContext(config, engines, this.storage, memberList, this.client, this.view);

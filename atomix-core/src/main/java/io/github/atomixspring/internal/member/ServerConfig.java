@@ -35,7 +35,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.consensus.LogDurability;
 import io.github.atomixspring.internal.peer.MemberConfig;
-import io.github.atomixspring.internal.peer.StartFailures;
+import io.github.atomixspring.internal.ratis.StartFailures;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SettingRules;
@@ -300,8 +300,8 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	}
 
 	/**
-	 * Checks that the hosts of members are legal names, since gRPC cannot connect to
-	 * others.
+	 * Checks that the hosts of members are legal names, since the fallback transport
+	 * cannot connect to others.
 	 * @throws ClusterConfigurationException if one is not
 	 */
 	public static void checkHosts(List<Member> members) {

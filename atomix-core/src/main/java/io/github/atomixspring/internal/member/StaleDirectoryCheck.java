@@ -29,9 +29,9 @@ import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.GroupIds;
 import io.github.atomixspring.internal.peer.NodeMetadata;
-import io.github.atomixspring.internal.peer.StartFailures;
 import io.github.atomixspring.internal.ratis.log.GroupDirectory;
 import io.github.atomixspring.internal.storage.StorageDirectory;
+import io.github.atomixspring.internal.storage.StorageFailures;
 
 /**
  * Detects at the start of a member that its directory was restored from an older copy, so
@@ -83,7 +83,7 @@ final class StaleDirectoryCheck {
 			long last = new GroupDirectory(this.storage.groupDirectory(group)).lastIndex();
 			if (last < known) {
 				throw new StorageException(this.storage.path(), "is an outdated copy: its Raft log ends at " + last
-						+ ", but this member already had entry " + known, StartFailures.REPLACE, null);
+						+ ", but this member already had entry " + known, StorageFailures.REPLACE, null);
 			}
 		}
 	}

@@ -25,7 +25,7 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.consensus.RaftGroups;
 import io.github.atomixspring.internal.consensus.ServerHandle;
 import io.github.atomixspring.internal.peer.MemberConfig;
-import io.github.atomixspring.internal.peer.StartFailures;
+import io.github.atomixspring.internal.ratis.StartFailures;
 import io.github.atomixspring.internal.runtime.BackOff;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Poller;

@@ -187,7 +187,7 @@ public final class Connection implements FrameSink, Backlog {
 
 	/**
 	 * Checks that a member still listens. One that stops during the handshake has not
-	 * declined the wire, and is no reason to load gRPC.
+	 * declined the wire, and is no reason to load the fallback transport.
 	 * @throws IOException if it does not
 	 */
 	private static void requireListening(InetSocketAddress address) throws IOException {

@@ -22,7 +22,7 @@ import java.io.IOException;
  * Thrown when the TCP connection succeeded but the wire handshake did not, and TLS gave
  * no reason. The peer may be a member of an earlier release, a member that has reached
  * its connection limit or does not offer the service to this node, or an HTTP proxy. The
- * caller falls back to gRPC, which either works or reports the reason.
+ * caller uses the fallback transport, which either works or reports the reason.
  */
 public final class DeclinedException extends IOException {
 

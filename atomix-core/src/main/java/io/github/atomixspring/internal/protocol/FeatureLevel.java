@@ -68,8 +68,8 @@ public final class FeatureLevel {
 	public static final int HISTORIES = 3;
 
 	/**
-	 * All members take the log over the wire, so that a leader that has to use gRPC says
-	 * so and tries again.
+	 * All members take the log over the wire, so that a leader that has to use the
+	 * fallback transport says so and tries again.
 	 */
 	public static final int WIRE = 3;
 

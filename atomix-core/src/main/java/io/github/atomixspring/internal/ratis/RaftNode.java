@@ -149,12 +149,12 @@ public final class RaftNode implements Consensus {
 		List<RaftGroup> groups = (initial != null) ? RatisPeers.toRaftGroups(initial) : List.of();
 		AtomicReference<@Nullable RaftNode> running = new AtomicReference<>();
 		CompletableFuture<RaftServer> built = new CompletableFuture<>();
-		Replication replication = new Replication(config);
+		RaftProperties properties = RaftSettings.of(config);
+		Replication replication = Transports.replication(config, properties);
 		groups.forEach(replication::add);
-		Port port = new Port(config, () -> hosts(running.get()), services, ReplicationRpcType.services(built::join));
+		Port port = Transports.port(config, () -> hosts(running.get()), services, built::join);
 		RaftThreads threads = new RaftThreads(peer);
 		MemberMetricRegistries.open(peer, metrics, divisions::partition);
-		RaftProperties properties = RaftSettings.of(config);
 		RaftServer.Builder builder = RaftServer.newBuilder()
 			.setThreadGroup(threads)
 			.setServerId(RaftPeerId.valueOf(peer))
@@ -163,7 +163,8 @@ public final class RaftNode implements Consensus {
 			.setOption(RaftStorage.StartupOption.RECOVER)
 			.setStateMachineRegistry(divisions)
 			.setProperties(properties)
-			.setParameters(ReplicationRpcType.parameters(replication, port, client, votes));
+			.setParameters(ReplicationRpcType.parameters(replication, port, Transports.bindAddress(properties), client,
+					votes));
 
 		boolean started = false;
 		try {

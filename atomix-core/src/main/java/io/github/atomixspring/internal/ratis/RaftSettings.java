@@ -70,11 +70,7 @@ public final class RaftSettings {
 	private static void setRpc(RaftProperties properties, MemberConfig config) {
 		properties.set("raft.rpc.type", ReplicationRpcType.class.getName());
 		properties.set("raft.datastream.type", "DISABLED");
-		properties.set("raft.grpc.server.host", config.bindHost());
-		properties.set("raft.grpc.server.port", Integer.toString(config.bindPort()));
-		properties.set("raft.grpc.message.size.max", "8MB");
-		properties.set("raft.grpc.server.heartbeat.channel", "true");
-		properties.set("raft.grpc.server.leader.outstanding.appends.max", "8");
+		Transports.configure(properties, config);
 		properties.set("raft.server.rpc.slowness.timeout", "10s");
 	}
 

@@ -34,7 +34,6 @@ import io.github.atomixspring.internal.gateway.DivisionListener;
 import io.github.atomixspring.internal.gateway.Queries;
 import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.net.session.LocalReader;
-import io.github.atomixspring.internal.peer.StartFailures;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.ratis.log.DivisionFiles;
 import io.github.atomixspring.internal.ratis.log.LogCompaction;

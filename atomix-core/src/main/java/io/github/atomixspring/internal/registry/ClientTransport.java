@@ -18,12 +18,12 @@ package io.github.atomixspring.internal.registry;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.net.session.Dialer;
 import io.github.atomixspring.internal.net.session.Link;
 import io.github.atomixspring.internal.net.session.LinkHandler;
-import io.github.atomixspring.internal.net.session.Links;
 import io.github.atomixspring.internal.net.tls.KeyRole;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -50,7 +50,9 @@ public final class ClientTransport implements Dialer {
 
 	private final Scheduler scheduler;
 
-	private final Links links;
+	private final Function<@Nullable TlsConfig, Dialer> dialers;
+
+	private final Dialer links;
 
 	private BooleanSupplier announced = () -> false;
 
@@ -62,15 +64,17 @@ public final class ClientTransport implements Dialer {
 	/**
 	 * Creates an instance that has yet to be started.
 	 * @param configured the TLS settings of the user, or null
+	 * @param dialers creates what opens links with given TLS settings
 	 */
 	public ClientTransport(ClusterRegistry registry, String cluster, String node, @Nullable TlsConfig configured,
-			Scheduler scheduler) {
+			Function<@Nullable TlsConfig, Dialer> dialers, Scheduler scheduler) {
+		this.dialers = dialers;
 		this.registry = registry;
 		this.cluster = cluster;
 		this.node = node;
 		this.configured = configured;
 		this.scheduler = scheduler;
-		this.links = new Links(node, 0, configured);
+		this.links = dialers.apply(configured);
 	}
 
 	/**
@@ -95,7 +99,7 @@ public final class ClientTransport implements Dialer {
 		}
 		if (current == null) {
 			AutomaticTls tls = new AutomaticTls(this.registry, this.cluster, this.node, KeyRole.CLIENT, this.scheduler);
-			current = new Automatic(tls, new Links(this.node, 0, tls.config()));
+			current = new Automatic(tls, this.dialers.apply(tls.config()));
 			this.automatic = current;
 		}
 		return current;
@@ -106,7 +110,7 @@ public final class ClientTransport implements Dialer {
 		return currentLinks().connect(address, handler);
 	}
 
-	private synchronized Links currentLinks() {
+	private synchronized Dialer currentLinks() {
 		Automatic current = follow();
 		if (current == null) {
 			return this.links;
@@ -149,7 +153,7 @@ public final class ClientTransport implements Dialer {
 		}
 	}
 
-	private record Automatic(AutomaticTls tls, Links links) {
+	private record Automatic(AutomaticTls tls, Dialer links) {
 
 	}
 

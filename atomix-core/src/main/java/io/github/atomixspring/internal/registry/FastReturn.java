@@ -91,7 +91,7 @@ final class FastReturn {
 		this.context = context;
 		this.leftovers = leftovers;
 		this.searches = new Interval(context.electionTimeouts(1), context.scheduler()::nanoTime);
-		this.warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), context.scheduler()::nanoTime);
+		this.warnings = LogThrottle.perMinute(context.scheduler()::nanoTime);
 	}
 
 	/**
@@ -275,7 +275,7 @@ final class FastReturn {
 			this.justListed.set(true);
 			this.context.changes().fire();
 		}
-		else if (this.warnings.isDue("archive")) {
+		else if (this.warnings.isDue()) {
 			logger.warn(
 					"Node '{}' cannot compare the log of the killed voter with the archive ({}), and tries again: {}",
 					this.context.node(), archive, StoreFailures.describe(failure));

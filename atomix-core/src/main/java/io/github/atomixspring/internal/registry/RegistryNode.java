@@ -155,7 +155,7 @@ public final class RegistryNode implements AutoCloseable {
 		this.shutdown = new GracefulShutdown(this.context, this.outage);
 		this.finder = new LeaderFinder(this.context);
 		this.gossipLoop = member.scheduler().newEventLoop("atomix-" + member.self().id() + "-gossip");
-		this.warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), member.scheduler()::nanoTime);
+		this.warnings = LogThrottle.perMinute(member.scheduler()::nanoTime);
 		this.rounds = new Poller(this.gossipLoop, member.scheduler()::nanoTime, BUSY_INTERVAL,
 				this.context.electionTimeouts(MAX_ROUND_PAUSE_TIMEOUTS), this::round);
 		engine.events().changes().subscribe(this.rounds::wake);
@@ -207,7 +207,7 @@ public final class RegistryNode implements AutoCloseable {
 		}
 		catch (RuntimeException | Error ex) {
 			// Includes OutOfMemoryError: the lease ends unless the next round runs.
-			if (this.warnings.isDue("round")) {
+			if (this.warnings.isDue()) {
 				logger.error("Node '{}' could not check the state of its cluster, and will retry", this.context.node(),
 						ex);
 			}

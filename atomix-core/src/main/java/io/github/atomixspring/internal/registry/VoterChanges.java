@@ -275,7 +275,7 @@ final class VoterChanges {
 	private void track(CompletableFuture<?> step, String what, @Nullable String peer) {
 		this.pending = step.thenApply((done) -> true).exceptionallyCompose((failure) -> {
 			this.failed = peer;
-			if (this.warnings.isDue("change")) {
+			if (this.warnings.isDue()) {
 				logger.warn("Node '{}' could not {}, and tries again: {}", this.context.node(), what,
 						AtomixException.unwrap(failure).toString());
 			}

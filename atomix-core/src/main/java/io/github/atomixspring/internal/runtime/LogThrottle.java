@@ -52,6 +52,14 @@ public final class LogThrottle {
 	}
 
 	/**
+	 * Returns whether a message that has only one source may be logged now, and starts
+	 * its interval if so.
+	 */
+	public boolean isDue() {
+		return isDue("");
+	}
+
+	/**
 	 * Returns whether a message for a source may be logged now, and starts its interval
 	 * if so. While there are too many sources, new ones are suppressed.
 	 */

@@ -25,7 +25,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 import io.github.atomixspring.cluster.StorageException;
-import io.github.atomixspring.internal.peer.StartFailures;
 
 /**
  * A lower bound of a member's last log index, kept in a file beside the log. Ratis opens
@@ -61,7 +60,7 @@ public final class CommitWatermark {
 			return new CommitWatermark(directory, -1);
 		}
 		catch (IOException | NumberFormatException ex) {
-			throw new StorageException(file, "is damaged (" + ex + ")", StartFailures.REPLACE, ex);
+			throw new StorageException(file, "is damaged (" + ex + ")", StorageFailures.REPLACE, ex);
 		}
 	}
 
@@ -73,7 +72,7 @@ public final class CommitWatermark {
 	public void check(long last) {
 		if (last < this.index) {
 			throw new StorageException(this.directory, "has lost the end of its Raft log: it ends at " + last
-					+ ", although entry " + this.index + " was committed", StartFailures.REPLACE, null);
+					+ ", although entry " + this.index + " was committed", StorageFailures.REPLACE, null);
 		}
 	}
 

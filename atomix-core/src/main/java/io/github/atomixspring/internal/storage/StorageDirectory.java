@@ -41,7 +41,6 @@ import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.peer.GroupIds;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.peer.StartFailures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -166,7 +165,7 @@ public final class StorageDirectory implements AutoCloseable {
 			this.metadata = next;
 		}
 		catch (IOException ex) {
-			throw StartFailures.unusable(this.path, ex);
+			throw StorageFailures.unusable(this.path, ex);
 		}
 	}
 
@@ -298,7 +297,7 @@ public final class StorageDirectory implements AutoCloseable {
 			return json.toMetadata();
 		}
 		catch (IllegalArgumentException ex) {
-			throw new StorageException(file, "is damaged", StartFailures.REPLACE, ex);
+			throw new StorageException(file, "is damaged", StorageFailures.REPLACE, ex);
 		}
 	}
 
@@ -308,7 +307,7 @@ public final class StorageDirectory implements AutoCloseable {
 			try (Stream<Path> files = Files.list(raft)) {
 				if (files.findAny().isPresent()) {
 					throw new StorageException(directory, "has a Raft log but no " + METADATA_FILE,
-							StartFailures.REPLACE, null);
+							StorageFailures.REPLACE, null);
 				}
 			}
 		}

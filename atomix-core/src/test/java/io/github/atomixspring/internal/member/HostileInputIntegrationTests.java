@@ -44,8 +44,7 @@ import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.group.GroupChannel;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
-import io.github.atomixspring.internal.net.session.GrpcFrames;
-import io.github.atomixspring.internal.net.session.GrpcLinkService;
+import io.github.atomixspring.internal.ratis.grpc.TestGrpc;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.messaging.DistributedTopic;
@@ -151,9 +150,9 @@ class HostileInputIntegrationTests {
 			}
 		}
 		for (byte[] content : canaries()) {
-			call(GrpcLinkService.NAME + "/Open", content);
-			call(PeerMethod.DESCRIBE.fullName(), content);
-			call(PeerMethod.JOIN.fullName(), content);
+			call(TestGrpc.OPEN_SESSION, content);
+			call(TestGrpc.name(PeerMethod.DESCRIBE), content);
+			call(TestGrpc.name(PeerMethod.JOIN), content);
 		}
 		assertThat(LoadedClasses.contains(CANARY)).as("loaded").isFalse();
 		assertThat(System.getProperty(SONG)).isNull();
@@ -197,7 +196,7 @@ class HostileInputIntegrationTests {
 	}
 
 	private static void call(String method, byte[] content) {
-		MethodDescriptor<byte[], byte[]> raw = GrpcFrames.unary(method);
+		MethodDescriptor<byte[], byte[]> raw = TestGrpc.unary(method);
 		ManagedChannel channel = NettyChannelBuilder.forTarget(MEMBER.address()).usePlaintext().build();
 		try {
 			assertThatExceptionOfType(StatusRuntimeException.class)

@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.OldGenerationProbe;
@@ -88,7 +89,7 @@ class PeerMonitorTests {
 			.withScheduler(this.time.newProcess("a"))
 			.build();
 		this.storage = StorageDirectory.open(this.directory, "shop", "a", 1, UUID::randomUUID);
-		this.client = new NodeClient("a", null, Scheduler.system("a"));
+		this.client = Transports.calls("a", null, Scheduler.system("a"));
 		MemberList memberList = new MemberList(config, this.storage);
 		MemberView view = new MemberView(config, List.of(), this.storage, memberList, this.client,
 				new Headroom(config, SpaceProbe.FILE_STORE, new OldGenerationProbe()));

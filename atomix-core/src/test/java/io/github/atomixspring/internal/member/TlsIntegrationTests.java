@@ -45,12 +45,10 @@ import io.github.atomixspring.cluster.StorageLockedException;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
-import io.github.atomixspring.internal.net.session.GrpcFrames;
-import io.github.atomixspring.internal.net.session.GrpcLinkService;
-import io.github.atomixspring.internal.net.tls.GrpcTls;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.ratis.grpc.TestGrpc;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
@@ -119,7 +117,7 @@ class TlsIntegrationTests {
 			new Stranger("a certificate of tomorrow", TlsConfig
 				.of(authority.issue(Instant.now().plus(Duration.ofDays(1)), Duration.ofDays(1), "n1", "127.0.0.1"))));
 
-	private static final MethodDescriptor<byte[], byte[]> SESSION = GrpcFrames.unary(GrpcLinkService.NAME + "/Open");
+	private static final MethodDescriptor<byte[], byte[]> SESSION = TestGrpc.unary(TestGrpc.OPEN_SESSION);
 
 	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
@@ -215,15 +213,14 @@ class TlsIntegrationTests {
 					.isEqualTo(Status.Code.UNAVAILABLE);
 			}
 			assertThat(call(member, method, client)).as("a client calls " + method)
-				.isEqualTo((method.getFullMethodName().equals(PeerMethod.DESCRIBE.fullName()))
+				.isEqualTo((method.getFullMethodName().equals(TestGrpc.name(PeerMethod.DESCRIBE)))
 						? Status.Code.INVALID_ARGUMENT : Status.Code.PERMISSION_DENIED);
 		}
 		for (Stranger stranger : STRANGERS) {
 			assertThat(call(member, SESSION, stranger.tls())).isEqualTo(Status.Code.UNAVAILABLE);
 		}
 		assertThat(call(member, SESSION, client)).isEqualTo(Status.Code.INVALID_ARGUMENT);
-		assertThat(call(member, GrpcFrames.unary(PeerMethod.TERM.fullName()),
-				TlsConfig.of(authority.issue("n9", "127.0.0.1"))))
+		assertThat(call(member, TestGrpc.unary(PeerMethod.TERM), TlsConfig.of(authority.issue("n9", "127.0.0.1"))))
 			.as("a member is let in, and sent away for what it asks")
 			.isEqualTo(Status.Code.INVALID_ARGUMENT);
 		cluster.awaitLeader();
@@ -346,7 +343,7 @@ class TlsIntegrationTests {
 		assertThat(get(session)).isBetween((long) answered.get(), (long) load.get(120, TimeUnit.SECONDS));
 		TlsConfig old = TlsConfig.of(TlsCredentials
 			.of(new KeyManager[] { authority.issue("n9", "127.0.0.1").keyManager() }, next.trust().getTrustManagers()));
-		assertThat(call(cluster.members().get(0), GrpcFrames.unary(PeerMethod.TERM.fullName()), old))
+		assertThat(call(cluster.members().get(0), TestGrpc.unary(PeerMethod.TERM), old))
 			.isEqualTo(Status.Code.UNAVAILABLE);
 	}
 
@@ -455,8 +452,8 @@ class TlsIntegrationTests {
 
 	private static List<MethodDescriptor<?, ?>> methods() {
 		return Stream.concat(
-				Stream.of(GrpcFrames.unary(PeerMethod.DESCRIBE.fullName()),
-						GrpcFrames.unary(PeerMethod.JOIN.fullName()), GrpcFrames.unary(PeerMethod.TERM.fullName())),
+				Stream.of(TestGrpc.unary(PeerMethod.DESCRIBE), TestGrpc.unary(PeerMethod.JOIN),
+						TestGrpc.unary(PeerMethod.TERM)),
 				Stream
 					.of(RaftServerProtocolServiceGrpc.getServiceDescriptor(),
 							AdminProtocolServiceGrpc.getServiceDescriptor(),
@@ -471,8 +468,8 @@ class TlsIntegrationTests {
 	 * @return the answer
 	 */
 	private static Status.Code call(Member member, MethodDescriptor<?, ?> method, @Nullable TlsConfig tls) {
-		MethodDescriptor<byte[], byte[]> raw = GrpcFrames.unary(method.getFullMethodName());
-		ManagedChannel channel = GrpcTls.apply(NettyChannelBuilder.forTarget(member.address()), GrpcTls.client(tls))
+		MethodDescriptor<byte[], byte[]> raw = TestGrpc.unary(method.getFullMethodName());
+		ManagedChannel channel = TestGrpc.apply(NettyChannelBuilder.forTarget(member.address()), TestGrpc.client(tls))
 			.build();
 		try {
 			ClientCalls.blockingUnaryCall(channel, raw, CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS),

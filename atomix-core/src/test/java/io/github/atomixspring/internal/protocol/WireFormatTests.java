@@ -35,6 +35,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.net.calls.PeerMethod;
+import io.github.atomixspring.internal.ratis.grpc.TestGrpc;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,8 +109,8 @@ class WireFormatTests {
 			}
 			if (field.isEnumConstant() && type == PeerMethod.class) {
 				PeerMethod method = (PeerMethod) field.get(null);
-				this.samples.put("Method " + method.fullName(), "remote");
-				this.samples.put("Method " + method.fullName() + " code " + method.code(), "remote");
+				this.samples.put("Method " + TestGrpc.name(method), "remote");
+				this.samples.put("Method " + TestGrpc.name(method) + " code " + method.code(), "remote");
 			}
 		}
 	}

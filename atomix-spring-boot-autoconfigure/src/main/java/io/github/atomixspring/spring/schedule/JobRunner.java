@@ -393,7 +393,7 @@ final class JobRunner {
 		else if (!(cause instanceof AtomixException)) {
 			logger.warn(describe(cause), cause);
 		}
-		else if (this.outageLog.isDue("outage")) {
+		else if (this.outageLog.isDue()) {
 			logger.warn(describe(cause));
 		}
 	}

@@ -48,7 +48,7 @@ public final class CallFailedException extends IOException {
 	}
 
 	/**
-	 * Why a call has failed. The names and codes are those of gRPC's status.
+	 * Why a call has failed. Both transports use these names and codes.
 	 */
 	public enum Reason {
 
@@ -78,7 +78,7 @@ public final class CallFailedException extends IOException {
 			this.code = (byte) code;
 		}
 
-		static Reason of(byte code) {
+		public static Reason of(byte code) {
 			return Stream.of(values()).filter((reason) -> reason.code == code).findFirst().orElse(INTERNAL);
 		}
 

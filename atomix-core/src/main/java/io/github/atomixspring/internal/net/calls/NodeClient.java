@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
@@ -61,18 +62,17 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	private volatile @Nullable Thread answerThread;
 
 	/**
-	 * Creates the client of a member.
-	 * @param node the id of this node
+	 * Creates a client.
+	 * @param greeting names this node, and whether it calls as a member or only for
+	 * reports
 	 * @param tls the TLS settings, or null for plain text
+	 * @param fallback called when a member first declines the wire
 	 */
-	public NodeClient(String node, @Nullable TlsConfig tls, Scheduler scheduler) {
-		this(new Greeting(Greeting.CALLS, 0, node), tls, scheduler);
-	}
-
-	private NodeClient(Greeting greeting, @Nullable TlsConfig tls, Scheduler scheduler) {
+	public NodeClient(Greeting greeting, @Nullable TlsConfig tls, Scheduler scheduler,
+			Supplier<FallbackCalls> fallback) {
 		TlsEngines.check(tls);
 		this.tls = tls;
-		this.connections = new PeerConnections(greeting, tls, scheduler);
+		this.connections = new PeerConnections(greeting, tls, scheduler, fallback);
 		this.answers = new ThreadPoolExecutor(1, 1, IDLE_THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
 				(task) -> {
 					Thread thread = new Thread(null, task, "atomix-calls-" + greeting.node(), 0, false);
@@ -81,15 +81,6 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 					return thread;
 				}, (task, closed) -> task.run());
 		this.answers.allowCoreThreadTimeOut(true);
-	}
-
-	/**
-	 * Creates a client for a node that is no member, and only asks for descriptions.
-	 * @param node the id of this node
-	 * @param tls the TLS settings, or null for plain text
-	 */
-	public static NodeClient forReports(String node, @Nullable TlsConfig tls, Scheduler scheduler) {
-		return new NodeClient(new Greeting(Greeting.REPORTS, 0, node), tls, scheduler);
 	}
 
 	/**

@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One connection for the calls to a member: over the wire or, if the member declines
- * that, over gRPC. It never reconnects. Calls are held back until the transport is known,
- * so none is sent twice, and none is sent after its deadline.
+ * that, over the fallback transport. It never reconnects. Calls are held back until the
+ * transport is known, so none is sent twice, and none is sent after its deadline.
  * <p>
  * Answers are completed on the threads of the transport and of the timer, so what depends
  * on them must not block.
@@ -60,11 +60,11 @@ final class PeerConnection implements FrameHandler {
 
 	private final Connection wire;
 
-	private final Supplier<GrpcCalls.Channel> fallback;
+	private final Supplier<FallbackCalls.Channel> fallback;
 
 	private final Consumer<PeerConnection> whenClosed;
 
-	private volatile GrpcCalls.@Nullable Channel grpc;
+	private volatile FallbackCalls.@Nullable Channel substitute;
 
 	private volatile long heardAt;
 
@@ -76,8 +76,8 @@ final class PeerConnection implements FrameHandler {
 
 	private int lastId;
 
-	PeerConnection(Function<FrameHandler, Connection> wire, Supplier<GrpcCalls.Channel> fallback, Scheduler scheduler,
-			Consumer<PeerConnection> whenClosed) {
+	PeerConnection(Function<FrameHandler, Connection> wire, Supplier<FallbackCalls.Channel> fallback,
+			Scheduler scheduler, Consumer<PeerConnection> whenClosed) {
 		this.scheduler = scheduler;
 		this.fallback = fallback;
 		this.whenClosed = whenClosed;
@@ -93,7 +93,7 @@ final class PeerConnection implements FrameHandler {
 	 * Returns whether new calls should use this connection.
 	 */
 	boolean isUsable() {
-		GrpcCalls.Channel channel = this.grpc;
+		FallbackCalls.Channel channel = this.substitute;
 		return !this.retired && (channel == null || !channel.hasEnded());
 	}
 
@@ -129,7 +129,7 @@ final class PeerConnection implements FrameHandler {
 	}
 
 	private void send(Call call) {
-		GrpcCalls.Channel channel = this.grpc;
+		FallbackCalls.Channel channel = this.substitute;
 		if (channel != null) {
 			channel.call(call.method(), call.request(), call.deadline() - this.scheduler.nanoTime(), call.answer());
 		}
@@ -186,7 +186,7 @@ final class PeerConnection implements FrameHandler {
 		}
 		this.wire.abort(cause);
 		open.forEach((call) -> call.answer().completeExceptionally(cause));
-		GrpcCalls.Channel channel = this.grpc;
+		FallbackCalls.Channel channel = this.substitute;
 		if (channel != null) {
 			channel.close();
 		}
@@ -227,7 +227,7 @@ final class PeerConnection implements FrameHandler {
 	@Override
 	public void closed(@Nullable Throwable cause) {
 		if (cause instanceof DeclinedException) {
-			useGrpc();
+			fallBack();
 		}
 		else {
 			close((cause != null) ? cause : new IOException("the member has closed the connection"));
@@ -235,12 +235,13 @@ final class PeerConnection implements FrameHandler {
 	}
 
 	/**
-	 * Sends the calls over gRPC. The wire must have been declined, or not started.
+	 * Sends the calls over the fallback transport. The wire must have been declined, or
+	 * not started.
 	 */
-	void useGrpc() {
+	void fallBack() {
 		try {
-			GrpcCalls.Channel channel = this.fallback.get();
-			this.grpc = channel;
+			FallbackCalls.Channel channel = this.fallback.get();
+			this.substitute = channel;
 			if (isClosed()) {
 				channel.close();
 			}

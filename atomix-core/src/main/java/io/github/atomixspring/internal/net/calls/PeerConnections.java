@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
@@ -43,7 +44,7 @@ final class PeerConnections {
 
 	/**
 	 * The limit of wire connections, each of which needs a thread. Further connections
-	 * share the thread of gRPC.
+	 * share the thread of the fallback transport.
 	 */
 	static final int MAX_WIRE_CONNECTIONS = 128;
 
@@ -55,9 +56,9 @@ final class PeerConnections {
 	private final Set<PeerConnection> open = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * Guards {@link #grpc}. It is a lock of its own, as loading gRPC takes long.
+	 * Guards {@link #fallback}. It is a lock of its own, as creating that takes long.
 	 */
-	private final Object grpcLock = new Object();
+	private final Object fallbackLock = new Object();
 
 	private final Greeting greeting;
 
@@ -65,11 +66,15 @@ final class PeerConnections {
 
 	private final Scheduler scheduler;
 
-	private @Nullable GrpcCalls grpc;
+	private final Supplier<FallbackCalls> fallbacks;
+
+	private @Nullable FallbackCalls fallback;
 
 	private volatile boolean closed;
 
-	PeerConnections(Greeting greeting, @Nullable TlsConfig tls, Scheduler scheduler) {
+	PeerConnections(Greeting greeting, @Nullable TlsConfig tls, Scheduler scheduler,
+			Supplier<FallbackCalls> fallbacks) {
+		this.fallbacks = fallbacks;
 		this.greeting = greeting;
 		this.tls = tls;
 		this.scheduler = scheduler;
@@ -139,7 +144,7 @@ final class PeerConnections {
 		String name = "atomix-calls-" + this.greeting.node() + "-to-" + route.address();
 		return new PeerConnection(
 				(handler) -> Connection.to(name, member, TlsEngines.client(this.tls, member), this.greeting, handler),
-				() -> openGrpc(member), this.scheduler, (connection) -> {
+				() -> openFallback(member), this.scheduler, (connection) -> {
 					forget(route, connection);
 					this.open.remove(connection);
 				});
@@ -147,7 +152,7 @@ final class PeerConnections {
 
 	private void start(PeerConnection connection) {
 		if (this.open.size() > MAX_WIRE_CONNECTIONS) {
-			connection.useGrpc();
+			connection.fallBack();
 			return;
 		}
 		try {
@@ -159,15 +164,15 @@ final class PeerConnections {
 		}
 	}
 
-	private GrpcCalls.Channel openGrpc(Member member) {
-		synchronized (this.grpcLock) {
+	private FallbackCalls.Channel openFallback(Member member) {
+		synchronized (this.fallbackLock) {
 			if (this.closed) {
 				throw new IllegalStateException("closed");
 			}
-			if (this.grpc == null) {
-				this.grpc = new GrpcCalls(this.greeting.node(), this.tls);
+			if (this.fallback == null) {
+				this.fallback = this.fallbacks.get();
 			}
-			return this.grpc.open(member);
+			return this.fallback.open(member);
 		}
 	}
 
@@ -194,9 +199,9 @@ final class PeerConnections {
 		}
 		all.forEach((connection) -> connection.close(new IOException("the node is stopped")));
 		Connection.abortAll(all.stream().map(PeerConnection::wire).toList());
-		synchronized (this.grpcLock) {
-			if (this.grpc != null) {
-				this.grpc.close();
+		synchronized (this.fallbackLock) {
+			if (this.fallback != null) {
+				this.fallback.close();
 			}
 		}
 	}

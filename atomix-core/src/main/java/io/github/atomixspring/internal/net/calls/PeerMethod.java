@@ -20,72 +20,69 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The calls between members. On the wire, a method is identified by its code, and over
- * gRPC by its name. Both transports carry the same bytes.
+ * the fallback transport by its name. Both transports carry the same bytes.
  */
 public enum PeerMethod {
 
 	/**
 	 * The method of {@link NodeService.Handler#describe}.
 	 */
-	DESCRIBE(1, "atomix.Node/Describe"),
+	DESCRIBE(1),
 
 	/**
 	 * The method of {@link NodeService.Handler#join}.
 	 */
-	JOIN(2, "atomix.Node/Join"),
+	JOIN(2),
 
 	/**
 	 * The method of {@link NodeService.Handler#change}.
 	 */
-	CHANGE(3, "atomix.Node/Change"),
+	CHANGE(3),
 
 	/**
 	 * The method of {@link NodeService.Handler#rejoin}.
 	 */
-	RETURN(4, "atomix.Node/Return"),
+	RETURN(4),
 
 	/**
 	 * The method of {@link NodeService.Handler#level}.
 	 */
-	LEVEL(5, "atomix.Node/Level"),
+	LEVEL(5),
 
 	/**
 	 * The method of {@link NodeService.Handler#term}.
 	 */
-	TERM(6, "atomix.Node/Term"),
+	TERM(6),
 
 	/**
 	 * The method of {@link NodeService.Handler#commit}.
 	 */
-	COMMIT(7, "atomix.Node/Commit"),
+	COMMIT(7),
 
 	/**
 	 * The method of {@link NodeService.Handler#backup}.
 	 */
-	BACKUP(8, "atomix.Node/Backup"),
+	BACKUP(8),
 
 	/**
 	 * The method of {@link NodeService.Handler#gossip}.
 	 */
-	GOSSIP(9, "atomix.Node/Gossip"),
+	GOSSIP(9),
 
 	/**
 	 * Raft's RequestVote, with the messages of Ratis.
 	 */
-	REQUEST_VOTE(10, "ratis.grpc.RaftServerProtocolService/requestVote"),
+	REQUEST_VOTE(10),
 
 	/**
 	 * Tells a follower to start an election, with the messages of Ratis.
 	 */
-	START_ELECTION(11, "ratis.grpc.RaftServerProtocolService/startLeaderElection");
+	START_ELECTION(11);
 
 	private final byte code;
 
-	private final String fullName;
-
-	PeerMethod(int code, String fullName) {
+	PeerMethod(int code) {
 		this.code = (byte) code;
-		this.fullName = fullName;
 	}
 
 	/**
@@ -102,10 +99,6 @@ public enum PeerMethod {
 
 	public byte code() {
 		return this.code;
-	}
-
-	public String fullName() {
-		return this.fullName;
 	}
 
 	public boolean isElection() {

@@ -32,22 +32,22 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.net.Greeting;
-import io.github.atomixspring.internal.runtime.Interval;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.primitive.Registration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens on the port, and routes each connection by its first bytes: to the wire, to
- * gRPC, or nowhere. One thread does that for all connections, and sleeps while none
- * arrives.
+ * Listens on the port, and routes each connection by its first bytes: to the wire, to the
+ * fallback transport, or nowhere. One thread does that for all connections, and sleeps
+ * while none arrives.
  */
-final class Acceptor {
+public final class Acceptor {
 
 	/**
 	 * The first byte of a TLS handshake.
 	 */
-	static final byte TLS_HANDSHAKE = 0x16;
+	public static final byte TLS_HANDSHAKE = 0x16;
 
 	private static final Logger logger = LoggerFactory.getLogger(Acceptor.class);
 
@@ -65,7 +65,7 @@ final class Acceptor {
 
 	private final ByteBuffer buffer = ByteBuffer.allocate(4096);
 
-	private final Interval warnings = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+	private final LogThrottle warnings = LogThrottle.perMinute(System::nanoTime);
 
 	private final String node;
 
@@ -205,7 +205,7 @@ final class Acceptor {
 		 * Takes a connection that begins with TLS or HTTP/2.
 		 * @param first the bytes that have been read from it
 		 */
-		void toGrpc(SocketChannel socket, byte[] first);
+		void toFallback(SocketChannel socket, byte[] first);
 
 	}
 
@@ -259,7 +259,7 @@ final class Acceptor {
 			}
 			else if (startsWith(this.first, HTTP2) || (this.first.length > 0 && this.first[0] == TLS_HANDSHAKE)) {
 				release();
-				Acceptor.this.routes.toGrpc(this.socket, this.first);
+				Acceptor.this.routes.toFallback(this.socket, this.first);
 			}
 			else if (Stream.of(SIMPLE, SECURE, HTTP2).noneMatch((preface) -> startsWith(preface, this.first))) {
 				Acceptor.this.refusals.refused(this.socket.getRemoteAddress(), "it does not use the Atomix protocol");

@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.net.server;
 import java.net.SocketAddress;
 
 import io.github.atomixspring.internal.net.Greeting;
-import io.github.atomixspring.internal.net.calls.PeerMethod;
 import io.github.atomixspring.internal.net.tls.CertificateNames;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * use everything; clients may only open sessions and request the description of the
  * member.
  */
-final class AccessGuard {
+public final class AccessGuard {
 
 	private static final Logger logger = LoggerFactory.getLogger(AccessGuard.class);
 
@@ -57,13 +56,13 @@ final class AccessGuard {
 	/**
 	 * Checks a call, and logs a refusal.
 	 * @param names the names in the certificate, or null if there is none
-	 * @param method the full name of the method
-	 * @param session whether the call opens a session
+	 * @param method the name of the method
+	 * @param forClients whether the call opens a session or asks for the description,
+	 * which a new member also needs before it has become one
 	 * @return why the call is refused, or null if it is permitted
 	 */
-	@Nullable String objection(@Nullable CertificateNames names, String method, boolean session, @Nullable SocketAddress peer) {
-		// A new member also needs the description, before it has become a member.
-		boolean forClients = session || PeerMethod.DESCRIBE.fullName().equals(method);
+	public @Nullable String objection(@Nullable CertificateNames names, String method, boolean forClients,
+			@Nullable SocketAddress peer) {
 		if (names != null && ((forClients) ? this.roles.isClient(names) : this.roles.isMember(names))) {
 			return null;
 		}

@@ -40,13 +40,13 @@ import org.slf4j.LoggerFactory;
  * Answers the calls that arrive over the wire. Each call runs on a thread of a pool, so
  * that one that waits for the disk delays no other.
  */
-final class CallService {
+public final class CallService {
 
 	/**
 	 * The limit of the calls on one connection that are not answered yet, and also of the
 	 * calls that may arrive while the peer does not read its answers.
 	 */
-	static final int MAX_CALLS = 1000;
+	public static final int MAX_CALLS = 1000;
 
 	private static final Logger logger = LoggerFactory.getLogger(CallService.class);
 
@@ -154,7 +154,7 @@ final class CallService {
 				return this.handler.call(method, request);
 			}
 			catch (RuntimeException | Error ex) {
-				logger.error("Node '{}' failed to answer {}", CallService.this.node, method.fullName(), ex);
+				logger.error("Node '{}' failed to answer {}", CallService.this.node, method, ex);
 				return CompletableFuture.failedFuture(ex);
 			}
 		}

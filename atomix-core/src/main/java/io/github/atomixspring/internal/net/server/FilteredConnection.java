@@ -17,11 +17,7 @@
 package io.github.atomixspring.internal.net.server;
 
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.net.Backlog;
 import io.github.atomixspring.internal.net.FrameHandler;
@@ -29,25 +25,23 @@ import io.github.atomixspring.internal.net.FrameSink;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For tests of network faults: drops the frames of a wire connection in both directions,
- * as {@link MessageLoss} does for gRPC calls. A connection that has dropped a frame is
- * aborted when the network heals.
+ * For tests of network faults: drops the frames of a wire connection in both directions.
+ * A connection that has dropped a frame is aborted when the network heals.
  */
 final class FilteredConnection implements FrameSink {
-
-	private static final Executor POLL_DELAY = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 
 	private final AtomicBoolean lossy = new AtomicBoolean();
 
 	private final FrameSink sink;
 
-	private final BooleanSupplier passes;
+	private final MessageLoss loss;
 
-	private volatile boolean closed;
+	private final String sender;
 
-	FilteredConnection(FrameSink sink, BooleanSupplier passes) {
+	FilteredConnection(FrameSink sink, MessageLoss loss, String sender) {
 		this.sink = sink;
-		this.passes = passes;
+		this.loss = loss;
+		this.sender = sender;
 	}
 
 	FrameHandler filter(FrameHandler handler) {
@@ -62,7 +56,6 @@ final class FilteredConnection implements FrameSink {
 
 			@Override
 			public void closed(@Nullable Throwable cause) {
-				FilteredConnection.this.closed = true;
 				handler.closed(cause);
 			}
 
@@ -70,19 +63,10 @@ final class FilteredConnection implements FrameSink {
 	}
 
 	private boolean isLossy() {
-		if (!this.passes.getAsBoolean() && this.lossy.compareAndSet(false, true)) {
-			abortWhenPassing();
+		if (this.loss.isBlocked(this.sender) && this.lossy.compareAndSet(false, true)) {
+			this.loss.whenHealed(this.sender, () -> abort(new IOException("a frame was lost")));
 		}
 		return this.lossy.get();
-	}
-
-	private void abortWhenPassing() {
-		if (this.passes.getAsBoolean()) {
-			abort(new IOException("a frame was lost"));
-		}
-		else if (!this.closed) {
-			POLL_DELAY.execute(this::abortWhenPassing);
-		}
 	}
 
 	@Override

@@ -32,11 +32,11 @@ import org.jspecify.annotations.Nullable;
  * When the limit is exceeded, the oldest connection is closed. A node completes its
  * handshake within milliseconds, so the oldest is the least likely to be one.
  */
-final class PendingConnections {
+public final class PendingConnections {
 
 	static final int LIMIT = 1000;
 
-	static final long HANDSHAKE_TIMEOUT_SECONDS = 10;
+	public static final long HANDSHAKE_TIMEOUT_SECONDS = 10;
 
 	private final int limit;
 
@@ -55,7 +55,7 @@ final class PendingConnections {
 	 * @return the registration, which is closed when the handshake is complete or the
 	 * connection has ended
 	 */
-	Registration register(Runnable close) {
+	public Registration register(Runnable close) {
 		Pending added = new Pending(close);
 		Pending oldest;
 		synchronized (this) {

@@ -34,8 +34,8 @@ import io.github.atomixspring.internal.peer.MemberConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The port of a member. It serves the wire protocol, and starts a gRPC server only for a
- * peer that needs one.
+ * The port of a member. It serves the wire protocol, and starts the server of the
+ * fallback transport only for a peer that needs it.
  */
 public final class Port {
 
@@ -45,37 +45,39 @@ public final class Port {
 
 	private final Refusals refusals;
 
-	private final @Nullable NetworkFaults faults;
+	private final @Nullable MessageLoss loss;
 
 	private final WirePort wire;
 
-	private final GrpcFallback grpc;
+	private final FallbackPort fallback;
 
 	private volatile @Nullable Acceptor acceptor;
 
 	/**
 	 * Creates a port, which {@link #open} opens.
 	 * @param joined returns the hosts of the current members
+	 * @param log receives what leaders send
+	 * @param elections answers the calls of elections
 	 */
-	public Port(MemberConfig config, Supplier<List<String>> joined, PortServices services, RaftServices raft) {
+	public Port(MemberConfig config, Supplier<List<String>> joined, PortServices services, WireService log,
+			CallHandler elections, FallbackPort.Factory fallback) {
 		TlsConfig tls = config.tls();
 		this.node = config.self().id();
 		this.pending = new PendingConnections(PendingConnections.LIMIT, config.scheduler());
 		this.refusals = new Refusals(this.node, TlsMode.of(tls));
-		NetworkFaults filtered = (services.filter() != null) ? NetworkFaults.of(this.node, services.filter()) : null;
-		this.faults = filtered;
+		MessageLoss filtered = (services.filter() != null) ? new MessageLoss(this.node, services.filter()) : null;
+		this.loss = filtered;
 		AccessGuard access = (tls != null) ? new AccessGuard(this.node, new PeerRoles(tls, config.members(), joined))
 				: null;
 		WireService sessions = new WireLinkService(services.gateways(), System::nanoTime);
-		CallHandler calls = (method, request) -> ((method.isElection()) ? raft.elections() : services.node())
-			.call(method, request);
+		CallHandler calls = (method, request) -> ((method.isElection()) ? elections : services.node()).call(method,
+				request);
 		this.wire = new WirePort(config,
-				Map.of(Greeting.SESSION, (filtered != null) ? filtered.sessions(sessions) : sessions, Greeting.LOG,
-						(filtered != null) ? filtered.log(raft.log()) : raft.log()),
-				new CallService(this.node, (sender) -> (filtered != null) ? filtered.calls(sender, calls) : calls),
+				Map.of(Greeting.SESSION, (filtered != null) ? filtered.guard(sessions) : sessions, Greeting.LOG,
+						(filtered != null) ? filtered.guard(log) : log),
+				new CallService(this.node, (sender) -> (filtered != null) ? filtered.guard(sender, calls) : calls),
 				access, this.refusals);
-		this.grpc = new GrpcFallback(this.node,
-				() -> new GrpcPort(config, raft.grpc().get(), services, filtered, access, this.pending, this.refusals),
+		this.fallback = new FallbackPort(this.node, () -> fallback.start(access, this.pending, this.refusals, filtered),
 				this.pending);
 	}
 
@@ -92,8 +94,8 @@ public final class Port {
 			}
 
 			@Override
-			public void toGrpc(SocketChannel socket, byte[] first) {
-				Port.this.grpc.serve(socket, first);
+			public void toFallback(SocketChannel socket, byte[] first) {
+				Port.this.fallback.serve(socket, first);
 			}
 
 		});
@@ -118,15 +120,15 @@ public final class Port {
 
 	/**
 	 * Closes the port and all its connections. May be called more than once.
-	 * @throws IOException if the gRPC server cannot be closed
+	 * @throws IOException if the fallback server cannot be closed
 	 */
 	public void closeConnections() throws IOException {
 		stopListening();
 		this.wire.close();
-		if (this.faults != null) {
-			this.faults.loss().close();
+		if (this.loss != null) {
+			this.loss.close();
 		}
-		this.grpc.close();
+		this.fallback.close();
 	}
 
 	private void stopListening() {

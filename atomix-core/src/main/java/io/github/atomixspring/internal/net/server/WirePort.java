@@ -36,6 +36,7 @@ import io.github.atomixspring.internal.net.FrameSink;
 import io.github.atomixspring.internal.net.Greeting;
 import io.github.atomixspring.internal.net.ViolationException;
 import io.github.atomixspring.internal.net.WireService;
+import io.github.atomixspring.internal.net.calls.PeerMethod;
 import io.github.atomixspring.internal.net.tls.CertificateNames;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
 import io.github.atomixspring.internal.peer.MemberConfig;
@@ -47,13 +48,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Authorizes and limits the wire connections at the port of a member. A node that is
- * declined here falls back to gRPC, where a wrong role is reported on both ends.
+ * declined here uses the fallback transport, where a wrong role is reported on both ends.
  */
 final class WirePort {
 
 	/**
 	 * The limit for sessions, and that for the log. A wire connection needs a thread of
-	 * its own, whereas gRPC connections share theirs.
+	 * its own, whereas those of the fallback transport share theirs.
 	 */
 	static final int MAX_CONNECTIONS = 256;
 
@@ -206,8 +207,8 @@ final class WirePort {
 				return stream.accept(greeting, sink);
 			}
 			this.forCalls = true;
-			return WirePort.this.calls.accept(greeting, sink,
-					(method) -> (guard != null) ? guard.objection(names, method.fullName(), false, this.peer) : null);
+			return WirePort.this.calls.accept(greeting, sink, (method) -> (guard != null)
+					? guard.objection(names, method.name(), method == PeerMethod.DESCRIBE, this.peer) : null);
 		}
 
 		private void ended(@Nullable Throwable failure) {

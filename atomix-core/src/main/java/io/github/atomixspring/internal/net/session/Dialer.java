@@ -27,7 +27,7 @@ public interface Dialer extends AutoCloseable {
 	Link connect(String address, LinkHandler handler);
 
 	/**
-	 * Closes all links within a bounded time. More links may be opened afterward.
+	 * Closes all links within a bounded time.
 	 */
 	@Override
 	void close();

@@ -19,12 +19,12 @@ package io.github.atomixspring.internal.net.session;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.net.Connection;
 import io.github.atomixspring.internal.net.Greeting;
-import io.github.atomixspring.internal.net.tls.GrpcTls;
 import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
 import io.github.atomixspring.internal.net.tls.TlsMode;
@@ -46,15 +46,23 @@ public final class Links implements Dialer {
 	/**
 	 * Created for the first fallback, so that gRPC is not loaded before.
 	 */
-	private @Nullable GrpcLinks grpc;
+	private final Function<String, Dialer> fallbacks;
+
+	/**
+	 * Created when it is first needed, so that its classes are not loaded before.
+	 */
+	private @Nullable Dialer fallback;
 
 	/**
 	 * Creates the opener of the links of a node.
 	 * @param node the id of the node
 	 * @param partition the partition to which they lead
 	 * @param tls its TLS, or null
+	 * @param fallbacks creates the dialer for members that decline the wire, given a name
+	 * for its threads
 	 */
-	public Links(String node, int partition, @Nullable TlsConfig tls) {
+	public Links(String node, int partition, @Nullable TlsConfig tls, Function<String, Dialer> fallbacks) {
+		this.fallbacks = fallbacks;
 		this.name = "atomix-link-" + node + ((partition > 0) ? "-" + partition : "");
 		this.greeting = new Greeting(Greeting.SESSION, partition, node);
 		this.tls = tls;
@@ -72,18 +80,18 @@ public final class Links implements Dialer {
 		WireLink link = new WireLink(
 				(frames) -> Connection.to(this.name, member, TlsEngines.client(this.tls, member), this.greeting,
 						frames),
-				handler, () -> grpc().connect(address, handler),
+				handler, () -> fallback().connect(address, handler),
 				(failure) -> PeerProblemException.translate(address, failure, TlsMode.of(this.tls)), this.open::remove);
 		this.open.put(link.connection(), link);
 		link.connection().start();
 		return link;
 	}
 
-	private synchronized GrpcLinks grpc() {
-		if (this.grpc == null) {
-			this.grpc = new GrpcLinks(this.name, this.greeting.partition(), GrpcTls.client(this.tls));
+	private synchronized Dialer fallback() {
+		if (this.fallback == null) {
+			this.fallback = this.fallbacks.apply(this.name);
 		}
-		return this.grpc;
+		return this.fallback;
 	}
 
 	/**
@@ -95,12 +103,13 @@ public final class Links implements Dialer {
 		Map<Connection, WireLink> links = new HashMap<>(this.open);
 		links.values().forEach(WireLink::close);
 		Connection.abortAll(links.keySet());
-		GrpcLinks fallback;
+		Dialer used;
 		synchronized (this) {
-			fallback = this.grpc;
+			used = this.fallback;
+			this.fallback = null;
 		}
-		if (fallback != null) {
-			fallback.close();
+		if (used != null) {
+			used.close();
 		}
 	}
 

@@ -28,12 +28,12 @@ import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Flow control for what a member sends over a link, on the wire or over gRPC. A frame is
+ * Flow control for what a member sends over a link, on either transport. A frame is
  * encoded when the one before has left, and a large one when the budget of all links has
  * room for it. Until then it waits among the {@link WaitingFrames}. If nothing waits, the
  * thread that brings a frame writes it.
  */
-final class SendQueue implements LinkHandler {
+public final class SendQueue implements LinkHandler {
 
 	/**
 	 * Why a link is cut off.
@@ -89,7 +89,7 @@ final class SendQueue implements LinkHandler {
 
 	private boolean closed;
 
-	SendQueue(FrameSink sink, BufferBudget budget, LongSupplier nanoClock) {
+	public SendQueue(FrameSink sink, BufferBudget budget, LongSupplier nanoClock) {
 		this(sink, budget, EventBudget.PROCESS, nanoClock);
 	}
 
@@ -240,7 +240,7 @@ final class SendQueue implements LinkHandler {
 	/**
 	 * The connection has ended: frees all that was kept for it.
 	 */
-	synchronized void ended() {
+	public synchronized void ended() {
 		this.closed = true;
 		this.waiting.clear();
 		this.events.remove(this);

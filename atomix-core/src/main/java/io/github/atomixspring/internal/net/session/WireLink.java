@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The session's end of a link over the wire. If that is declined, the link goes on over
- * gRPC, which all releases speak and which tells why two nodes refuse each other.
+ * the fallback transport, which all releases speak and which tells why two nodes refuse
+ * each other.
  */
 final class WireLink implements Link, FrameHandler {
 

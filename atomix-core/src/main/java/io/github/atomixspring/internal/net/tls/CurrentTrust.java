@@ -31,11 +31,11 @@ import io.github.atomixspring.cluster.TlsConfig;
  * configured, a server needs one of them: beside its host or, where members may be at any
  * host, instead of it.
  */
-final class CurrentTrust extends X509ExtendedTrustManager {
+public final class CurrentTrust extends X509ExtendedTrustManager {
 
 	private final TlsConfig tls;
 
-	CurrentTrust(TlsConfig tls) {
+	public CurrentTrust(TlsConfig tls) {
 		this.tls = tls;
 	}
 

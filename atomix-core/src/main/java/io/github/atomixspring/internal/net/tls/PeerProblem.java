@@ -27,11 +27,6 @@ import java.util.regex.Pattern;
 
 import javax.net.ssl.SSLException;
 
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.StatusException;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2Exception;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.NotSslRecordException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,8 +40,6 @@ public final class PeerProblem {
 	 */
 	private static final Pattern ALERT = Pattern.compile("(?:Received fatal alert|\\.TlsFatalAlertReceived): (.*)");
 
-	private static final String HUNG_UP = "Network closed for unknown reason";
-
 	/**
 	 * What the JDK makes of the two bytes with which the other end gives up before it has
 	 * keys, as when a starting member is slow to answer.
@@ -56,7 +49,10 @@ public final class PeerProblem {
 	private static final String KEY_REFUSED = "it does not accept the key of this node: it has yet to read the key,"
 			+ " cannot reach the registry, or uses another registry, as when this node runs on a copy of the database";
 
-	private static final int MAX_DEPTH = 20;
+	/**
+	 * How many causes of a failure are examined, since they may form a cycle.
+	 */
+	public static final int MAX_DEPTH = 20;
 
 	private PeerProblem() {
 	}
@@ -72,7 +68,7 @@ public final class PeerProblem {
 		int depth = 0;
 		// The causes know best.
 		for (Throwable cause = failure; cause != null && depth < MAX_DEPTH; cause = cause.getCause(), depth++) {
-			String found = (tls != TlsMode.NONE || isRefusal(cause)) ? describeOne(cause, tls) : describePlain(cause);
+			String found = describeOne(cause, tls);
 			problem = (found != null) ? found : problem;
 		}
 		return problem;
@@ -95,10 +91,12 @@ public final class PeerProblem {
 
 	private static @Nullable String describeOne(Throwable cause, TlsMode tls) {
 		String text = String.valueOf(cause.getMessage());
-		if (isRefusal(cause)) {
-			return refusal(text);
+		if (tls == TlsMode.NONE) {
+			// A server that waits for a handshake cannot be told from one that is killed.
+			return (cause instanceof TlsMismatchException)
+					? "it closed the connection: it was just stopped, or it uses TLS and this node does not" : null;
 		}
-		if (isOfGrpc(cause) && cause instanceof NotSslRecordException) {
+		if (cause instanceof TlsMismatchException) {
 			return "it does not use TLS, but this node does" + ((tls == TlsMode.AUTOMATIC)
 					? ". Its TLS is automatic: set atomix.security.insecure on all members or on none, and do not mix"
 							+ " loopback with other addresses. To change that, stop all members first"
@@ -123,13 +121,6 @@ public final class PeerProblem {
 		return (cause instanceof SSLException) ? describeHandshake(text, tls) : null;
 	}
 
-	private static @Nullable String describePlain(Throwable cause) {
-		// So does a server that waits for a handshake, and one that is killed.
-		return ((isOfGrpc(cause) && cause instanceof Http2Exception)
-				|| String.valueOf(cause.getMessage()).contains(HUNG_UP))
-						? "it closed the connection: it was just stopped, or it uses TLS and this node does not" : null;
-	}
-
 	private static @Nullable String describeHandshake(String text, TlsMode tls) {
 		Matcher alert = ALERT.matcher(text);
 		if (alert.find()) {
@@ -148,30 +139,6 @@ public final class PeerProblem {
 		}
 		return (tls == TlsMode.AUTOMATIC) ? KEY_REFUSED
 				: "it does not accept the certificate of this node (" + alert + ")";
-	}
-
-	static String refusal(String reason) {
-		return "it refuses this node (" + reason + ")";
-	}
-
-	// Checked before each instanceof of a class of gRPC or Netty, which would load it.
-	private static boolean isOfGrpc(Throwable cause) {
-		return cause.getClass().getName().startsWith("org.apache.ratis.thirdparty.io.");
-	}
-
-	private static boolean isRefusal(Throwable cause) {
-		if (!isOfGrpc(cause)) {
-			return false;
-		}
-		Status status = null;
-		if (cause instanceof StatusException exception) {
-			status = exception.getStatus();
-		}
-		else if (cause instanceof StatusRuntimeException exception) {
-			status = exception.getStatus();
-		}
-		return status != null && (status.getCode() == Status.Code.PERMISSION_DENIED
-				|| status.getCode() == Status.Code.UNAUTHENTICATED);
 	}
 
 }

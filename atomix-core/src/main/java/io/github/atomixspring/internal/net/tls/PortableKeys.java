@@ -34,11 +34,11 @@ import org.jspecify.annotations.Nullable;
  * of the JDK, which an SSL bundle has whatever provider comes first. Bouncy Castle checks
  * that the key which it gets has the right curve.
  */
-final class PortableKeys extends X509ExtendedKeyManager {
+public final class PortableKeys extends X509ExtendedKeyManager {
 
 	private final X509ExtendedKeyManager keys;
 
-	PortableKeys(X509ExtendedKeyManager keys) {
+	public PortableKeys(X509ExtendedKeyManager keys) {
 		this.keys = keys;
 	}
 

@@ -34,13 +34,13 @@ import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.consensus.LogPosition;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.peer.StartFailures;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.DurableFiles;
 import io.github.atomixspring.internal.storage.FreeSpace;
 import io.github.atomixspring.internal.storage.SnapshotFile;
 import io.github.atomixspring.internal.storage.SpaceProbe;
 import io.github.atomixspring.internal.storage.StorageDirectory;
+import io.github.atomixspring.internal.storage.StorageFailures;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -130,7 +130,7 @@ public final class GroupDirectory {
 		Path meta = this.log.resolve(TermRecovery.FILE);
 		if (!Files.exists(meta)) {
 			throw new StorageException(this.path, "has lost its Raft log: " + meta + " is missing",
-					StartFailures.REPLACE, null);
+					StorageFailures.REPLACE, null);
 		}
 		try {
 			SnapshotLeftovers.putBack(this.path);
@@ -147,7 +147,7 @@ public final class GroupDirectory {
 			DurableFiles.forceAll(this.path);
 		}
 		catch (IOException ex) {
-			throw StartFailures.unusable(this.path, ex);
+			throw StorageFailures.unusable(this.path, ex);
 		}
 	}
 
@@ -164,7 +164,7 @@ public final class GroupDirectory {
 			DurableFiles.forceDirectoryOf(Objects.requireNonNull(this.path.toAbsolutePath().getParent()));
 		}
 		catch (IOException ex) {
-			throw StartFailures.unusable(this.path, ex);
+			throw StorageFailures.unusable(this.path, ex);
 		}
 	}
 
@@ -178,7 +178,7 @@ public final class GroupDirectory {
 			return Math.max(LogEnd.read(this.log).index(), lastSnapshot());
 		}
 		catch (IOException ex) {
-			throw StartFailures.unusable(this.log, ex);
+			throw StorageFailures.unusable(this.log, ex);
 		}
 	}
 
@@ -364,7 +364,7 @@ public final class GroupDirectory {
 					"has a Raft log that begins at " + first + ", and "
 							+ ((snapshot >= 0) ? "the last snapshot is at " + snapshot : "there is no snapshot")
 							+ ": the entries in between are missing",
-					StartFailures.REPLACE, null);
+					StorageFailures.REPLACE, null);
 		}
 	}
 
@@ -379,7 +379,7 @@ public final class GroupDirectory {
 			return LongStream.empty();
 		}
 		catch (IOException ex) {
-			throw StartFailures.unusable(directory, ex);
+			throw StorageFailures.unusable(directory, ex);
 		}
 	}
 

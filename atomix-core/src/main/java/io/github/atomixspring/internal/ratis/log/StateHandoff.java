@@ -26,9 +26,9 @@ import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.consensus.LogDurability;
 import io.github.atomixspring.internal.consensus.LogPosition;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.peer.StartFailures;
 import io.github.atomixspring.internal.storage.DurableFiles;
 import io.github.atomixspring.internal.storage.StorageDirectory;
+import io.github.atomixspring.internal.storage.StorageFailures;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -154,7 +154,7 @@ public final class StateHandoff {
 			new GroupDirectory(path).prepareForState(log.applied().getIndex());
 		}
 		catch (IOException ex) {
-			throw StartFailures.unusable(path, ex);
+			throw StorageFailures.unusable(path, ex);
 		}
 	}
 
@@ -205,7 +205,7 @@ public final class StateHandoff {
 		long last = new GroupDirectory(path).lastIndex();
 		if (last < this.required) {
 			throw new StorageException(path, "has lost the end of its Raft log: it ends at " + last
-					+ ", although entry " + this.required + " was written", StartFailures.REPLACE, null);
+					+ ", although entry " + this.required + " was written", StorageFailures.REPLACE, null);
 		}
 	}
 

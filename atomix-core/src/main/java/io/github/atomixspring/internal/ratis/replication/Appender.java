@@ -25,10 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.github.atomixspring.internal.net.DeclinedException;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.runtime.Interval;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.metrics.GrpcServerMetrics;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.server.RaftServer;
@@ -44,8 +42,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Replicates the log to one follower during one term. After each connection failure it
- * starts a new {@link Pipeline}, which tries the wire before gRPC, so that the follower
- * can be upgraded or rolled back at any time.
+ * starts a new {@link Pipeline}, which tries the wire before the fallback transport, so
+ * that the follower can be upgraded or rolled back at any time.
  * <p>
  * No exception may escape from {@link #run()}: Ratis would restart the appender, treat
  * the follower as a new peer, and send it a whole snapshot. Needed up to Ratis 3.3.0.
@@ -64,7 +62,7 @@ final class Appender extends LogAppenderBase {
 
 	private static final long WIRE_RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-	private final Interval warnings = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+	private final LogThrottle warnings = LogThrottle.perMinute(System::nanoTime);
 
 	private final AppendRequests requests = new AppendRequests(this, System::nanoTime);
 
@@ -72,13 +70,11 @@ final class Appender extends LogAppenderBase {
 
 	private final Replication replication;
 
-	private final GrpcServerMetrics metrics;
+	private final AppenderMetrics metrics;
 
 	private final RetryPolicy retryPolicy;
 
 	private final long requestTimeoutMillis;
-
-	private final int maxInflightAppends;
 
 	private final long firstIndex;
 
@@ -90,7 +86,7 @@ final class Appender extends LogAppenderBase {
 
 	private volatile @Nullable Pipeline pipeline;
 
-	private boolean grpcFallbackLogged;
+	private boolean fallbackLogged;
 
 	Appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Replication replication) {
 		super(division, leader, follower);
@@ -103,9 +99,7 @@ final class Appender extends LogAppenderBase {
 				RaftServerConfigKeys.Log.Appender.RETRY_POLICY_KEY);
 		this.requestTimeoutMillis = RaftServerConfigKeys.Rpc.requestTimeout(properties).toLong(TimeUnit.MILLISECONDS);
 		this.appendTimeoutMillis = this.requestTimeoutMillis;
-		this.maxInflightAppends = Math.max(1, GrpcConfigKeys.Server.leaderOutstandingAppendsMax(properties));
-		this.metrics = new GrpcServerMetrics(division.getMemberId().toString());
-		this.metrics.addPendingRequestsCount(follower.getId().toString(), () -> {
+		this.metrics = new AppenderMetrics(division.getMemberId().toString(), follower.getId().toString(), () -> {
 			Pipeline current = this.pipeline;
 			return (current != null) ? current.inflightAppends() : 0;
 		});
@@ -119,7 +113,7 @@ final class Appender extends LogAppenderBase {
 				if (replicate(true) instanceof DeclinedException && isRunning()) {
 					replicate(false);
 				}
-				this.metrics.onRequestRetry();
+				this.metrics.retried();
 				Thread.sleep(backOffMillis(this.failures.incrementAndGet()));
 			}
 		}
@@ -134,7 +128,7 @@ final class Appender extends LogAppenderBase {
 		try {
 			RaftPeer peer = getFollower().getPeer();
 			current.open((wire) ? this.replication.openWire(getServer().getMemberId().getGroupId(), peer, current)
-					: this.replication.openGrpc(peer, current));
+					: this.replication.openFallback(peer, current));
 			this.pipeline = current;
 			while (isRunning() && current.failure() == null && (wire || !shouldRetryWire(current, begin))) {
 				getLeaderState().checkHealth(getFollower());
@@ -169,16 +163,16 @@ final class Appender extends LogAppenderBase {
 		}
 	}
 
-	// From feature level WIRE on, every member supports the wire. A fallback to gRPC then
+	// From feature level WIRE on, every member supports the wire. A fallback then
 	// has another cause, such as a proxy, so the wire is tried again periodically.
 	private boolean shouldRetryWire(Pipeline current, long begin) {
 		boolean retry = System.nanoTime() - begin > WIRE_RETRY_NANOS && current.inflightAppends() == 0
 				&& getServer().getStateMachine() instanceof FeatureLevelSource replica
 				&& replica.level() >= FeatureLevel.WIRE;
-		if (retry && !this.grpcFallbackLogged) {
-			this.grpcFallbackLogged = true;
+		if (retry && !this.fallbackLogged) {
+			this.fallbackLogged = true;
 			logger.warn(
-					"Member '{}' sends the log to {} over gRPC, which is slower: if a proxy or service mesh is in"
+					"Member '{}' sends the log to {} over HTTP/2, which is slower: if a proxy or service mesh is in"
 							+ " between, have it treat that port as plain TCP",
 					PeerInfo.nodeOf(getServer().getId().toString()), getFollower().getPeer().getAddress());
 		}
@@ -190,12 +184,10 @@ final class Appender extends LogAppenderBase {
 	 * is logged by {@code SilentFollowers} instead.
 	 */
 	void warn(Throwable failure) {
-		synchronized (this.warnings) {
-			if (isRunning() && this.warnings.isDue()) {
-				logger.warn("Member '{}' cannot send its log to member '{}', and will retry",
-						PeerInfo.nodeOf(getServer().getId().toString()), PeerInfo.nodeOf(getFollowerId().toString()),
-						failure);
-			}
+		if (isRunning() && this.warnings.isDue()) {
+			logger.warn("Member '{}' cannot send its log to member '{}', and will retry",
+					PeerInfo.nodeOf(getServer().getId().toString()), PeerInfo.nodeOf(getFollowerId().toString()),
+					failure);
 		}
 	}
 
@@ -220,7 +212,7 @@ final class Appender extends LogAppenderBase {
 	}
 
 	int maxInflightAppends() {
-		return this.maxInflightAppends;
+		return this.replication.maxInflightAppends();
 	}
 
 	SnapshotFailures snapshotFailures() {
@@ -230,8 +222,9 @@ final class Appender extends LogAppenderBase {
 	/**
 	 * Moves the next index back by one if the follower has the last entry but its
 	 * acknowledgment was lost, so that the entry is sent and acknowledged again. Must not
-	 * be used over gRPC, where a follower of an earlier release would acknowledge the
-	 * entry from memory; there, the acknowledgment of the next entry covers it.
+	 * be used over the fallback transport, where a follower of an earlier release would
+	 * acknowledge the entry from memory; there, the acknowledgment of the next entry
+	 * covers it.
 	 */
 	void resendUnacknowledged() {
 		long last = getFollower().getNextIndex() - 1;

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.ratis.replication;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.cluster.Member;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -28,7 +29,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
  * It has two connections, so that heartbeats never queue behind entries. Sending does not
  * block.
  */
-interface FollowerChannel {
+public interface FollowerChannel {
 
 	/**
 	 * Sends entries or a heartbeat. Called by one thread at a time.
@@ -61,6 +62,16 @@ interface FollowerChannel {
 		void replied(AppendEntriesReplyProto reply);
 
 		void failed(Throwable cause);
+
+	}
+
+	/**
+	 * Opens the channels to followers that decline the wire.
+	 */
+	@FunctionalInterface
+	interface Fallback {
+
+		FollowerChannel open(String name, Member follower, Listener listener);
 
 	}
 

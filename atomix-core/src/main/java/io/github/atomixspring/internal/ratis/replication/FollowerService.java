@@ -22,10 +22,8 @@ import java.util.function.Supplier;
 import io.github.atomixspring.internal.net.FrameHandler;
 import io.github.atomixspring.internal.net.FrameSink;
 import io.github.atomixspring.internal.net.Greeting;
-import io.github.atomixspring.internal.net.server.LogService;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import io.github.atomixspring.internal.net.WireService;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.DivisionInfo;
@@ -38,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * of their connections. A request that fails closes its connection, and the leader
  * reconnects.
  */
-final class FollowerService implements LogService {
+final class FollowerService implements WireService {
 
 	private final Supplier<RaftServer> servers;
 
@@ -53,18 +51,7 @@ final class FollowerService implements LogService {
 
 	@Override
 	public FrameHandler accept(Greeting greeting, FrameSink sink) {
-		return new RequestHandler(RatisTransport.of(this.servers.get()).guardedServer(), sink);
-	}
-
-	@Override
-	public @Nullable Object decode(byte[] frame, boolean reply) throws IOException {
-		return switch (frame[0]) {
-			case LogFrames.APPEND -> (reply) ? LogFrames.decode(frame, AppendEntriesReplyProto.parser())
-					: LogFrames.decode(frame, AppendEntriesRequestProto.parser());
-			case LogFrames.SNAPSHOT -> (reply) ? LogFrames.decode(frame, InstallSnapshotReplyProto.parser())
-					: LogFrames.decode(frame, InstallSnapshotRequestProto.parser());
-			default -> null;
-		};
+		return new RequestHandler(GuardedServer.of(this.servers.get()), sink);
 	}
 
 	/**

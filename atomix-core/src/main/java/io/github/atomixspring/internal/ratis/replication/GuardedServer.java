@@ -17,9 +17,6 @@
 package io.github.atomixspring.internal.ratis.replication;
 
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -36,14 +33,13 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Routes the requests of leaders, from either transport, through the
  * {@link FollowerGuard} of their division, and those of candidates through the
  * {@link VoteRecorder}.
  */
-final class GuardedServer {
+public final class GuardedServer {
 
 	private final Map<RaftServer.Division, FollowerGuard> guards = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -56,17 +52,21 @@ final class GuardedServer {
 		this.server = server;
 	}
 
-	CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+	public static GuardedServer of(RaftServer server) {
+		return RatisTransport.of(server).guardedServer();
+	}
+
+	public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
 		RaftServer.Division division = targetDivision(request.getServerRequest());
 		return guardOf(division).append(division, request);
 	}
 
-	InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
+	public InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
 		RaftServer.Division division = targetDivision(request.getServerRequest());
 		return guardOf(division).install(division, request);
 	}
 
-	RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+	public RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
 		targetDivision(request.getServerRequest());
 		RequestVoteReplyProto reply = this.server.requestVote(request);
 		if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
@@ -107,31 +107,6 @@ final class GuardedServer {
 
 	private FollowerGuard guardOf(RaftServer.Division division) {
 		return this.guards.computeIfAbsent(division, (key) -> new FollowerGuard());
-	}
-
-	/**
-	 * Returns a proxy of the server for the gRPC services of Ratis, which sends
-	 * AppendEntries, InstallSnapshot and RequestVote through the guards. A gRPC
-	 * interceptor would not do: it sees the replies, but cannot tell which writes they
-	 * depend on.
-	 */
-	RaftServer forGrpc() {
-		return (RaftServer) Proxy.newProxyInstance(RaftServer.class.getClassLoader(),
-				new Class<?>[] { RaftServer.class }, (proxy, method, arguments) -> switch (method.getName()) {
-					case "appendEntriesAsync" -> append((AppendEntriesRequestProto) arguments[0]);
-					case "installSnapshot" -> install((InstallSnapshotRequestProto) arguments[0]);
-					case "requestVote" -> vote((RequestVoteRequestProto) arguments[0]);
-					default -> forward(method, arguments);
-				});
-	}
-
-	private @Nullable Object forward(Method method, Object @Nullable [] arguments) throws Throwable {
-		try {
-			return method.invoke(this.server, arguments);
-		}
-		catch (InvocationTargetException ex) {
-			throw ex.getTargetException();
-		}
 	}
 
 }

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-import org.apache.ratis.grpc.metrics.GrpcServerMetrics;
 import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -29,8 +28,8 @@ import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The AppendEntries requests that a follower has not replied to yet, and the metrics that
- * Ratis defines for them. Guarded by the lock of the {@link Pipeline}.
+ * The AppendEntries requests that a follower has not replied to yet. Guarded by the lock
+ * of the {@link Pipeline}.
  */
 final class InflightRequests {
 
@@ -38,23 +37,18 @@ final class InflightRequests {
 
 	private final NavigableMap<Long, Request> heartbeats = new TreeMap<>();
 
-	private final GrpcServerMetrics metrics;
+	private final AppenderMetrics metrics;
 
-	private final String follower;
-
-	InflightRequests(GrpcServerMetrics metrics, String follower) {
+	InflightRequests(AppenderMetrics metrics) {
 		this.metrics = metrics;
-		this.follower = follower;
 
 	}
 
 	void add(AppendEntriesRequestProto request) {
 		boolean heartbeat = request.getEntriesCount() == 0;
-		this.metrics.onRequestCreate(heartbeat);
 		requests(heartbeat).put(request.getServerRequest().getCallId(),
 				new Request((heartbeat) ? RaftLog.INVALID_LOG_INDEX : request.getEntries(0).getIndex(),
-						request.getSerializedSize(), Timestamp.currentTime(),
-						this.metrics.getGrpcLogAppenderLatencyTimer(this.follower, heartbeat).time()));
+						request.getSerializedSize(), Timestamp.currentTime(), this.metrics.sent(heartbeat)));
 	}
 
 	/**
@@ -64,11 +58,7 @@ final class InflightRequests {
 	 * answered
 	 */
 	@Nullable Request remove(AppendEntriesReplyProto reply) {
-		switch (reply.getResult()) {
-			case SUCCESS -> this.metrics.onRequestSuccess(this.follower, reply.getIsHearbeat());
-			case NOT_LEADER -> this.metrics.onRequestNotLeader(this.follower);
-			default -> this.metrics.onRequestInconsistency(this.follower);
-		}
+		this.metrics.replied(reply);
 		long callId = reply.getServerReply().getCallId();
 		NavigableMap<Long, Request> requests = requests(reply.getIsHearbeat());
 		Request sent = requests.remove(callId);
@@ -91,7 +81,7 @@ final class InflightRequests {
 		Map.Entry<Long, Request> oldest = requests(heartbeat).firstEntry();
 		boolean overdue = oldest != null && oldest.getValue().sentAt().elapsedTimeMs() > millis;
 		if (overdue) {
-			this.metrics.onRequestTimeout(this.follower, heartbeat);
+			this.metrics.timedOut(heartbeat);
 		}
 		return overdue;
 	}

@@ -21,6 +21,10 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
 import io.github.atomixspring.internal.net.ViolationException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -28,6 +32,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The frames between a leader and a follower: a type byte, which is the same for a
@@ -67,6 +72,21 @@ final class LogFrames {
 
 	static <T> T decode(byte[] frame, Parser<T> parser) throws IOException {
 		return parser.parseFrom(frame, 1, frame.length - 1);
+	}
+
+	/**
+	 * Decodes a frame of any type, so that a network filter in a test can tell what it
+	 * is.
+	 * @return the Ratis message in the frame, or null if it has none
+	 */
+	static @Nullable Object message(byte[] frame, boolean reply) throws IOException {
+		return switch (frame[0]) {
+			case APPEND -> (reply) ? decode(frame, AppendEntriesReplyProto.parser())
+					: decode(frame, AppendEntriesRequestProto.parser());
+			case SNAPSHOT -> (reply) ? decode(frame, InstallSnapshotReplyProto.parser())
+					: decode(frame, InstallSnapshotRequestProto.parser());
+			default -> null;
+		};
 	}
 
 	static byte[] termRequest(RaftGroupId group, RaftPeerId peer) {

@@ -26,7 +26,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-import org.apache.ratis.grpc.metrics.GrpcServerMetrics;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -76,7 +75,7 @@ final class Pipeline implements FollowerChannel.Listener {
 
 	private final AppendRequests requests;
 
-	private final GrpcServerMetrics metrics;
+	private final AppenderMetrics metrics;
 
 	private final InflightRequests inflight;
 
@@ -110,13 +109,13 @@ final class Pipeline implements FollowerChannel.Listener {
 
 	private long nextHeartbeat = System.nanoTime();
 
-	Pipeline(Appender appender, AppendRequests requests, GrpcServerMetrics metrics, boolean wire) {
+	Pipeline(Appender appender, AppendRequests requests, AppenderMetrics metrics, boolean wire) {
 		this.wire = wire;
 		this.appender = appender;
 		this.follower = appender.getFollower();
 		this.requests = requests;
 		this.metrics = metrics;
-		this.inflight = new InflightRequests(metrics, this.follower.getId().toString());
+		this.inflight = new InflightRequests(metrics);
 		this.heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(appender.getServer().properties().minRpcTimeoutMs()) / 2;
 	}
 
@@ -153,7 +152,7 @@ final class Pipeline implements FollowerChannel.Listener {
 
 	private @Nullable SnapshotInfo dueSnapshot() {
 		// Wait for the entries in flight: a follower of an earlier release, reached over
-		// gRPC, would install the snapshot before it has written them.
+		// the fallback transport, would install the snapshot before it has written them.
 		boolean idle = this.hasReplied && this.inflight.appends() == 0;
 		SnapshotInfo snapshot = (idle && !isBackingOff()) ? this.appender.shouldInstallSnapshot() : null;
 		if (snapshot != null && isNewPeerWithLog(snapshot)) {
@@ -192,7 +191,7 @@ final class Pipeline implements FollowerChannel.Listener {
 			throw ex;
 		}
 		snapshotFailures.recovered();
-		this.metrics.onInstallSnapshot();
+		this.metrics.snapshotInstalled();
 		this.follower.setSnapshotIndex(snapshot.getIndex());
 		this.appender.snapshotOffered();
 	}

@@ -34,7 +34,6 @@ import io.github.atomixspring.internal.net.server.Port;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.ratis.patch.FirstElection;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -73,12 +72,15 @@ final class RatisTransport implements RaftServerRpc {
 
 	private final Port port;
 
+	private final InetSocketAddress address;
+
 	private final NodeClient client;
 
 	private final RaftProperties properties;
 
-	RatisTransport(GuardedServer server, Replication replication, Port port, NodeClient client,
-			RaftProperties properties) {
+	RatisTransport(GuardedServer server, Replication replication, Port port, InetSocketAddress address,
+			NodeClient client, RaftProperties properties) {
+		this.address = address;
 		this.port = port;
 		this.client = client;
 		this.properties = properties;
@@ -184,13 +186,12 @@ final class RatisTransport implements RaftServerRpc {
 
 	@Override
 	public InetSocketAddress getInetSocketAddress() {
-		return new InetSocketAddress(GrpcConfigKeys.Server.port(this.properties, null));
+		return new InetSocketAddress(this.address.getPort());
 	}
 
 	@Override
 	public void start() throws IOException {
-		this.port.open(new InetSocketAddress(GrpcConfigKeys.Server.host(this.properties, null),
-				GrpcConfigKeys.Server.port(this.properties, null)));
+		this.port.open(this.address);
 	}
 
 	@Override

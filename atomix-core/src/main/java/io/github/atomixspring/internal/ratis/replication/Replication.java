@@ -51,7 +51,13 @@ public final class Replication {
 
 	private final @Nullable TlsConfig tls;
 
-	public Replication(MemberConfig config) {
+	private final int maxInflightAppends;
+
+	private final FollowerChannel.Fallback fallback;
+
+	public Replication(MemberConfig config, int maxInflightAppends, FollowerChannel.Fallback fallback) {
+		this.maxInflightAppends = Math.max(1, maxInflightAppends);
+		this.fallback = fallback;
 		this.node = config.self().id();
 		this.tls = config.tls();
 	}
@@ -74,12 +80,12 @@ public final class Replication {
 	/**
 	 * Returns a client that requests the terms of followers over their replication
 	 * channels.
-	 * @param fallback used for followers that have no wire channel
+	 * @param calls used for followers that have no wire channel
 	 */
-	public TermClient terms(TermClient fallback) {
+	public TermClient terms(TermClient calls) {
 		return (address, group, peer) -> {
 			WireChannel channel = this.channels.get(new Follower(group, peer));
-			return (channel != null) ? channel.term() : fallback.term(address, group, peer);
+			return (channel != null) ? channel.term() : calls.term(address, group, peer);
 		};
 	}
 
@@ -103,6 +109,10 @@ public final class Replication {
 		return this.appenders;
 	}
 
+	int maxInflightAppends() {
+		return this.maxInflightAppends;
+	}
+
 	FollowerChannel openWire(RaftGroupId group, RaftPeer peer, FollowerChannel.Listener listener) {
 		Member member = Member.parse(addressOf(peer));
 		Greeting greeting = new Greeting(Greeting.LOG, 0, this.node);
@@ -120,8 +130,8 @@ public final class Replication {
 		return channel;
 	}
 
-	FollowerChannel openGrpc(RaftPeer peer, FollowerChannel.Listener listener) {
-		return new GrpcChannel(name(peer), Member.parse(addressOf(peer)), this.tls, listener);
+	FollowerChannel openFallback(RaftPeer peer, FollowerChannel.Listener listener) {
+		return this.fallback.open(name(peer), Member.parse(addressOf(peer)), listener);
 	}
 
 	/**

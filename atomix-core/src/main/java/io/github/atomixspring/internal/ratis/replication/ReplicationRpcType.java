@@ -16,11 +16,17 @@
 
 package io.github.atomixspring.internal.ratis.replication;
 
+import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.net.WireService;
+import io.github.atomixspring.internal.net.calls.CallHandler;
 import io.github.atomixspring.internal.net.calls.NodeClient;
+import io.github.atomixspring.internal.net.server.FallbackPort;
 import io.github.atomixspring.internal.net.server.Port;
-import io.github.atomixspring.internal.net.server.RaftServices;
+import io.github.atomixspring.internal.net.server.PortServices;
+import io.github.atomixspring.internal.peer.MemberConfig;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -44,21 +50,28 @@ public final class ReplicationRpcType implements RpcType {
 	 * @param port the port that the server opens when it starts
 	 * @param client sends the calls of elections
 	 */
-	public static Parameters parameters(Replication replication, Port port, NodeClient client, VoteRecorder votes) {
+	public static Parameters parameters(Replication replication, Port port, InetSocketAddress address,
+			NodeClient client, VoteRecorder votes) {
 		Parameters parameters = new Parameters();
-		parameters.put(KEY, new Factory(replication, port, client, votes), Factory.class);
+		parameters.put(KEY, new Factory(replication, port, address, client, votes), Factory.class);
 		return parameters;
 	}
 
 	/**
-	 * Returns what the port offers for a server.
+	 * Creates the port of a server.
+	 * @param joined returns the hosts of the current members
 	 * @param servers returns the server, which is built after its port and before that
 	 * opens
 	 */
-	public static RaftServices services(Supplier<RaftServer> servers) {
-		Supplier<GuardedServer> guarded = () -> RatisTransport.of(servers.get()).guardedServer();
-		return new RaftServices(new FollowerService(servers), new ElectionService(guarded),
-				() -> guarded.get().forGrpc());
+	public static Port newPort(MemberConfig config, Supplier<List<String>> joined, PortServices services,
+			Supplier<RaftServer> servers, FallbackPort.Factory fallback) {
+		WireService log = new FollowerService(servers);
+		CallHandler elections = new ElectionService(() -> GuardedServer.of(servers.get()));
+		if (services.filter() != null) {
+			MessageDelays delays = new MessageDelays(config.self().id(), services.filter());
+			return new Port(config, joined, services, delays.delay(log), delays.delay(elections), fallback);
+		}
+		return new Port(config, joined, services, log, elections, fallback);
 	}
 
 	@Override
@@ -71,7 +84,7 @@ public final class ReplicationRpcType implements RpcType {
 		return parameters.getNonNull(KEY, Factory.class);
 	}
 
-	private record Factory(Replication replication, Port port, NodeClient client,
+	private record Factory(Replication replication, Port port, InetSocketAddress address, NodeClient client,
 			VoteRecorder votes) implements ServerFactory {
 
 		@Override
@@ -81,8 +94,8 @@ public final class ReplicationRpcType implements RpcType {
 
 		@Override
 		public RaftServerRpc newRaftServerRpc(RaftServer server) {
-			return new RatisTransport(new GuardedServer(server, this.votes), this.replication, this.port, this.client,
-					server.getProperties());
+			return new RatisTransport(new GuardedServer(server, this.votes), this.replication, this.port, this.address,
+					this.client, server.getProperties());
 		}
 
 		@Override

@@ -37,12 +37,14 @@ import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.net.Connection;
 import io.github.atomixspring.internal.net.FrameHandler;
 import io.github.atomixspring.internal.net.Greeting;
+import io.github.atomixspring.internal.net.WireService;
 import io.github.atomixspring.internal.net.calls.CallFailedException;
 import io.github.atomixspring.internal.net.calls.CallFrame;
 import io.github.atomixspring.internal.net.calls.CallHandler;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
-import io.github.atomixspring.internal.net.session.GrpcFrames;
+import io.github.atomixspring.internal.ratis.Transports;
+import io.github.atomixspring.internal.ratis.grpc.TestGrpc;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.testing.Firewall;
@@ -81,7 +83,7 @@ class PeerCallsIntegrationTests {
 
 	private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
-	private final NodeClient client = new NodeClient("n2", null, Scheduler.system("n2"));
+	private final NodeClient client = Transports.calls("n2", null, Scheduler.system("n2"));
 
 	private volatile CallHandler handler = (method, request) -> CompletableFuture.completedFuture(request);
 
@@ -96,17 +98,17 @@ class PeerCallsIntegrationTests {
 	private Port openPort() throws IOException {
 		CallHandler current = (method, request) -> this.handler.call(method, request);
 		Port port = new Port(TestConfig.of("test", "n1", List.of(this.member), Path.of("unused")).build(), List::of,
-				new PortServices(List.of(), current, this.firewall),
-				new RaftServices(mock(LogService.class), current, () -> {
+				new PortServices(List.of(), current, this.firewall), mock(WireService.class), current,
+				(access, pending, refusals, loss) -> {
 					throw new AssertionError("The call has used gRPC");
-				}));
+				});
 		this.opened.push(port::closeConnections);
 		port.open(this.address);
 		return port;
 	}
 
 	private Server openEarlierRelease(AtomicInteger connections) throws IOException {
-		MethodDescriptor<byte[], byte[]> term = GrpcFrames.unary(PeerMethod.TERM.fullName());
+		MethodDescriptor<byte[], byte[]> term = TestGrpc.unary(PeerMethod.TERM);
 		Server server = NettyServerBuilder.forAddress(this.address)
 			.addService(ServerServiceDefinition.builder(Objects.requireNonNull(term.getServiceName()))
 				.addMethod(term, ServerCalls.asyncUnaryCall((request, observer) -> {

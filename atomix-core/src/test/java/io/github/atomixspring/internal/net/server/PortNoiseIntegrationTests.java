@@ -35,6 +35,7 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.ratis.grpc.GrpcPort;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;

@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.net.calls.DescribeRequest;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
+import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.testing.LogWatch;
 import io.github.atomixspring.testing.TestAuthority;
@@ -146,7 +147,7 @@ class WirePortIntegrationTests {
 		}
 		assertThat(connect(member, MEMBER, Greeting.REPORTS).wasAccepted()).isFalse();
 		assertThat(connect(member, MEMBER, Greeting.CALLS).wasAccepted()).isTrue();
-		try (NodeClient client = NodeClient.forReports("app", MEMBER, Scheduler.system("app"))) {
+		try (NodeClient client = Transports.reports("app", MEMBER, Scheduler.system("app"))) {
 			DescribeRequest request = new DescribeRequest(NodeDescription.VERSION, "test", null, "app", List.of());
 			assertThat(client.describe(member, request, TestCluster.TIMEOUT).join().node()).isEqualTo("n1");
 		}

@@ -27,7 +27,7 @@ import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
-import io.github.atomixspring.internal.net.session.GrpcFrames;
+import io.github.atomixspring.internal.ratis.grpc.TestGrpc;
 import io.github.atomixspring.testing.TestAuthority;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -99,15 +99,15 @@ class CurrentTrustTests {
 
 	private static String call(TlsConfig tls, TlsCredentials shown) throws Exception {
 		Server server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
-			.sslContext(GrpcTls.server(TlsConfig.of(shown)))
+			.sslContext(TestGrpc.server(TlsConfig.of(shown)))
 			.build()
 			.start();
-		ManagedChannel channel = GrpcTls
-			.apply(NettyChannelBuilder.forAddress("127.0.0.1", server.getPort()), GrpcTls.client(tls))
+		ManagedChannel channel = TestGrpc
+			.apply(NettyChannelBuilder.forAddress("127.0.0.1", server.getPort()), TestGrpc.client(tls))
 			.build();
 		try {
 			Throwable failure = catchThrowable(
-					() -> ClientCalls.blockingUnaryCall(channel, GrpcFrames.unary(PeerMethod.TERM.fullName()),
+					() -> ClientCalls.blockingUnaryCall(channel, TestGrpc.unary(PeerMethod.TERM),
 							CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS), new byte[0]));
 			return Objects.requireNonNullElse(PeerProblem.describe(failure, TlsMode.CONFIGURED),
 					Status.fromThrowable(failure).getCode().name());

@@ -36,6 +36,7 @@ import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
+import io.github.atomixspring.internal.ratis.grpc.TestGrpc;
 import io.github.atomixspring.testing.BouncyCastle;
 import io.github.atomixspring.testing.TestAuthority;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
@@ -207,7 +208,7 @@ class TlsProvidersTests {
 		if (!this.grpc) {
 			return Objects.requireNonNull(TlsEngines.client(tls, SERVER)).get();
 		}
-		SSLEngine engine = Objects.requireNonNull(GrpcTls.client(tls))
+		SSLEngine engine = Objects.requireNonNull(TestGrpc.client(tls))
 			.newEngine(ByteBufAllocator.DEFAULT, SERVER.host(), SERVER.port());
 		// This is what gRPC does with it.
 		SSLParameters parameters = engine.getSSLParameters();
@@ -217,7 +218,7 @@ class TlsProvidersTests {
 	}
 
 	private SSLEngine serverEngine(TlsConfig tls) {
-		return (this.grpc) ? GrpcTls.server(tls).newEngine(ByteBufAllocator.DEFAULT) : TlsEngines.server(tls);
+		return (this.grpc) ? TestGrpc.server(tls).newEngine(ByteBufAllocator.DEFAULT) : TlsEngines.server(tls);
 	}
 
 	/**

@@ -34,8 +34,10 @@ import java.util.concurrent.TimeoutException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.member.TestMembers;
+import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.testing.Firewall;
 import io.github.atomixspring.testing.TestCluster;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -415,13 +417,14 @@ class FollowerGuardIntegrationTests {
 
 		Leader(Transport transport, long term) {
 			RaftServer.Division division = FollowerGuardIntegrationTests.this.follower;
-			Replication replication = new Replication(
+			Replication replication = Transports.replication(
 					TestConfig.of("test", "leader", List.of(new Member("leader", "127.0.0.1", 1)), Path.of("unused"))
-						.build());
+						.build(),
+					new RaftProperties());
 			this.term = term;
 			this.channel = (transport == Transport.WIRE)
 					? replication.openWire(division.getGroup().getGroupId(), division.getPeer(), this)
-					: replication.openGrpc(division.getPeer(), this);
+					: replication.openFallback(division.getPeer(), this);
 			FollowerGuardIntegrationTests.this.cleanUp.add(this.channel::close);
 		}
 

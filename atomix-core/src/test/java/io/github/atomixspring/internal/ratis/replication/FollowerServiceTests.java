@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.ratis.replication;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -88,9 +89,9 @@ class FollowerServiceTests {
 		given(division.getRaftServer()).willReturn(this.server);
 		given(division.getRaftLog()).willReturn(this.log);
 		given(division.getInfo()).willReturn(this.info);
-		given(this.server.getServerRpc())
-			.willReturn(new RatisTransport(new GuardedServer(this.server, mock(VoteRecorder.class)),
-					mock(Replication.class), mock(Port.class), mock(NodeClient.class), new RaftProperties()));
+		given(this.server.getServerRpc()).willReturn(
+				new RatisTransport(new GuardedServer(this.server, mock(VoteRecorder.class)), mock(Replication.class),
+						mock(Port.class), new InetSocketAddress(0), mock(NodeClient.class), new RaftProperties()));
 		given(this.info.getCurrentTerm()).willReturn(TERM);
 		given(this.log.loadMetadata()).willReturn(RaftStorageMetadata.valueOf(TERM, null));
 		given(this.log.getFlushIndex()).willReturn(5L);

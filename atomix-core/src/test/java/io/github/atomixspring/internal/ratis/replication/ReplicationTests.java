@@ -24,6 +24,8 @@ import java.util.List;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.member.TestConfig;
+import io.github.atomixspring.internal.ratis.Transports;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.junit.jupiter.api.Test;
@@ -42,8 +44,8 @@ class ReplicationTests {
 	@Test
 	void channelThatIsStillOpeningServesOneMoreTerm() throws IOException {
 		Member self = new Member("n1", "127.0.0.1", 1);
-		Replication replication = new Replication(
-				TestConfig.of("test", "n1", List.of(self), Path.of("unused")).build());
+		Replication replication = Transports
+			.replication(TestConfig.of("test", "n1", List.of(self), Path.of("unused")).build(), new RaftProperties());
 		try (ServerSocket slow = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			RaftGroupId group = RaftGroupId.randomId();
 			RaftPeer peer = RaftPeer.newBuilder().setId("n2@1").setAddress("127.0.0.1:" + slow.getLocalPort()).build();
