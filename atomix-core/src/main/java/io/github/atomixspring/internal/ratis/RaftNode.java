@@ -47,6 +47,7 @@ import io.github.atomixspring.internal.ratis.patch.ApplyThread;
 import io.github.atomixspring.internal.ratis.patch.FailedLogs;
 import io.github.atomixspring.internal.ratis.patch.IdleLogWorkers;
 import io.github.atomixspring.internal.ratis.patch.RaftThreads;
+import io.github.atomixspring.internal.ratis.patch.RatisInternals;
 import io.github.atomixspring.internal.ratis.replication.Replication;
 import io.github.atomixspring.internal.ratis.replication.ReplicationRpcType;
 import io.github.atomixspring.internal.ratis.replication.VoteRecorder;
@@ -146,6 +147,7 @@ public final class RaftNode implements Consensus {
 			PortServices services, NodeClient client, VoteRecorder votes, RaftMetrics metrics) throws IOException {
 		disableExit();
 		pinClassLoader();
+		RatisInternals.resolve();
 		List<RaftGroup> groups = (initial != null) ? RatisPeers.toRaftGroups(initial) : List.of();
 		AtomicReference<@Nullable RaftNode> running = new AtomicReference<>();
 		CompletableFuture<RaftServer> built = new CompletableFuture<>();

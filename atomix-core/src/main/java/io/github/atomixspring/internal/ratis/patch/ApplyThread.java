@@ -17,8 +17,7 @@
 package io.github.atomixspring.internal.ratis.patch;
 
 import java.io.IOException;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,8 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.AwaitForSignal;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accesses Ratis's {@code StateMachineUpdater}, the thread of a division that applies
@@ -37,8 +35,6 @@ import org.slf4j.LoggerFactory;
  * the reflection. Needed up to Ratis 3.3.0.
  */
 public final class ApplyThread {
-
-	private static final Logger logger = LoggerFactory.getLogger(ApplyThread.class);
 
 	private static final long LOAD_TIMEOUT_SECONDS = 30;
 
@@ -56,21 +52,19 @@ public final class ApplyThread {
 	 */
 	public static void awaitApplying(RaftServer.Division division) throws IOException {
 		long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LOAD_TIMEOUT_SECONDS);
-		try {
-			Object updater = updaterOf(division);
-			String state = read(updater, "state").toString();
-			while (state.equals("RELOAD") && System.nanoTime() - deadline < 0) {
-				LockSupport.parkNanos(POLL_NANOS);
-				state = read(updater, "state").toString();
-			}
-			if (!state.equals("RUNNING")) {
-				throw new IOException((state.equals("RELOAD")) ? "The snapshot before is still being loaded"
-						: "The division applies nothing anymore");
-			}
+		String state = stateOf(division);
+		while (state.equals("RELOAD") && System.nanoTime() - deadline < 0) {
+			LockSupport.parkNanos(POLL_NANOS);
+			state = stateOf(division);
 		}
-		catch (ReflectiveOperationException ex) {
-			warn(ex);
+		if (!state.equals("RUNNING")) {
+			throw new IOException((state.equals("RELOAD")) ? "The snapshot before is still being loaded"
+					: "The division applies nothing anymore");
 		}
+	}
+
+	private static String stateOf(RaftServer.Division division) {
+		return Objects.toString(RatisInternals.UPDATER_STATE.of(updaterOf(division)), "RUNNING");
 	}
 
 	/**
@@ -80,13 +74,10 @@ public final class ApplyThread {
 	 */
 	@SuppressWarnings("unchecked")
 	public static void stop(RaftServer.Division division) {
-		try {
-			Object updater = updaterOf(division);
-			((AtomicReference<Long>) read(updater, "stopIndex")).set(RaftLog.INVALID_LOG_INDEX);
-			method(updater, "notifyUpdater").invoke(updater);
-		}
-		catch (ReflectiveOperationException ex) {
-			warn(ex);
+		Object updater = updaterOf(division);
+		if (RatisInternals.UPDATER_STOP_INDEX.of(updater) instanceof AtomicReference<?> stopIndex) {
+			((AtomicReference<Long>) stopIndex).set(RaftLog.INVALID_LOG_INDEX);
+			RatisInternals.NOTIFY_UPDATER.of(updater);
 		}
 	}
 
@@ -98,44 +89,16 @@ public final class ApplyThread {
 		if (Runtime.version().feature() >= FIRST_JAVA_THAT_WARNS_OF_FINAL_FIELDS) {
 			return;
 		}
-		try {
-			Object updater = updaterOf(division);
-			Field field = field(updater, "awaitForSignal");
-			if (!(field.get(updater) instanceof StickySignal)) {
-				AwaitForSignal replaced = (AwaitForSignal) field.get(updater);
-				field.set(updater, new StickySignal(updater));
-				replaced.signal();
-			}
-		}
-		catch (ReflectiveOperationException ex) {
-			warn(ex);
+		Object updater = updaterOf(division);
+		if (RatisInternals.UPDATER_SIGNAL.of(updater) instanceof AwaitForSignal signal
+				&& !(signal instanceof StickySignal)) {
+			RatisInternals.UPDATER_SIGNAL.set(updater, new StickySignal(division.getMemberId()));
+			signal.signal();
 		}
 	}
 
-	private static Object updaterOf(RaftServer.Division division) throws ReflectiveOperationException {
-		Object state = read(division, "state");
-		return method(state, "getStateMachineUpdater").invoke(state);
-	}
-
-	private static Object read(Object owner, String name) throws ReflectiveOperationException {
-		return field(owner, name).get(owner);
-	}
-
-	private static Field field(Object owner, String name) throws NoSuchFieldException {
-		Field field = owner.getClass().getDeclaredField(name);
-		field.setAccessible(true);
-		return field;
-	}
-
-	private static Method method(Object owner, String name) throws NoSuchMethodException {
-		Method method = owner.getClass().getDeclaredMethod(name);
-		method.setAccessible(true);
-		return method;
-	}
-
-	private static void warn(ReflectiveOperationException failure) {
-		logger.warn("Atomix cannot access the Ratis thread that applies the log: use the Apache Ratis version that "
-				+ "the starter depends on", failure);
+	private static @Nullable Object updaterOf(RaftServer.Division division) {
+		return RatisInternals.UPDATER.of(RatisInternals.DIVISION_STATE.of(division));
 	}
 
 	/**

@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.ratis.patch;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -66,7 +65,7 @@ public final class FailedLogs {
 	private static void awaitClosed(Thread worker, Set<Thread> all) throws InterruptedException {
 		String division = worker.getName().substring(0, worker.getName().length() - WORKER.length());
 		long begin = System.nanoTime();
-		while (isExecuting(worker, "RaftServerImpl", "close")) {
+		while (RaftThreads.isIn(worker.getStackTrace(), "RaftServerImpl", "close")) {
 			if (System.nanoTime() - begin > CLOSE_TIMEOUT_NANOS) {
 				logger.warn("The thread {} does not finish closing its failed log", worker.getName());
 				return;
@@ -76,7 +75,8 @@ public final class FailedLogs {
 				.map(FailedLogs::ownerOfAwaitedLock)
 				.toList();
 			all.stream()
-				.filter((thread) -> owners.contains(thread.getId()) && isExecuting(thread, WORKER, "addIOTask"))
+				.filter((thread) -> owners.contains(thread.getId())
+						&& RaftThreads.isIn(thread.getStackTrace(), WORKER, "addIOTask"))
 				.forEach(Thread::interrupt);
 			worker.join(1);
 		}
@@ -85,11 +85,6 @@ public final class FailedLogs {
 	private static long ownerOfAwaitedLock(Thread thread) {
 		ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
 		return (info != null) ? info.getLockOwnerId() : -1;
-	}
-
-	private static boolean isExecuting(Thread thread, String type, String method) {
-		return Arrays.stream(thread.getStackTrace())
-			.anyMatch((frame) -> frame.getClassName().endsWith(type) && frame.getMethodName().equals(method));
 	}
 
 }

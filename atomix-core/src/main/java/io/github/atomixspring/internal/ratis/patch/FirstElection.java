@@ -16,12 +16,7 @@
 
 package io.github.atomixspring.internal.ratis.patch;
 
-import java.lang.reflect.Method;
-
 import org.apache.ratis.server.RaftServer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Limits the short timeout of the first election to the wait before that election. Ratis
@@ -31,10 +26,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class FirstElection {
 
-	private static final Logger logger = LoggerFactory.getLogger(FirstElection.class);
-
-	private static final @Nullable Method END = findMethod();
-
 	private FirstElection() {
 	}
 
@@ -42,29 +33,7 @@ public final class FirstElection {
 	 * Makes a division use the ordinary election timeout from now on.
 	 */
 	public static void end(RaftServer.Division division) {
-		if (END == null || !END.getDeclaringClass().isInstance(division)) {
-			return;
-		}
-		try {
-			END.invoke(division, "a request for a vote");
-		}
-		catch (ReflectiveOperationException ex) {
-			throw new IllegalStateException("The timeout of the first election cannot be ended", ex);
-		}
-	}
-
-	private static @Nullable Method findMethod() {
-		try {
-			Method method = Class.forName("org.apache.ratis.server.impl.RaftServerImpl")
-				.getDeclaredMethod("setFirstElection", Object.class);
-			method.setAccessible(true);
-			return method;
-		}
-		catch (ReflectiveOperationException ex) {
-			logger.warn("Members on slow machines may elect no leader: use the Apache Ratis version that the "
-					+ "starter depends on", ex);
-			return null;
-		}
+		RatisInternals.END_FIRST_ELECTION.of(division, "a request for a vote");
 	}
 
 }

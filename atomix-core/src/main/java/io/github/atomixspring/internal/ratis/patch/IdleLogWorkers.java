@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.ratis.patch;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,22 +68,17 @@ public final class IdleLogWorkers implements AutoCloseable {
 			.map((division) -> division.getMemberId() + "-SegmentedRaftLogWorker")
 			.toList();
 		Map<Thread, StackTraceElement[]> stacks = (closed.isEmpty()) ? Map.of() : Thread.getAllStackTraces();
-		if (stacks.values().stream().noneMatch((stack) -> isIn(stack, WORKER, "close"))) {
+		if (stacks.values().stream().noneMatch((stack) -> RaftThreads.isIn(stack, WORKER, "close"))) {
 			return;
 		}
 		Set<Thread> idle = stacks.keySet()
 			.stream()
 			.filter((thread) -> closed.stream().anyMatch(thread.getName()::startsWith))
-			.filter((thread) -> isIn(Objects.requireNonNull(stacks.get(thread)), DataBlockingQueue.class.getName(),
-					"poll"))
+			.filter((thread) -> RaftThreads.isIn(Objects.requireNonNull(stacks.get(thread)),
+					DataBlockingQueue.class.getName(), "poll"))
 			.collect(Collectors.toSet());
 		idle.stream().filter(this.idleBefore::contains).forEach(Thread::interrupt);
 		this.idleBefore = idle;
-	}
-
-	private static boolean isIn(StackTraceElement[] stack, String type, String method) {
-		return Arrays.stream(stack)
-			.anyMatch((frame) -> frame.getClassName().equals(type) && frame.getMethodName().equals(method));
 	}
 
 	@Override

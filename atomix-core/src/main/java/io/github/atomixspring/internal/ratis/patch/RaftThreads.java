@@ -117,6 +117,15 @@ public final class RaftThreads extends ThreadGroup {
 	}
 
 	/**
+	 * Returns whether a stack runs a method.
+	 * @param type the full or the simple name of its class
+	 */
+	static boolean isIn(StackTraceElement[] stack, String type, String method) {
+		return Arrays.stream(stack)
+			.anyMatch((frame) -> frame.getClassName().endsWith(type) && frame.getMethodName().equals(method));
+	}
+
+	/**
 	 * Stops the cache eviction threads of the logs, before the server is closed. Ratis
 	 * joins such a thread while it holds the log's write lock, which the thread may be
 	 * waiting for: a deadlock. Needed up to Ratis 3.3.0.

@@ -16,26 +16,15 @@
 
 package io.github.atomixspring.internal.ratis.patch;
 
-import java.lang.reflect.Method;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Calls two methods of Ratis's {@link SegmentedRaftLog} that are not public, to limit the
  * log in bytes on disk and in the heap. Needed up to Ratis 3.3.0.
  */
 public final class SegmentedLogs {
-
-	private static final Logger logger = LoggerFactory.getLogger(SegmentedLogs.class);
-
-	private static final @Nullable Method PURGE = find("purgeImpl", long.class);
-
-	private static final @Nullable Method EVICT = find("checkAndEvictCache");
 
 	private SegmentedLogs() {
 	}
@@ -48,8 +37,7 @@ public final class SegmentedLogs {
 	 * snapshot is installed first
 	 */
 	public static CompletableFuture<?> purge(SegmentedRaftLog log, long index) {
-		return (PURGE != null) ? (CompletableFuture<?>) Objects.requireNonNull(invoke(PURGE, log, index))
-				: log.purge(index);
+		return (RatisInternals.PURGE.of(log, index) instanceof CompletableFuture<?> purged) ? purged : log.purge(index);
 	}
 
 	/**
@@ -58,31 +46,7 @@ public final class SegmentedLogs {
 	 * has once grown beyond its limit never shrinks.
 	 */
 	public static void evict(SegmentedRaftLog log) {
-		if (EVICT != null) {
-			invoke(EVICT, log);
-		}
-	}
-
-	private static @Nullable Object invoke(Method method, SegmentedRaftLog log, Object... arguments) {
-		try {
-			return method.invoke(log, arguments);
-		}
-		catch (ReflectiveOperationException ex) {
-			throw new IllegalStateException(method.getName() + " has failed for " + log.getName(), ex);
-		}
-	}
-
-	private static @Nullable Method find(String name, Class<?>... parameters) {
-		try {
-			Method method = SegmentedRaftLog.class.getDeclaredMethod(name, parameters);
-			method.setAccessible(true);
-			return method;
-		}
-		catch (NoSuchMethodException ex) {
-			logger.warn("Atomix cannot limit the size of the Raft log: use the Apache Ratis version that the "
-					+ "starter depends on", ex);
-			return null;
-		}
+		RatisInternals.EVICT.of(log);
 	}
 
 }

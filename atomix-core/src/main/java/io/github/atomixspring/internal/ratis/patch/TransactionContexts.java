@@ -16,15 +16,11 @@
 
 package io.github.atomixspring.internal.ratis.patch;
 
-import java.lang.reflect.Method;
 import java.util.List;
 
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Removes the transaction contexts of the entries that a follower has appended. Ratis
@@ -36,46 +32,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class TransactionContexts {
 
-	private static final Logger logger = LoggerFactory.getLogger(TransactionContexts.class);
-
-	private static final @Nullable Access ACCESS = Access.find();
-
 	private TransactionContexts() {
 	}
 
 	public static void release(RaftServer.Division division, List<LogEntryProto> entries) {
-		if (ACCESS == null || !ACCESS.manager().getDeclaringClass().isInstance(division)) {
-			return;
+		Object transactions = RatisInternals.TRANSACTIONS.of(division);
+		for (LogEntryProto entry : entries) {
+			RatisInternals.REMOVE_TRANSACTION.of(transactions, TermIndex.valueOf(entry));
 		}
-		try {
-			Object manager = ACCESS.manager().invoke(division);
-			for (LogEntryProto entry : entries) {
-				ACCESS.remove().invoke(manager, TermIndex.valueOf(entry));
-			}
-		}
-		catch (ReflectiveOperationException ex) {
-			throw new IllegalStateException("The transaction contexts cannot be released", ex);
-		}
-	}
-
-	private record Access(Method manager, Method remove) {
-
-		static @Nullable Access find() {
-			try {
-				Method manager = Class.forName("org.apache.ratis.server.impl.RaftServerImpl")
-					.getDeclaredMethod("getTransactionManager");
-				Method remove = manager.getReturnType().getDeclaredMethod("remove", TermIndex.class);
-				manager.setAccessible(true);
-				remove.setAccessible(true);
-				return new Access(manager, remove);
-			}
-			catch (ReflectiveOperationException ex) {
-				logger.warn("A member that catches up may run out of memory: use the Apache Ratis version that the "
-						+ "starter depends on", ex);
-				return null;
-			}
-		}
-
 	}
 
 }

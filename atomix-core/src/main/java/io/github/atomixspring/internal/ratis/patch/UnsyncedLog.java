@@ -16,14 +16,9 @@
 
 package io.github.atomixspring.internal.ratis.patch;
 
-import java.lang.reflect.Field;
 import java.nio.channels.FileChannel;
 
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps Ratis from calling fsync for each entry of a log that is never opened after a
@@ -37,10 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class UnsyncedLog {
 
-	private static final Logger logger = LoggerFactory.getLogger(UnsyncedLog.class);
-
-	private static final @Nullable Fields FIELDS = findFields();
-
 	private UnsyncedLog() {
 	}
 
@@ -49,46 +40,12 @@ public final class UnsyncedLog {
 	 * that writes the log, before it flushes.
 	 */
 	public static void skipFsync(RaftLog log) {
-		if (FIELDS == null || !(log instanceof SegmentedRaftLog)) {
-			return;
+		Object stream = RatisInternals.SEGMENT_STREAM.of(RatisInternals.LOG_WORKER.of(log));
+		Object buffer = RatisInternals.SEGMENT_BUFFER.of(stream);
+		if (RatisInternals.SEGMENT_CHANNEL.of(buffer) instanceof FileChannel channel
+				&& !(channel instanceof UnsyncedChannel)) {
+			RatisInternals.SEGMENT_CHANNEL.set(buffer, new UnsyncedChannel(channel));
 		}
-		try {
-			Object buffered = FIELDS.buffered().get(FIELDS.stream().get(FIELDS.worker().get(log)));
-			FileChannel channel = (FileChannel) FIELDS.channel().get(buffered);
-			if (!(channel instanceof UnsyncedChannel)) {
-				FIELDS.channel().set(buffered, new UnsyncedChannel(channel));
-			}
-		}
-		catch (IllegalAccessException ex) {
-			throw new IllegalStateException("The open segment of " + log + " is not accessible", ex);
-		}
-	}
-
-	private static @Nullable Fields findFields() {
-		try {
-			Field worker = field(SegmentedRaftLog.class, "fileLogWorker");
-			Field stream = field(worker.getType(), "out");
-			Field buffered = field(stream.getType(), "out");
-			return new Fields(worker, stream, buffered, field(buffered.getType(), "fileChannel"));
-		}
-		catch (NoSuchFieldException ex) {
-			logger.warn("Each write waits for an fsync that it does not need: use the Apache Ratis version that the "
-					+ "starter depends on", ex);
-			return null;
-		}
-	}
-
-	private static Field field(Class<?> owner, String name) throws NoSuchFieldException {
-		Field field = owner.getDeclaredField(name);
-		field.setAccessible(true);
-		return field;
-	}
-
-	/**
-	 * The fields that lead from a log to the channel of its open segment.
-	 */
-	private record Fields(Field worker, Field stream, Field buffered, Field channel) {
-
 	}
 
 }
