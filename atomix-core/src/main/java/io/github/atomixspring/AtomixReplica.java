@@ -34,6 +34,7 @@ import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.TlsConfig;
+import io.github.atomixspring.internal.member.MemberChange;
 import io.github.atomixspring.internal.member.RaftMember;
 import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.internal.net.session.LocalReader;
@@ -305,7 +306,7 @@ public final class AtomixReplica extends AbstractNode {
 	 */
 	public CompletableFuture<Void> addMember(Member member, Duration timeout) {
 		Objects.requireNonNull(member, "'member' must not be null");
-		return this.member.addMember(member, timeout);
+		return this.member.changeMembers(MemberChange.add(member), timeout);
 	}
 
 	/**
@@ -327,7 +328,7 @@ public final class AtomixReplica extends AbstractNode {
 	 */
 	public CompletableFuture<Void> removeMember(String node, Duration timeout) {
 		Objects.requireNonNull(node, "'node' must not be null");
-		return this.member.removeMember(node, false, timeout);
+		return this.member.changeMembers(MemberChange.remove(node, false), timeout);
 	}
 
 	/**
@@ -339,7 +340,7 @@ public final class AtomixReplica extends AbstractNode {
 	 */
 	public CompletableFuture<Void> forceRemoveMember(String node, Duration timeout) {
 		Objects.requireNonNull(node, "'node' must not be null");
-		return this.member.removeMember(node, true, timeout);
+		return this.member.changeMembers(MemberChange.remove(node, true), timeout);
 	}
 
 	/**
@@ -357,7 +358,7 @@ public final class AtomixReplica extends AbstractNode {
 	 */
 	public CompletableFuture<Void> promoteMember(String node, Duration timeout) {
 		Objects.requireNonNull(node, "'node' must not be null");
-		return this.member.setListener(node, false, timeout);
+		return this.member.changeMembers(MemberChange.setListener(node, false), timeout);
 	}
 
 	/**
@@ -375,7 +376,7 @@ public final class AtomixReplica extends AbstractNode {
 	 */
 	public CompletableFuture<Void> demoteMember(String node, Duration timeout) {
 		Objects.requireNonNull(node, "'node' must not be null");
-		return this.member.setListener(node, true, timeout);
+		return this.member.changeMembers(MemberChange.setListener(node, true), timeout);
 	}
 
 	/**

@@ -47,12 +47,19 @@ import io.github.atomixspring.election.LeadershipEvent;
 import io.github.atomixspring.group.GroupEvent;
 import io.github.atomixspring.group.PartitionEvent;
 import io.github.atomixspring.internal.ratis.RaftNode;
+import io.github.atomixspring.internal.ratis.Transports;
+import io.github.atomixspring.internal.ratis.patch.RatisInternals;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import org.junit.jupiter.api.Test;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 /**
  * Tests that the packages depend on each other as the architecture says, and that the
@@ -109,6 +116,7 @@ class ArchitectureTests {
 			.layer("root")
 			.definedBy(BASE)
 			.ensureAllClassesAreContainedInArchitecture()
+			.ignoreDependency(resideInAPackage(BASE), equivalentTo(Transports.class))
 			.whereLayer("root")
 			.mayNotBeAccessedByAnyLayer()
 			.whereLayer("primitives")
@@ -161,19 +169,49 @@ class ArchitectureTests {
 			.and()
 			.resideOutsideOfPackages(INTERNAL + ".member", INTERNAL + ".registry", INTERNAL + ".archive")
 			.should()
-			.dependOnClassesThat()
-			.resideInAnyPackage(parts)
+			.dependOnClassesThat(resideInAnyPackage(parts).and(not(equivalentTo(Transports.class))))
 			.check(CLASSES);
 	}
 
 	@Test
-	void decisionsOfAMemberKnowNothingOfRatis() {
+	void onlyTheAdapterKnowsRatis() {
 		noClasses().that()
-			.resideInAnyPackage(INTERNAL + ".gateway", INTERNAL + ".legacy", INTERNAL + ".member",
-					INTERNAL + ".registry", INTERNAL + ".archive", INTERNAL + ".consensus")
+			.resideOutsideOfPackage(INTERNAL + ".ratis..")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("org.apache.ratis..")
+			.check(CLASSES);
+	}
+
+	@Test
+	void registryStandsBesideTheAdapter() {
+		noClasses().that()
+			.resideInAnyPackage(INTERNAL + ".registry", INTERNAL + ".archive")
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage(INTERNAL + ".ratis..")
+			.check(CLASSES);
+	}
+
+	@Test
+	void onlyItsPackageAndThePlaceOfChoiceNameGrpc() throws IOException {
+		try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
+			assertThat(files.filter(Files::isRegularFile).filter((file) -> !file.getParent().endsWith("grpc")))
+				.filteredOn((file) -> Pattern.compile("(?i)grpc|netty").matcher(contentOf(file.toFile())).find())
+				.map((file) -> file.getFileName().toString())
+				.containsExactly("Transports.java");
+		}
+	}
+
+	@Test
+	void reflectionOnRatisIsInOnePlace() {
+		noClasses().that()
+			.resideInAPackage(INTERNAL + ".ratis..")
+			.and()
+			.doNotBelongToAnyOf(RatisInternals.class)
+			.should()
+			.callMethodWhere(DescribedPredicate.describe("it opens a field or a method",
+					(call) -> call.getName().equals("setAccessible")))
 			.check(CLASSES);
 	}
 

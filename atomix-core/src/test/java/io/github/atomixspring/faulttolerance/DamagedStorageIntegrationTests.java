@@ -107,7 +107,7 @@ class DamagedStorageIntegrationTests {
 		cluster.awaitLeader();
 		SessionConfig config = SessionConfigs
 			.withCloseTimeout(SessionConfig.of("test", "client", Scheduler.system("test")), Duration.ofSeconds(2));
-		try (SessionClient session = new SessionClient(config, cluster.member("n1").connector(), null)) {
+		try (SessionClient session = new SessionClient(config, cluster.member("n1").connector(0), null)) {
 			session.start();
 			work.perform(session);
 		}

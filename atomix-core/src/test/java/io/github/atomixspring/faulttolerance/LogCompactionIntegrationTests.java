@@ -77,7 +77,7 @@ class LogCompactionIntegrationTests {
 		TestMembers.start(this.member);
 		this.session = new SessionClient(SessionConfig.of("test", "n1", Scheduler.system("test"))
 			.withTimeout(TestCluster.TIMEOUT)
-			.withOperationTimeout(TestCluster.TIMEOUT), this.member.connector(), this.member.localReader());
+			.withOperationTimeout(TestCluster.TIMEOUT), this.member.connector(0), this.member.localReader(0));
 		this.session.start();
 	}
 

@@ -196,7 +196,7 @@ public final class Nodes implements AutoCloseable {
 		}
 		else {
 			RaftMember member = this.cluster.member(node);
-			session = new SessionClient(config, member.connector(), member.localReader());
+			session = new SessionClient(config, member.connector(0), member.localReader(0));
 		}
 		session.start();
 		return session;

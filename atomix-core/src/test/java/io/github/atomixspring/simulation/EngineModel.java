@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.consensus.AbstractEngine;
 import io.github.atomixspring.internal.consensus.EngineContext;
 import io.github.atomixspring.internal.consensus.LogDurability;
+import io.github.atomixspring.internal.consensus.ServingEngine;
 import io.github.atomixspring.internal.gateway.DivisionListener;
 import io.github.atomixspring.internal.gateway.RaftLogAccess;
 import io.github.atomixspring.internal.gateway.ServingLease;
@@ -31,15 +31,13 @@ import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.storage.SnapshotCounts;
-import io.github.atomixspring.metrics.ReplicaStatistics;
 import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The production gateway, serving lease and bootstrap on top of a {@link RaftPeer}.
  */
-final class EngineModel extends AbstractEngine {
+final class EngineModel extends ServingEngine {
 
 	/**
 	 * The last peer that was opened, whose state outlives it.
@@ -132,11 +130,6 @@ final class EngineModel extends AbstractEngine {
 	@Override
 	public Admission admission() {
 		return Admission.ALL;
-	}
-
-	@Override
-	public ReplicaStatistics statistics() {
-		return new ReplicaStatistics(gateway().statistics(), new SnapshotCounts().statistics(), gateway().sessions());
 	}
 
 	@Override

@@ -27,11 +27,11 @@ import io.github.atomixspring.internal.runtime.AsyncPoller;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
 import io.github.atomixspring.internal.runtime.DrainQueue;
 import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.Problem;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Runs an {@link ArchiveWriter} while this member leads, repeats what fails, and reports
@@ -65,8 +65,6 @@ public final class Archiver implements AutoCloseable {
 
 	private final BooleanSupplier wanted;
 
-	private final String node;
-
 	private final Scheduler scheduler;
 
 	private final EventLoop loop;
@@ -81,15 +79,13 @@ public final class Archiver implements AutoCloseable {
 
 	private volatile @Nullable ArchiveWriter writer;
 
-	private volatile @Nullable String problem;
+	private final Problem problem;
 
 	private volatile long failedAt;
 
 	private volatile boolean problemAffectsAllNodes;
 
 	private boolean checking;
-
-	private volatile boolean quiet;
 
 	/**
 	 * Creates an archiver, which does nothing until it is woken.
@@ -101,7 +97,10 @@ public final class Archiver implements AutoCloseable {
 		this.gate = gate;
 		this.check = check;
 		this.wanted = wanted;
-		this.node = node;
+		this.problem = new Problem(logger,
+				(text) -> "Node '" + node + "' cannot write to its archive (" + archive
+						+ "), and writes fail if that lasts: " + text,
+				(last) -> "Node '" + node + "' writes to its archive again");
 		this.scheduler = scheduler;
 		this.loop = scheduler.newEventLoop("atomix-" + node + "-archiver");
 		this.poller = new AsyncPoller(scheduler, this::execute, 0, this::step);
@@ -224,19 +223,16 @@ public final class Archiver implements AutoCloseable {
 
 	private void report(String text) {
 		if (problem() == null) {
-			logger.atLevel((this.quiet) ? Level.DEBUG : Level.WARN)
-				.log("Node '{}' cannot write to its archive ({}), and writes fail if that lasts: {}", this.node,
-						this.archive, text);
+			this.problem.forget();
 		}
 		this.failedAt = this.scheduler.nanoTime();
-		this.problem = text;
+		this.problem.raise(text);
 	}
 
 	private void noticeRecovery(ArchiveProgress progress) {
-		if (this.problem != null && this.scheduler.nanoTime() - this.failedAt > RECOVERY_TIME && progress.hasBaseline()
+		if (this.scheduler.nanoTime() - this.failedAt > RECOVERY_TIME && progress.hasBaseline()
 				&& progress.lag() < RECOVERY_TIME) {
-			this.problem = null;
-			logger.info("Node '{}' writes to its archive again", this.node);
+			this.problem.resolve();
 		}
 	}
 
@@ -244,7 +240,7 @@ public final class Archiver implements AutoCloseable {
 	 * Returns why this member cannot write to the archive, or could not lately.
 	 */
 	public @Nullable String problem() {
-		return (this.scheduler.nanoTime() - this.failedAt < PROBLEM_RETENTION) ? this.problem : null;
+		return (this.scheduler.nanoTime() - this.failedAt < PROBLEM_RETENTION) ? this.problem.text() : null;
 	}
 
 	/**
@@ -267,7 +263,7 @@ public final class Archiver implements AutoCloseable {
 	 * Sets whether failures are left to the caller to report.
 	 */
 	public void setQuiet(boolean quiet) {
-		this.quiet = quiet;
+		this.problem.setQuiet(quiet);
 	}
 
 	@Override

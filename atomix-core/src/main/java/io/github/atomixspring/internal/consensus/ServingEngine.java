@@ -16,65 +16,162 @@
 
 package io.github.atomixspring.internal.consensus;
 
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+
 import io.github.atomixspring.internal.gateway.ArchiveGate;
+import io.github.atomixspring.internal.gateway.Gateway;
+import io.github.atomixspring.internal.gateway.GatewayInfo;
+import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.session.LinkAcceptor;
 import io.github.atomixspring.internal.net.session.LocalReader;
-import io.github.atomixspring.metrics.ReplicaStatistics;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.statemachine.ClusterBootstrap;
+import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The side of a partition's engine that serves sessions.
+ * The part of an engine that does not depend on the Raft library: it owns the gateway,
+ * and tells it when it may serve and what a new cluster must append first.
  */
-public interface ServingEngine {
+public abstract class ServingEngine implements GatewayInfo {
 
 	/**
-	 * Returns the id of the cluster that was served last, or an empty string.
+	 * How long links wait for the end of an election: a quarter of what a session waits
+	 * for a member by default.
 	 */
-	String clusterId();
+	private static final Duration LEADER_WAIT = Duration.ofMillis(500);
+
+	private final EngineContext context;
+
+	private final int known;
+
+	private final Gateway gateway;
+
+	private final DivisionEvents events;
+
+	/**
+	 * The feature level that all founders of the cluster know and are ready for.
+	 */
+	private volatile int founderLevel = FeatureLevel.BASE;
+
+	protected ServingEngine(EngineContext context, int known) {
+		this.context = context;
+		this.known = known;
+		Scheduler scheduler = context.config().scheduler();
+		this.events = new DivisionEvents(scheduler::nanoTime);
+		this.gateway = new Gateway(this, scheduler, LEADER_WAIT);
+	}
+
+	protected final Gateway gateway() {
+		return this.gateway;
+	}
+
+	protected final Scheduler scheduler() {
+		return this.context.config().scheduler();
+	}
+
+	public DivisionEvents events() {
+		return this.events;
+	}
 
 	/**
 	 * Returns the gateway, which redirects links while this member does not lead.
 	 */
-	LinkAcceptor acceptor();
+	public LinkAcceptor acceptor() {
+		return this.gateway;
+	}
 
-	LocalReader localReader();
+	/**
+	 * Returns what holds answers back until the archive has their data.
+	 */
+	public ArchiveGate archiveGate() {
+		return this.gateway.archiveGate();
+	}
 
-	boolean isLeading();
+	/**
+	 * Returns the greatest feature level that this software supports.
+	 */
+	public int knownLevel() {
+		return this.known;
+	}
+
+	/**
+	 * Returns the number of sessions, as far as this member serves them.
+	 */
+	public int sessions() {
+		return this.gateway.sessions();
+	}
+
+	@Override
+	public String cluster() {
+		return this.context.config().cluster();
+	}
+
+	@Override
+	public String node() {
+		return this.context.config().self().id();
+	}
+
+	@Override
+	public int partitions() {
+		return this.context.config().partitions();
+	}
+
+	@Override
+	public @Nullable LongFunction<LogEntry.Item> bootstrapItem(ReplicatedState state) {
+		long history = servingLease().history();
+		if (history != 0) {
+			return ClusterBootstrap.ofHistory(state, history, this.founderLevel);
+		}
+		// Older releases began a cluster without a bootstrap entry.
+		return (this.known > FeatureLevel.RESTORE)
+				? ClusterBootstrap.next(state, scheduler().wallMillis(), this.founderLevel) : null;
+	}
+
+	@Override
+	public CompletableFuture<Void> prepareBootstrap() {
+		return this.context.founders().get().handle((level, failure) -> {
+			// The level is then raised later, as after an upgrade.
+			this.founderLevel = (failure != null) ? FeatureLevel.BASE : level;
+			return null;
+		});
+	}
+
+	@Override
+	public ServingLease servingLease() {
+		return this.context.lease().get();
+	}
+
+	@Override
+	public boolean isPaused() {
+		return !servingLease().isValid() && isLeading();
+	}
 
 	/**
 	 * Returns the address of the leader as {@code host:port}, or null if this member
 	 * leads or knows no leader.
 	 */
-	@Nullable String remoteLeader();
+	public @Nullable String remoteLeader() {
+		return isLeading() ? null : leaderAddress();
+	}
 
-	/**
-	 * Returns what holds answers back until the archive has their data.
-	 */
-	ArchiveGate archiveGate();
+	public abstract LocalReader localReader();
+
+	public abstract boolean isLeading();
 
 	/**
 	 * Returns the greatest token, version or id that the applied state has issued.
 	 */
-	long lastNumber();
-
-	/**
-	 * Returns the greatest feature level that this software supports.
-	 */
-	int knownLevel();
-
-	/**
-	 * Returns the feature level of the applied state, or the base level without a state.
-	 */
-	int level();
-
-	ReplicaStatistics statistics();
-
-	DivisionEvents events();
+	public abstract long lastNumber();
 
 	/**
 	 * Stops serving, and redirects and closes all links. Another group may be served
 	 * later. Does nothing if none is served.
 	 */
-	void stop();
+	public abstract void stop();
 
 }

@@ -35,7 +35,8 @@ import io.github.atomixspring.internal.net.calls.BackupRequest;
 import io.github.atomixspring.internal.net.calls.RestoreProgress;
 import io.github.atomixspring.internal.peer.CapturedState;
 import io.github.atomixspring.internal.protocol.LogEntry;
-import io.github.atomixspring.internal.ratis.ReplicaEngine;
+import io.github.atomixspring.internal.ratis.Engine;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.internal.storage.BackupFile;
@@ -72,21 +73,17 @@ final class Backups {
 
 	private final ServerConfig config;
 
-	private final List<ReplicaEngine> engines;
+	private final List<Engine> engines;
 
 	private final PartitionLeaders leaders;
 
 	private final Executor executor;
 
-	Backups(ServerConfig config, List<ReplicaEngine> engines, PartitionLeaders leaders) {
+	Backups(ServerConfig config, List<Engine> engines, PartitionLeaders leaders) {
 		this.config = config;
 		this.engines = List.copyOf(engines);
 		this.leaders = leaders;
-		this.executor = (task) -> {
-			Thread thread = new Thread(task, "atomix-backup-" + config.self().id());
-			thread.setDaemon(true);
-			thread.start();
-		};
+		this.executor = (task) -> DaemonThreads.named("atomix-backup-" + config.self().id()).newThread(task).start();
 	}
 
 	/**

@@ -30,6 +30,8 @@ import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.runtime.Interval;
+import io.github.atomixspring.internal.runtime.Problem;
+import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -79,7 +81,7 @@ final class ClusterHealthMonitor {
 
 	private long absencesSince;
 
-	private @Nullable String loggedAbsences;
+	private final Problem longAbsences;
 
 	private boolean ready;
 
@@ -93,6 +95,9 @@ final class ClusterHealthMonitor {
 		this.splitDetector = splitDetector;
 		this.removalCheck = removalCheck;
 		this.reporter = reporter;
+		String node = "Node '" + this.config.self().id() + "': ";
+		this.longAbsences = new Problem(logger, (text) -> node + text,
+				(last) -> node + "resolved: " + last.substring(0, last.indexOf('.')));
 		this.rollCallTimer = context.interval(ROLL_CALL_INTERVAL);
 		this.splitLogTimer = context.interval(TimeUnit.MINUTES.toNanos(1));
 	}
@@ -117,7 +122,7 @@ final class ClusterHealthMonitor {
 		if (split != null && this.splitLogTimer.isDue()) {
 			logger.warn("Node '{}': {}", this.config.self().id(), split);
 		}
-		this.view.setWarning((split != null) ? split : this.absences);
+		this.view.setWarning(Problems.join(split, this.absences));
 		checkLeaders(server);
 	}
 
@@ -127,14 +132,8 @@ final class ClusterHealthMonitor {
 			this.absencesSince = now;
 		}
 		this.absences = problem;
-		if (problem != null && !problem.equals(this.loggedAbsences) && now - this.absencesSince >= ABSENCE_LOG_DELAY) {
-			logger.warn("Node '{}': {}", this.config.self().id(), problem);
-			this.loggedAbsences = problem;
-		}
-		else if (problem == null && this.loggedAbsences != null) {
-			logger.info("Node '{}': resolved: {}", this.config.self().id(),
-					this.loggedAbsences.substring(0, this.loggedAbsences.indexOf('.')));
-			this.loggedAbsences = null;
+		if (problem == null || now - this.absencesSince >= ABSENCE_LOG_DELAY) {
+			this.longAbsences.replace(problem);
 		}
 	}
 

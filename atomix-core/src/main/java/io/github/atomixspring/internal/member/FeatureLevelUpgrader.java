@@ -36,7 +36,7 @@ import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.ratis.ReplicaEngine;
+import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.storage.StorageDirectory;
@@ -78,7 +78,7 @@ final class FeatureLevelUpgrader {
 
 	private final ServerConfig config;
 
-	private final List<ReplicaEngine> engines;
+	private final List<Engine> engines;
 
 	private final StorageDirectory storage;
 
@@ -184,7 +184,7 @@ final class FeatureLevelUpgrader {
 	 * if the configuration is changing
 	 */
 	CompletableFuture<Void> require(int partition, int level) {
-		ReplicaEngine engine = this.engines.get(partition);
+		Engine engine = this.engines.get(partition);
 		if (engine.level() >= level) {
 			return CompletableFuture.completedFuture(null);
 		}
@@ -195,7 +195,7 @@ final class FeatureLevelUpgrader {
 		return exclusively(() -> raise(partition, engine, next)).thenCompose((raised) -> require(partition, level));
 	}
 
-	private CompletableFuture<Void> raise(int partition, ReplicaEngine engine, int level) {
+	private CompletableFuture<Void> raise(int partition, Engine engine, int level) {
 		RaftStatus status = this.view.raftStatus(partition);
 		if (status == null || !status.leaderReady()) {
 			return failed("node '" + this.config.self().id() + "' is not the Raft leader");
@@ -336,7 +336,7 @@ final class FeatureLevelUpgrader {
 	 * Returns the greatest level of the partitions, as this member knows them.
 	 */
 	int level() {
-		return this.engines.stream().mapToInt(ReplicaEngine::level).max().orElse(FeatureLevel.BASE);
+		return this.engines.stream().mapToInt(Engine::level).max().orElse(FeatureLevel.BASE);
 	}
 
 	/**

@@ -27,18 +27,18 @@ import org.jspecify.annotations.Nullable;
  * @param kind as in {@link ChangeRequest}
  * @param grants whether the node gains its membership or its vote, or loses it
  */
-record MemberChange(String node, @Nullable String address, boolean forced, int kind, boolean grants) {
+public record MemberChange(String node, @Nullable String address, boolean forced, int kind, boolean grants) {
 
-	static MemberChange add(Member member) {
+	public static MemberChange add(Member member) {
 		return new MemberChange(member.id(), member.address(), false,
 				(member.listener()) ? ChangeRequest.ADD_LISTENER : ChangeRequest.BY_ADDRESS, true);
 	}
 
-	static MemberChange remove(String node, boolean forced) {
+	public static MemberChange remove(String node, boolean forced) {
 		return new MemberChange(node, null, forced, ChangeRequest.BY_ADDRESS, false);
 	}
 
-	static MemberChange setListener(String node, boolean listener) {
+	public static MemberChange setListener(String node, boolean listener) {
 		return new MemberChange(node, "", false, (listener) ? ChangeRequest.DEMOTE : ChangeRequest.PROMOTE, !listener);
 	}
 

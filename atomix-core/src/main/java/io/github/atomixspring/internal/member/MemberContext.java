@@ -19,7 +19,7 @@ package io.github.atomixspring.internal.member;
 import java.util.List;
 
 import io.github.atomixspring.internal.net.calls.NodeClient;
-import io.github.atomixspring.internal.ratis.ReplicaEngine;
+import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.StorageDirectory;
@@ -30,7 +30,7 @@ import io.github.atomixspring.internal.storage.StorageDirectory;
  * @param engines the engines, by partition
  * @param client sends requests to other members
  */
-record MemberContext(ServerConfig config, List<ReplicaEngine> engines, StorageDirectory storage, MemberList memberList,
+record MemberContext(ServerConfig config, List<Engine> engines, StorageDirectory storage, MemberList memberList,
 		NodeClient client, MemberView view) {
 
 	MemberContext {

@@ -37,12 +37,14 @@ import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.peer.NodeMetadata;
-import io.github.atomixspring.internal.ratis.ReplicaEngine;
+import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.registry.RegistryNodeStatus;
+import io.github.atomixspring.internal.runtime.Problem;
 import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The status of a running member, and its present Raft server. Thread-safe.
@@ -53,7 +55,7 @@ final class MemberView {
 
 	private final ServerConfig config;
 
-	private final List<ReplicaEngine> engines;
+	private final List<Engine> engines;
 
 	private final StorageDirectory storage;
 
@@ -63,15 +65,15 @@ final class MemberView {
 
 	private final Headroom headroom;
 
+	private final Problem stall;
+
 	private volatile Condition condition = new Condition(NodeState.STOPPED, null, null, false);
 
 	private volatile @Nullable Consensus server;
 
-	private volatile @Nullable String stall;
-
 	private volatile @Nullable String warning;
 
-	MemberView(ServerConfig config, List<ReplicaEngine> engines, StorageDirectory storage, MemberList memberList,
+	MemberView(ServerConfig config, List<Engine> engines, StorageDirectory storage, MemberList memberList,
 			NodeClient client, Headroom headroom) {
 		this.config = config;
 		this.engines = List.copyOf(engines);
@@ -79,6 +81,9 @@ final class MemberView {
 		this.memberList = memberList;
 		this.client = client;
 		this.headroom = headroom;
+		String node = "Node '" + config.self().id() + "': ";
+		this.stall = new Problem(LoggerFactory.getLogger(StallMonitor.class), (text) -> node + text,
+				(last) -> node + "resolved: " + last);
 	}
 
 	void set(NodeState state, @Nullable String problem) {
@@ -95,13 +100,9 @@ final class MemberView {
 	}
 
 	/**
-	 * Sets what makes no progress although the server runs, or null.
+	 * Returns the problem of something that makes no progress although the server runs.
 	 */
-	void setStall(@Nullable String problem) {
-		this.stall = problem;
-	}
-
-	@Nullable String stall() {
+	Problem stall() {
 		return this.stall;
 	}
 
@@ -161,7 +162,7 @@ final class MemberView {
 	NodeStatus status() {
 		Condition current = this.condition;
 		NodeMetadata metadata = this.storage.metadata();
-		Problems problems = new Problems().add(current.problem()).add(this.headroom.problem()).add(this.stall);
+		Problems problems = new Problems().add(current.problem()).add(this.headroom.problem()).add(this.stall.text());
 		List<PartitionStatus> partitions = new ArrayList<>();
 		for (int partition = 0; partition < this.engines.size(); partition++) {
 			EngineStatus engineStatus = this.engines.get(partition).status();

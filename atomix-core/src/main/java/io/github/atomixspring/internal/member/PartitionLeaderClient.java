@@ -35,7 +35,7 @@ import io.github.atomixspring.internal.net.calls.RestoreProgress;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
-import io.github.atomixspring.internal.ratis.ReplicaEngine;
+import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
@@ -59,7 +59,7 @@ final class PartitionLeaderClient implements PartitionLeaders {
 
 	private final ServerConfig config;
 
-	private final List<ReplicaEngine> engines;
+	private final List<Engine> engines;
 
 	private final StorageDirectory storage;
 
@@ -121,7 +121,7 @@ final class PartitionLeaderClient implements PartitionLeaders {
 	}
 
 	private CompletableFuture<RestoreProgress> restoreHere(int partition, LogEntry.Restore piece) {
-		ReplicaEngine engine = this.engines.get(partition);
+		Engine engine = this.engines.get(partition);
 		if (engine.level() >= FeatureLevel.RESTORE || !engine.isLeading()) {
 			return engine.backups().restore(piece);
 		}

@@ -29,7 +29,6 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.ClusterReport;
-import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeState;
@@ -43,7 +42,6 @@ import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.session.Connector;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.ratis.Engine;
-import io.github.atomixspring.internal.ratis.ReplicaEngine;
 import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.storage.Headroom;
@@ -70,7 +68,7 @@ public final class RaftMember implements AutoCloseable {
 	/**
 	 * The engine of each partition, by its number.
 	 */
-	private final List<ReplicaEngine> engines;
+	private final List<Engine> engines;
 
 	private final @Nullable NetworkFilter filter;
 
@@ -99,7 +97,7 @@ public final class RaftMember implements AutoCloseable {
 		this(config, Engine::new, filter);
 	}
 
-	RaftMember(ServerConfig config, Function<EngineContext, ReplicaEngine> engines, @Nullable NetworkFilter filter) {
+	RaftMember(ServerConfig config, Function<EngineContext, Engine> engines, @Nullable NetworkFilter filter) {
 		this(config, engines, filter, SpaceProbe.FILE_STORE, new OldGenerationProbe());
 	}
 
@@ -108,7 +106,7 @@ public final class RaftMember implements AutoCloseable {
 	 * @param engines creates the state machine and the gateway of each partition
 	 * @param filter decides which messages reach the member, or null if all do
 	 */
-	RaftMember(ServerConfig config, Function<EngineContext, ReplicaEngine> engines, @Nullable NetworkFilter filter,
+	RaftMember(ServerConfig config, Function<EngineContext, Engine> engines, @Nullable NetworkFilter filter,
 			SpaceProbe space, HeapProbe heap) {
 		this.config = config;
 		this.engines = IntStream.range(0, config.partitions())
@@ -189,7 +187,7 @@ public final class RaftMember implements AutoCloseable {
 	@Override
 	public void close() {
 		stop();
-		this.engines.forEach(ReplicaEngine::close);
+		this.engines.forEach(Engine::close);
 	}
 
 	/**
@@ -199,8 +197,8 @@ public final class RaftMember implements AutoCloseable {
 	 */
 	public CompletableFuture<Long> verify() {
 		return forAll(this.engines.stream()
-			.filter((engine) -> engine.isLeading() || engine == first())
-			.map(ReplicaEngine::verify)
+			.filter((engine) -> engine.isLeading() || engine == engine(0))
+			.map(Engine::verify)
 			.toList());
 	}
 
@@ -210,16 +208,12 @@ public final class RaftMember implements AutoCloseable {
 	 * one cannot be written
 	 */
 	public CompletableFuture<Long> takeSnapshot() {
-		return forAll(this.engines.stream().map(ReplicaEngine::takeSnapshot).toList());
+		return forAll(this.engines.stream().map(Engine::takeSnapshot).toList());
 	}
 
 	private static CompletableFuture<Long> forAll(List<CompletableFuture<Long>> futures) {
 		return CompletableFuture.allOf(futures.toArray(new CompletableFuture<?>[0]))
 			.thenCompose((done) -> futures.get(0));
-	}
-
-	private ReplicaEngine first() {
-		return this.engines.get(0);
 	}
 
 	/**
@@ -271,32 +265,10 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Adds a member to the cluster.
-	 * @param added the member, which must be running and waiting to join
+	 * Adds, removes, promotes or demotes a member.
 	 * @param timeout how long to retry
 	 */
-	public CompletableFuture<Void> addMember(Member added, Duration timeout) {
-		return changeMembers(MemberChange.add(added), timeout);
-	}
-
-	/**
-	 * Removes a member from the cluster.
-	 * @param forced whether to remove it even if no majority of the remaining voters runs
-	 * @param timeout how long to retry
-	 */
-	public CompletableFuture<Void> removeMember(String node, boolean forced, Duration timeout) {
-		return changeMembers(MemberChange.remove(node, forced), timeout);
-	}
-
-	/**
-	 * Demotes a voter to a listener, or promotes a listener to a voter.
-	 * @param timeout how long to retry
-	 */
-	public CompletableFuture<Void> setListener(String node, boolean listener, Duration timeout) {
-		return changeMembers(MemberChange.setListener(node, listener), timeout);
-	}
-
-	private CompletableFuture<Void> changeMembers(MemberChange change, Duration timeout) {
+	public CompletableFuture<Void> changeMembers(MemberChange change, Duration timeout) {
 		return membership().map((current) -> current.changeMembers(change, timeout)).orElseGet(this::stopped);
 	}
 
@@ -334,7 +306,7 @@ public final class RaftMember implements AutoCloseable {
 	 * Returns the sums of the statistics of all partitions.
 	 */
 	public ReplicaStatistics statistics() {
-		return this.engines.stream().map(ReplicaEngine::statistics).reduce(ReplicaStatistics::plus).orElseThrow();
+		return this.engines.stream().map(Engine::statistics).reduce(ReplicaStatistics::plus).orElseThrow();
 	}
 
 	/**
@@ -361,17 +333,10 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Creates a connector for this member's session with the first partition.
-	 */
-	public Connector connector() {
-		return connector(0);
-	}
-
-	/**
 	 * Creates a connector for this member's session with a partition.
 	 */
 	public Connector connector(int partition) {
-		return new ReplicaConnector(this.engines.get(partition), () -> membership().flatMap(Membership::leaderFinder),
+		return new ReplicaConnector(engine(partition), () -> membership().flatMap(Membership::leaderFinder),
 				Transports.links(this.config.self().id(), partition, this.config.tls()));
 	}
 
@@ -411,21 +376,6 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the reader of the local state of the first partition.
-	 */
-	public LocalReader localReader() {
-		return localReader(0);
-	}
-
-	/**
-	 * Returns the reader of the local state of a partition.
-	 * @param partition the number of the partition
-	 */
-	public LocalReader localReader(int partition) {
-		return this.engines.get(partition).localReader();
-	}
-
-	/**
 	 * Returns the present Raft server, or null if there is none.
 	 */
 	@Nullable Consensus server() {
@@ -443,10 +393,14 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the engine of the first partition.
+	 * Returns the reader of the local state of a partition.
 	 */
-	ReplicaEngine engine() {
-		return first();
+	public LocalReader localReader(int partition) {
+		return engine(partition).localReader();
+	}
+
+	Engine engine(int partition) {
+		return this.engines.get(partition);
 	}
 
 }

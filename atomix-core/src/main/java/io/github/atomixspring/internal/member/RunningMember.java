@@ -34,10 +34,10 @@ import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeService;
 import io.github.atomixspring.internal.net.server.OwnCertificate;
 import io.github.atomixspring.internal.net.server.PortServices;
+import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.ratis.FileMonitor;
 import io.github.atomixspring.internal.ratis.PartitionDivisions;
 import io.github.atomixspring.internal.ratis.RaftNode;
-import io.github.atomixspring.internal.ratis.ReplicaEngine;
 import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.ratis.VoteGuard;
 import io.github.atomixspring.internal.ratis.log.StateHandoff;
@@ -68,7 +68,7 @@ final class RunningMember implements Supervised<RaftNode> {
 
 	private final ServerConfig config;
 
-	private final List<ReplicaEngine> engines;
+	private final List<Engine> engines;
 
 	private final RaftMetrics metrics;
 
@@ -107,7 +107,7 @@ final class RunningMember implements Supervised<RaftNode> {
 	 * @param filter decides which messages reach the member, or null if all do
 	 * @throws AtomixException if its host, its certificate or its directory is unusable
 	 */
-	RunningMember(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter, RaftMetrics metrics,
+	RunningMember(ServerConfig config, List<Engine> engines, @Nullable NetworkFilter filter, RaftMetrics metrics,
 			Headroom headroom) {
 		config.checkBindHost();
 		OwnCertificate.check(config);
@@ -136,7 +136,7 @@ final class RunningMember implements Supervised<RaftNode> {
 		PartitionLeaderClient backupCalls = new PartitionLeaderClient(context, this.levels);
 		this.backups = new Backups(config, engines, backupCalls);
 		this.transfers = new LeadershipTransfers(context);
-		this.services = new PortServices(engines.stream().map(ReplicaEngine::acceptor).toList(),
+		this.services = new PortServices(engines.stream().map(Engine::acceptor).toList(),
 				new NodeService(new PeerRequestHandler(context, this.membership, this.levels, backupCalls)), filter);
 
 		// What watches over its servers.
@@ -184,7 +184,7 @@ final class RunningMember implements Supervised<RaftNode> {
 		this.threadDeaths.subscribe(poller::wake);
 		this.peers.news().subscribe(poller::wake);
 		this.membership.changes().subscribe(poller::wake);
-		for (ReplicaEngine engine : this.engines) {
+		for (Engine engine : this.engines) {
 			engine.events().changes().subscribe(poller::wake);
 			// Writes can use up the headroom within a second.
 			engine.events().writes().subscribe(poller::stayAwake);
@@ -237,7 +237,7 @@ final class RunningMember implements Supervised<RaftNode> {
 
 	@Override
 	public void detach() {
-		this.engines.forEach(ReplicaEngine::stop);
+		this.engines.forEach(Engine::stop);
 		this.view.setServer(null);
 	}
 

@@ -26,9 +26,10 @@ import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.DivisionProgress;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.ratis.ReplicaEngine;
+import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Poller;
+import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,7 +59,7 @@ final class StallMonitor implements AutoCloseable {
 
 	private final BiConsumer<Consensus, String> failed;
 
-	private final List<ReplicaEngine> engines;
+	private final List<Engine> engines;
 
 	private final long unit;
 
@@ -85,8 +86,7 @@ final class StallMonitor implements AutoCloseable {
 	 * Creates a monitor that is not started.
 	 * @param failed takes a server that must be replaced, and the reason
 	 */
-	StallMonitor(ServerConfig config, MemberView view, List<ReplicaEngine> engines,
-			BiConsumer<Consensus, String> failed) {
+	StallMonitor(ServerConfig config, MemberView view, List<Engine> engines, BiConsumer<Consensus, String> failed) {
 		this.self = config.self().id();
 		this.view = view;
 		this.engines = engines;
@@ -104,7 +104,7 @@ final class StallMonitor implements AutoCloseable {
 	void start() {
 		this.lastCheck = this.scheduler.nanoTime();
 		Poller poller = new Poller(this.loop, this.scheduler::nanoTime, this.interval, this.unit, this::check);
-		for (ReplicaEngine engine : this.engines) {
+		for (Engine engine : this.engines) {
 			engine.events().changes().subscribe(poller::stayAwake);
 			engine.events().writes().subscribe(poller::stayAwake);
 		}
@@ -126,7 +126,7 @@ final class StallMonitor implements AutoCloseable {
 		Consensus server = this.view.server();
 		try {
 			resetIfReplaced(server);
-			report((server != null) ? check(server, elapsed) : null);
+			this.view.stall().replace((server != null) ? check(server, elapsed) : null);
 		}
 		catch (RuntimeException ex) {
 			// The server is being closed, and the next check sees its successor.
@@ -147,7 +147,7 @@ final class StallMonitor implements AutoCloseable {
 	}
 
 	private @Nullable String check(Consensus server, long elapsed) {
-		String problem = null;
+		Problems problems = new Problems();
 		boolean pending = false;
 		for (int partition = 0; partition < this.detectors.size(); partition++) {
 			DivisionProgress progress = server.progress(partition);
@@ -160,11 +160,11 @@ final class StallMonitor implements AutoCloseable {
 				String text = (this.detectors.size() > 1) ? "Partition " + partition + ": " + stall.problem()
 						: stall.problem();
 				remedy(server, partition, stall, text);
-				problem = (problem != null) ? problem : text;
+				problems.add(text);
 			}
 		}
 		this.idle = !pending;
-		return problem;
+		return problems.text();
 	}
 
 	// An election may follow. Heartbeats come at least twice in a unit.
@@ -193,17 +193,6 @@ final class StallMonitor implements AutoCloseable {
 					return null;
 				});
 			}
-		}
-	}
-
-	private void report(@Nullable String problem) {
-		String before = this.view.stall();
-		this.view.setStall(problem);
-		if (problem != null && !problem.equals(before)) {
-			logger.warn("Node '{}': {}", this.self, problem);
-		}
-		else if (problem == null && before != null) {
-			logger.info("Node '{}': resolved: {}", this.self, before);
 		}
 	}
 

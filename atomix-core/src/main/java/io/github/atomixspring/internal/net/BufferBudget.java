@@ -28,6 +28,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.github.atomixspring.internal.runtime.DaemonThreads;
+
 /**
  * A memory limit that connections share. Each connection has a few small buffers of its
  * own, and an {@link Account} for everything beyond them.
@@ -78,7 +80,8 @@ public final class BufferBudget {
 
 	private final Direction receiving = new Direction();
 
-	private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, BufferBudget::newThread);
+	private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1,
+			DaemonThreads.named("atomix-buffers"));
 
 	private final long limit;
 
@@ -98,12 +101,6 @@ public final class BufferBudget {
 		this.stallNanos = stall.toNanos();
 		this.thread.setKeepAliveTime(1, TimeUnit.SECONDS);
 		this.thread.allowCoreThreadTimeOut(true);
-	}
-
-	private static Thread newThread(Runnable task) {
-		Thread thread = new Thread(null, task, "atomix-buffers", 0, false);
-		thread.setDaemon(true);
-		return thread;
 	}
 
 	/**

@@ -34,6 +34,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
 import org.jspecify.annotations.Nullable;
 
@@ -94,8 +95,7 @@ public final class Connection implements FrameSink, Backlog {
 	private volatile long lastSentAt = System.nanoTime();
 
 	private Connection(String name, Consumer<Connection> body) {
-		this.thread = new Thread(null, () -> body.accept(this), name, 0, false);
-		this.thread.setDaemon(true);
+		this.thread = DaemonThreads.named(name).newThread(() -> body.accept(this));
 	}
 
 	/**

@@ -20,13 +20,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.internal.consensus.AbstractEngine;
 import io.github.atomixspring.internal.consensus.EngineContext;
 import io.github.atomixspring.internal.consensus.EngineStatus;
 import io.github.atomixspring.internal.consensus.FailureListener;
 import io.github.atomixspring.internal.consensus.LeadershipCheck;
 import io.github.atomixspring.internal.consensus.LogDurability;
 import io.github.atomixspring.internal.consensus.PartitionLevels;
+import io.github.atomixspring.internal.consensus.ServingEngine;
 import io.github.atomixspring.internal.gateway.DivisionListener;
 import io.github.atomixspring.internal.gateway.PartitionBackups;
 import io.github.atomixspring.internal.gateway.RaftLogAccess;
@@ -36,6 +36,7 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.ratis.log.SnapshotStore;
 import io.github.atomixspring.internal.ratis.log.StateHandoff;
 import io.github.atomixspring.internal.ratis.patch.ApplyThread;
+import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.SnapshotCounts;
 import io.github.atomixspring.metrics.ReplicaStatistics;
@@ -45,9 +46,10 @@ import org.apache.ratis.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine of a partition on Ratis.
+ * The state machine and the gateway of one partition on Ratis. An engine outlives the
+ * Raft servers of its member.
  */
-public class Engine extends AbstractEngine implements ReplicaEngine {
+public class Engine extends ServingEngine {
 
 	private final LogDurability durability;
 
@@ -83,12 +85,14 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 		this.backups = new PartitionBackups(this, gateway());
 	}
 
-	@Override
+	/**
+	 * Creates the state machine of a division that is about to start. The previous one is
+	 * closed by then.
+	 * @param failures told when the division cannot go on
+	 */
 	public StateMachine newStateMachine(FailureListener failures, Headroom headroom) {
 		RatisStateMachine created = create(new SnapshotStore(node(), headroom, this.snapshotCounts), gateway(),
 				failures, knownLevel());
-		created.use(this.handoff);
-		created.reportTo(events());
 		this.headroom = headroom;
 		this.stateMachine = created;
 		return created;
@@ -98,10 +102,13 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	 * Creates the state machine. Tests override this to delay its steps.
 	 */
 	RatisStateMachine create(SnapshotStore snapshots, DivisionListener listener, FailureListener failures, int level) {
-		return new RatisStateMachine(snapshots, listener, failures, level, this.durability);
+		return new RatisStateMachine(snapshots, listener, failures, level, this.durability, this.handoff, events());
 	}
 
-	@Override
+	/**
+	 * Serves a division that has started. The state machine reports its leadership.
+	 * @param check confirms for reads that the division leads
+	 */
 	public void serve(RaftServer.Division division, String newClusterId, LeadershipCheck check) {
 		RatisStateMachine served = (RatisStateMachine) division.getStateMachine();
 		served.started();
@@ -111,7 +118,9 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 		resumeServing();
 	}
 
-	@Override
+	/**
+	 * Returns what keeps the state in memory from one division to the next.
+	 */
 	public StateHandoff handoff() {
 		return this.handoff;
 	}
@@ -124,7 +133,9 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 		gateway().notLeading();
 	}
 
-	@Override
+	/**
+	 * Stops serving permanently, and ends the threads of the gateway.
+	 */
 	public void close() {
 		stop();
 		gateway().close();
@@ -140,7 +151,10 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 		};
 	}
 
-	@Override
+	/**
+	 * Makes every member compute the digest of its state at one index.
+	 * @return the index; fails if this member does not lead
+	 */
 	public CompletableFuture<Long> verify() {
 		return scheduler().orTimeout(gateway().verify(), TimeUnit.SECONDS.toNanos(5));
 	}
@@ -157,24 +171,24 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 		return (current != null) ? current.keyMigrationVersion() : 0;
 	}
 
-	@Override
+	/**
+	 * Takes a snapshot of the present state of this member.
+	 * @return its index, once it is durable; fails if it cannot be written
+	 */
 	public CompletableFuture<Long> takeSnapshot() {
 		RatisStateMachine current = this.stateMachine;
 		return (current != null && this.log != null) ? current.snapshotNow()
 				: CompletableFuture.failedFuture(new UnavailableException("This member is not running", null));
 	}
 
-	@Override
 	public PartitionLevels levels() {
 		return this.levels;
 	}
 
-	@Override
 	public PartitionBackups backups() {
 		return this.backups;
 	}
 
-	@Override
 	public EngineStatus status() {
 		RatisStateMachine current = this.stateMachine;
 		return (current != null)
@@ -183,14 +197,12 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	}
 
 	private @Nullable String problem(RatisStateMachine current) {
-		String problem = current.problem();
 		DivisionLog served = this.log;
-		return (problem == null && served != null) ? served.replicationProblem() : problem;
+		return Problems.join(current.problem(), (served != null) ? served.replicationProblem() : null);
 	}
 
-	@Override
 	public ReplicaStatistics statistics() {
-		return new ReplicaStatistics(gateway().statistics(), this.snapshotCounts.statistics(), gateway().sessions());
+		return new ReplicaStatistics(gateway().statistics(), this.snapshotCounts.statistics(), sessions());
 	}
 
 	@Override

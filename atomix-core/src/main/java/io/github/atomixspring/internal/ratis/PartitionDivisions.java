@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PartitionDivisions implements RaftNode.Divisions {
 
-	private final List<ReplicaEngine> engines;
+	private final List<Engine> engines;
 
 	private final StorageDirectory storage;
 
@@ -47,7 +47,7 @@ public final class PartitionDivisions implements RaftNode.Divisions {
 	 * Creates the mapping for a server that is about to start.
 	 * @param failures told when a division of that server cannot go on
 	 */
-	public PartitionDivisions(List<ReplicaEngine> engines, StorageDirectory storage, Headroom headroom,
+	public PartitionDivisions(List<Engine> engines, StorageDirectory storage, Headroom headroom,
 			FailureListener failures) {
 		this.engines = engines;
 		this.storage = storage;

@@ -45,6 +45,7 @@ import io.github.atomixspring.internal.ratis.log.TermWatermark;
 import io.github.atomixspring.internal.ratis.patch.ApplyThread;
 import io.github.atomixspring.internal.ratis.replication.FeatureLevelSource;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
+import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -104,9 +105,12 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 
 	private volatile @Nullable DivisionFiles files;
 
-	private volatile StateHandoff handoff = new StateHandoff();
+	/**
+	 * May provide the initial state, and may receive the state when the division closes.
+	 */
+	private final StateHandoff handoff;
 
-	private volatile DivisionEvents events = new DivisionEvents(System::nanoTime);
+	private final DivisionEvents events;
 
 	private volatile @Nullable String fileProblem;
 
@@ -135,7 +139,9 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 	private boolean closed;
 
 	RatisStateMachine(SnapshotStore snapshots, DivisionListener listener, FailureListener failures, int known,
-			LogDurability durability) {
+			LogDurability durability, StateHandoff handoff, DivisionEvents events) {
+		this.handoff = handoff;
+		this.events = events;
 		this.durability = durability;
 		this.known = known;
 		this.state = new ReplicatedState(known);
@@ -145,18 +151,6 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 		this.failures = failures;
 		getLifeCycle().startAndTransition(() -> {
 		});
-	}
-
-	/**
-	 * Sets the handoff of the partition, which may provide the initial state, and may
-	 * receive the state when the division closes.
-	 */
-	void use(StateHandoff newHandoff) {
-		this.handoff = newHandoff;
-	}
-
-	void reportTo(DivisionEvents newEvents) {
-		this.events = newEvents;
 	}
 
 	@Override
@@ -517,11 +511,10 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 	}
 
 	/**
-	 * Returns the problem with the files or the snapshots, or null.
+	 * Returns the problems with the files and the snapshots, or null.
 	 */
 	@Nullable String problem() {
-		String problem = this.fileProblem;
-		return (problem != null) ? problem : this.snapshots.problem();
+		return Problems.join(this.fileProblem, this.snapshots.problem());
 	}
 
 	@Override

@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.net.tls.KeyRole;
 import io.github.atomixspring.internal.net.tls.NodeKey;
 import io.github.atomixspring.internal.net.tls.UntrustedKeyException;
 import io.github.atomixspring.internal.runtime.AsyncStore;
+import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistrySetupException;
@@ -123,17 +124,18 @@ public final class AutomaticTls implements KeyDirectory {
 	}
 
 	/**
-	 * Adds the problem with the keys, if there is one, to a status that has no other.
+	 * Adds the problem with the keys to a status, unless it only repeats the error of the
+	 * registry.
 	 */
 	public RegistryStatus addProblem(RegistryStatus status) {
 		PublishedKeys current = this.keys;
 		String problem = (current != null) ? current.problem() : null;
-		if (problem == null || status.problem() != null) {
+		if (problem == null || (status.problem() != null && problem.startsWith(status.problem()))) {
 			return status;
 		}
-		return new RegistryStatus(status.registry(), problem, status.epoch(), status.history(), status.lossy(),
-				status.voters(), status.spares(), status.voter(), status.lease(), status.paused(), status.calls(),
-				status.failures());
+		return new RegistryStatus(status.registry(), Problems.join(status.problem(), problem), status.epoch(),
+				status.history(), status.lossy(), status.voters(), status.spares(), status.voter(), status.lease(),
+				status.paused(), status.calls(), status.failures());
 	}
 
 	@Override

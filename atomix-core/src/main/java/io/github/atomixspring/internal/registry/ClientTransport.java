@@ -133,7 +133,7 @@ public final class ClientTransport implements Dialer {
 	}
 
 	/**
-	 * Adds the problem with the keys, if there is one, to a status that has no other.
+	 * Adds the problem with the keys, if there is one, to a status.
 	 */
 	public RegistryStatus addProblem(RegistryStatus status) {
 		Automatic current = this.automatic;

@@ -118,7 +118,7 @@ final class GracefulShutdown {
 		if (this.context.store().isReady() && persistence.isChecked() && persistence.isComplete()) {
 			ClusterRecord empty = Objects.requireNonNull(view.record()).settled(List.of());
 			// The sessions of clients believe in their locks until the lease has ended.
-			if (this.context.engine().statistics().sessions() > 0) {
+			if (this.context.engine().sessions() > 0) {
 				this.context.lease().write(view, empty);
 			}
 			else {

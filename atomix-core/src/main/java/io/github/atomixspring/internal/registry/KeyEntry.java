@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.internal.archive.StoreFailures;
 import io.github.atomixspring.internal.net.tls.KeyRole;
 import io.github.atomixspring.internal.runtime.AsyncPoller;
+import io.github.atomixspring.internal.runtime.Problem;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.StoreCalls;
 import io.github.atomixspring.primitive.AtomixException;
@@ -77,7 +78,7 @@ final class KeyEntry {
 
 	private final AsyncPoller exchanges;
 
-	private volatile @Nullable String problem;
+	private final Problem problem;
 
 	private volatile boolean ready;
 
@@ -87,6 +88,8 @@ final class KeyEntry {
 		this.role = role;
 		this.owner = owner;
 		this.scheduler = scheduler;
+		this.problem = new Problem(logger, (text) -> "Node '" + owner.node() + "': " + text,
+				(last) -> "Node '" + owner.node() + "' can use the " + role.label() + " keys in its registry again");
 		this.exchanges = new AsyncPoller(scheduler, scheduler::execute, MIN_INTERVAL, this::step);
 	}
 
@@ -118,7 +121,7 @@ final class KeyEntry {
 	 * Returns why the last exchange has failed, or null if it has not.
 	 */
 	@Nullable String problem() {
-		return this.problem;
+		return this.problem.text();
 	}
 
 	/**
@@ -177,10 +180,7 @@ final class KeyEntry {
 	}
 
 	private long succeeded() {
-		if (this.problem != null) {
-			logger.info("Node '{}' can use the {} keys in its registry again", this.owner.node(), this.role.label());
-		}
-		this.problem = null;
+		this.problem.resolve();
 		this.ready = true;
 		this.started.complete(null);
 		return POLL_INTERVAL;
@@ -190,13 +190,11 @@ final class KeyEntry {
 		RegistrySetupException setup = (failure instanceof RegistrySetupException found)
 				? new RegistrySetupException(found.problem() + consequence(), found.action() + alternatives(), found)
 				: null;
-		String text = (setup != null) ? setup.getMessage()
+		String text = (setup != null) ? String.valueOf(setup.getMessage())
 				: StoreFailures.describe(failure) + consequence() + alternatives();
-		if (this.problem == null) {
-			logger.warn("Node '{}': {}", this.owner.node(), text);
+		if (this.problem.raise(text)) {
 			logger.debug("The exchange of keys has failed", failure);
 		}
-		this.problem = text;
 		if (setup != null) {
 			this.started.completeExceptionally(setup);
 			return SETUP_RETRY_DELAY;

@@ -28,6 +28,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.archive.StoreFailures;
 import io.github.atomixspring.internal.runtime.AsyncStore;
+import io.github.atomixspring.internal.runtime.Problem;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.StoreCalls;
 import io.github.atomixspring.primitive.AtomixException;
@@ -37,7 +38,6 @@ import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Calls a registry, and tracks whether it works. A registry that is read-only, locked or
@@ -52,11 +52,9 @@ final class RegistryCalls implements AutoCloseable {
 
 	private final StoreCalls<ClusterRegistry> registry;
 
-	private final String node;
-
 	private final Scheduler scheduler;
 
-	private volatile @Nullable String problem;
+	private final Problem problem;
 
 	private volatile @Nullable String writeProblem;
 
@@ -69,13 +67,13 @@ final class RegistryCalls implements AutoCloseable {
 	 */
 	private final AtomicReference<@Nullable Long> silentSince = new AtomicReference<>();
 
-	private volatile boolean quiet;
-
 	private volatile boolean closed;
 
 	RegistryCalls(AsyncStore<ClusterRegistry> registry, String node, Scheduler scheduler) {
 		this.registry = new StoreCalls<>(registry, TIMEOUT_SECONDS, scheduler);
-		this.node = node;
+		this.problem = new Problem(logger,
+				(text) -> "Node '" + node + "' cannot use its registry (" + registry + "): " + text,
+				(last) -> "Node '" + node + "' reaches its registry again");
 		this.scheduler = scheduler;
 	}
 
@@ -125,37 +123,34 @@ final class RegistryCalls implements AutoCloseable {
 		if (writable) {
 			this.writeProblem = null;
 		}
-		if (this.writeProblem == null) {
+		String unwritable = this.writeProblem;
+		if (unwritable != null) {
+			this.problem.raise(unwritable);
+		}
+		else {
 			this.silentSince.set(null);
+			this.problem.resolve();
 		}
-		boolean recovered = this.problem != null && this.writeProblem == null;
-		this.problem = this.writeProblem;
 		this.lastCallFailed = false;
-		if (recovered && !this.quiet) {
-			logger.info("Node '{}' reaches its registry again", this.node);
-		}
 	}
 
 	private void failed(Throwable failure, boolean write) {
 		String text = StoreFailures.describe(failure);
-		if (this.problem == null) {
-			logger.atLevel((this.quiet) ? Level.DEBUG : Level.WARN)
-				.log("Node '{}' cannot use its registry ({}): {}", this.node, this.registry, text);
-			logger.debug("The call of the registry has failed", failure);
-		}
 		this.failedAt = this.scheduler.nanoTime();
 		this.lastCallFailed = true;
 		if (write) {
 			this.writeProblem = text;
 		}
-		this.problem = text;
+		if (this.problem.raise(text)) {
+			logger.debug("The call of the registry has failed", failure);
+		}
 	}
 
 	/**
 	 * Sets whether failures are left to the caller to report.
 	 */
 	void setQuiet(boolean quiet) {
-		this.quiet = quiet;
+		this.problem.setQuiet(quiet);
 	}
 
 	/**
@@ -189,12 +184,12 @@ final class RegistryCalls implements AutoCloseable {
 	 * succeeded, or null
 	 */
 	@Nullable String problem() {
-		return this.problem;
+		return this.problem.text();
 	}
 
 	RegistryStatus status(@Nullable ClusterRecord record, @Nullable ArchiveMark mark, List<String> spares,
 			boolean voter, Duration lease, boolean paused, @Nullable String problemOfLeader) {
-		String own = this.problem;
+		String own = problem();
 		ClusterRecord.Epoch epoch = (record != null) ? record.epoch() : new ClusterRecord.Epoch(0, "", 0, false);
 		List<Member> voters = (record != null) ? record.members() : List.of();
 		return new RegistryStatus(this.registry.toString(), (own != null) ? own : problemOfLeader, epoch.number(),

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.runtime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,17 @@ public final class Problems {
 	private static final String SEPARATOR = ". Also: ";
 
 	private final List<String> texts = new ArrayList<>();
+
+	/**
+	 * Returns several problems as one text.
+	 * @param texts the problems, of which null stands for none
+	 * @return the text, or null if there is no problem
+	 */
+	public static @Nullable String join(@Nullable String... texts) {
+		Problems problems = new Problems();
+		Stream.of(texts).forEach(problems::add);
+		return problems.text();
+	}
 
 	/**
 	 * Adds the problems in a text, except those that an earlier one already mentions.

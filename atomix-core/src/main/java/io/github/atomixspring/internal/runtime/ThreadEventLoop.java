@@ -52,8 +52,7 @@ final class ThreadEventLoop implements EventLoop {
 
 	private Thread newThread(Runnable worker) {
 		// The thread that happens to start it may carry the context of a request.
-		Thread created = new Thread(null, worker, this.name, 0, false);
-		created.setDaemon(true);
+		Thread created = DaemonThreads.named(this.name).newThread(worker);
 		this.thread = created;
 		return created;
 	}

@@ -22,6 +22,7 @@ import io.github.atomixspring.cluster.MemoryStatus;
 import io.github.atomixspring.cluster.StorageStatus;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.MemberConfig;
+import io.github.atomixspring.internal.runtime.Problems;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,12 +84,11 @@ public final class Headroom implements FreeSpace {
 	}
 
 	/**
-	 * Returns the shortage of this member, or else that of the other members, or null.
+	 * Returns the shortages of this member and of the other members, or null.
 	 */
 	public @Nullable String problem() {
-		String shortage = shortage();
 		Admission known = this.others;
-		return (shortage == null && known.isRestricted()) ? known.reason() : shortage;
+		return Problems.join(shortage(), (known.isRestricted()) ? known.reason() : null);
 	}
 
 	public StorageStatus storage() {

@@ -36,7 +36,7 @@ import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Sequenced;
-import io.github.atomixspring.internal.ratis.ReplicaEngine;
+import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
@@ -50,6 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests of {@link Backups} that are brought back into several partitions, one of which
@@ -79,8 +80,8 @@ class BackupsTests {
 		ServerConfig config = TestConfig.of("test", "n1", List.of(new Member("n1", "127.0.0.1", 1)), this.directory)
 			.withPartitions(PARTITIONS)
 			.build();
-		List<ReplicaEngine> engines = IntStream.range(0, PARTITIONS)
-			.<ReplicaEngine>mapToObj((partition) -> new CountingEngine())
+		List<Engine> engines = IntStream.range(0, PARTITIONS)
+			.<Engine>mapToObj((partition) -> mock(Engine.class))
 			.toList();
 		this.backups = new Backups(config, engines, this.leaders);
 	}

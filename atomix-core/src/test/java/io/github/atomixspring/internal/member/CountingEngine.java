@@ -24,19 +24,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.StateDigest;
-import io.github.atomixspring.internal.consensus.DivisionEvents;
+import io.github.atomixspring.internal.consensus.EngineContext;
 import io.github.atomixspring.internal.consensus.EngineStatus;
 import io.github.atomixspring.internal.consensus.FailureListener;
 import io.github.atomixspring.internal.consensus.LeadershipCheck;
-import io.github.atomixspring.internal.consensus.PartitionLevels;
-import io.github.atomixspring.internal.gateway.ArchiveGate;
-import io.github.atomixspring.internal.gateway.PartitionBackups;
-import io.github.atomixspring.internal.net.session.LinkAcceptor;
-import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.ratis.ReplicaEngine;
+import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.storage.Headroom;
-import io.github.atomixspring.metrics.ReplicaStatistics;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -56,9 +50,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An engine whose state is the list of all applied texts.
  */
-final class CountingEngine implements ReplicaEngine {
-
-	private final DivisionEvents events = new DivisionEvents(System::nanoTime);
+final class CountingEngine extends Engine {
 
 	private final ClientId clientId = ClientId.randomId();
 
@@ -84,6 +76,10 @@ final class CountingEngine implements ReplicaEngine {
 	volatile Runnable beforeForce = () -> {
 	};
 
+	CountingEngine(EngineContext context) {
+		super(context);
+	}
+
 	@Override
 	public StateMachine newStateMachine(FailureListener failures, Headroom headroom) {
 		this.permits.acquireUninterruptibly();
@@ -103,55 +99,8 @@ final class CountingEngine implements ReplicaEngine {
 	}
 
 	@Override
-	public String clusterId() {
-		return "";
-	}
-
-	@Override
 	public void stop() {
 		this.division = null;
-	}
-
-	@Override
-	public LinkAcceptor acceptor() {
-		return (handler) -> {
-			throw new UnsupportedOperationException();
-		};
-	}
-
-	@Override
-	public ArchiveGate archiveGate() {
-		throw new UnsupportedOperationException();
-	}
-
-	@Override
-	public long lastNumber() {
-		throw new UnsupportedOperationException();
-	}
-
-	@Override
-	public boolean isLeading() {
-		return false;
-	}
-
-	@Override
-	public @Nullable String remoteLeader() {
-		return null;
-	}
-
-	@Override
-	public LocalReader localReader() {
-		throw new UnsupportedOperationException();
-	}
-
-	@Override
-	public PartitionLevels levels() {
-		throw new UnsupportedOperationException();
-	}
-
-	@Override
-	public PartitionBackups backups() {
-		throw new UnsupportedOperationException();
 	}
 
 	@Override
@@ -160,39 +109,8 @@ final class CountingEngine implements ReplicaEngine {
 	}
 
 	@Override
-	public ReplicaStatistics statistics() {
-		return new ReplicaStatistics(ReplicaStatistics.GatewayStatistics.NONE,
-				ReplicaStatistics.SnapshotStatistics.NONE, 0);
-	}
-
-	@Override
-	public DivisionEvents events() {
-		return this.events;
-	}
-
-	@Override
-	public int knownLevel() {
-		return FeatureLevel.LATEST;
-	}
-
-	@Override
 	public int level() {
 		return FeatureLevel.LATEST;
-	}
-
-	@Override
-	public CompletableFuture<Long> takeSnapshot() {
-		return CompletableFuture.failedFuture(new UnsupportedOperationException());
-	}
-
-	@Override
-	public CompletableFuture<Long> verify() {
-		return CompletableFuture.failedFuture(new UnsupportedOperationException());
-	}
-
-	@Override
-	public void close() {
-		stop();
 	}
 
 	int builds() {

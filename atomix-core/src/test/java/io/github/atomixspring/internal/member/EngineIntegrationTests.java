@@ -95,7 +95,7 @@ class EngineIntegrationTests {
 
 	private static SessionClient session(TestCluster cluster, String id) {
 		RaftMember member = cluster.member(id);
-		return new SessionClient(config(id), member.connector(), member.localReader());
+		return new SessionClient(config(id), member.connector(0), member.localReader(0));
 	}
 
 	private static CompletableFuture<Long> add(SessionClient session, long delta) {

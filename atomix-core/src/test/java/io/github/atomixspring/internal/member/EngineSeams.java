@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.internal.consensus.EngineContext;
+import io.github.atomixspring.internal.consensus.LeadershipCheck;
 import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.net.session.LinkAcceptor;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
@@ -61,8 +62,16 @@ public final class EngineSeams {
 	 * @param links decorates the gateway of each member
 	 */
 	public static TestCluster.Factory withLinks(UnaryOperator<LinkAcceptor> links) {
-		return (config, filter) -> new RaftMember(config,
-				(context) -> new DecoratedEngine(atBaseLevel(context), links, null), filter);
+		return (config, filter) -> new RaftMember(config, (context) -> new Engine(atBaseLevel(context)) {
+
+			private final LinkAcceptor acceptor = links.apply(super.acceptor());
+
+			@Override
+			public LinkAcceptor acceptor() {
+				return this.acceptor;
+			}
+
+		}, filter);
 	}
 
 	/**
@@ -100,8 +109,14 @@ public final class EngineSeams {
 	 */
 	public static TestCluster.Factory withLeadershipCheck(
 			Function<RaftServer.Division, CompletableFuture<Void>> check) {
-		return (config, filter) -> new RaftMember(config,
-				(context) -> new DecoratedEngine(atBaseLevel(context), UnaryOperator.identity(), check), filter);
+		return (config, filter) -> new RaftMember(config, (context) -> new Engine(atBaseLevel(context)) {
+
+			@Override
+			public void serve(RaftServer.Division division, String clusterId, LeadershipCheck original) {
+				super.serve(division, clusterId, () -> check.apply(division));
+			}
+
+		}, filter);
 	}
 
 	/**
@@ -110,14 +125,14 @@ public final class EngineSeams {
 	 * @return the index of the state
 	 */
 	public static CompletableFuture<Long> verify(RaftMember leader) {
-		return leader.engine().verify();
+		return leader.engine(0).verify();
 	}
 
 	/**
 	 * Returns the gateway of a member.
 	 */
 	public static LinkAcceptor gateway(RaftMember member) {
-		return member.engine().acceptor();
+		return member.engine(0).acceptor();
 	}
 
 	/**
@@ -231,9 +246,9 @@ public final class EngineSeams {
 	}
 
 	// The cluster of such engines begins at the base feature level.
-	private static Engine atBaseLevel(EngineContext context) {
-		return new Engine(new EngineContext(context.config(), context.durability(), context.lease(),
-				() -> CompletableFuture.completedFuture(FeatureLevel.BASE)));
+	private static EngineContext atBaseLevel(EngineContext context) {
+		return new EngineContext(context.config(), context.durability(), context.lease(),
+				() -> CompletableFuture.completedFuture(FeatureLevel.BASE));
 	}
 
 }

@@ -84,7 +84,7 @@ class FailedStartIntegrationTests {
 	@Test
 	void aHostOfAnotherMachineIsNamed() {
 		ServerConfig config = TestConfig.from(this.cluster.config("n1")).withBindHost("192.0.2.1", true).build();
-		RaftMember member = new RaftMember(config, (context) -> new CountingEngine(), null);
+		RaftMember member = new RaftMember(config, CountingEngine::new, null);
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(member::start)
 			.withMessageContaining("192.0.2.1")
 			.withMessageContaining("not an address of this machine");
@@ -96,7 +96,7 @@ class FailedStartIntegrationTests {
 		form();
 		this.cluster.start("n1");
 		this.cluster.awaitLeader();
-		RaftMember second = new RaftMember(this.cluster.config("n1"), (context) -> new CountingEngine(), null);
+		RaftMember second = new RaftMember(this.cluster.config("n1"), CountingEngine::new, null);
 		assertThatExceptionOfType(StorageLockedException.class).isThrownBy(second::start);
 		assertThat(second.status().state()).isEqualTo(NodeState.STOPPED);
 		ClusterFormationIntegrationTests.submit(this.cluster, "n1", "b");

@@ -111,11 +111,12 @@ class FeatureLevelUpgraderIntegrationTests {
 		// It may still be starting.
 		Awaitility.await()
 			.atMost(TIMEOUT)
-			.untilAsserted(() -> assertThat(failure(leader.addMember(this.members.get(3).asListener(), SOON)))
+			.untilAsserted(() -> assertThat(
+					failure(leader.changeMembers(MemberChange.add(this.members.get(3).asListener()), SOON)))
 				.isInstanceOf(UnavailableException.class)
 				.hasMessageContainingAll("'n3'", "level 1"));
 		stop("n4");
-		assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine().level()).isEqualTo(1));
+		assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine(0).level()).isEqualTo(1));
 		assertThat(format("n1")).isEqualTo(1);
 		assertSameDigests();
 		// One that is not there may be old as well.
@@ -126,12 +127,12 @@ class FeatureLevelUpgraderIntegrationTests {
 		leader().restore(backup, false).join();
 		assertThat(this.nodes.keySet()).allSatisfy((id) -> assertThat(format(id)).isEqualTo(3));
 		assertSameDigests();
-		assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine().level()).isEqualTo(2));
+		assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine(0).level()).isEqualTo(2));
 		// A level outlives what was in memory.
 		stop("n1");
 		start("n1", NEWER);
 		awaitMember("n1");
-		Awaitility.await().atMost(TIMEOUT).until(() -> this.nodes.get("n1").engine().level() == 2);
+		Awaitility.await().atMost(TIMEOUT).until(() -> this.nodes.get("n1").engine(0).level() == 2);
 	}
 
 	@Test
@@ -160,11 +161,11 @@ class FeatureLevelUpgraderIntegrationTests {
 		start("n4", FeatureLevel.BASE);
 		Awaitility.await()
 			.atMost(TIMEOUT)
-			.until(() -> failure(leader.addMember(added, SOON)).getMessage(),
+			.until(() -> failure(leader.changeMembers(MemberChange.add(added), SOON)).getMessage(),
 					(text) -> text.contains("'n4'") && text.contains("level 1, not 2"));
 		stop("n4");
 		start("n4", NEWER);
-		leader.addMember(added, TIMEOUT).join();
+		leader.changeMembers(MemberChange.add(added), TIMEOUT).join();
 		awaitMember("n4");
 		assertThat(format("n4")).as("marked before it was taken in").isEqualTo(3);
 		assertSameDigests();
@@ -181,11 +182,11 @@ class FeatureLevelUpgraderIntegrationTests {
 		Awaitility.await().atMost(TIMEOUT).until(() -> !leader.levels().exclusively(() -> raise).isDone());
 		Awaitility.await()
 			.atMost(TIMEOUT)
-			.untilAsserted(
-					() -> assertThat(failure(leader.addMember(added, SOON))).hasMessageContaining("another change"));
+			.untilAsserted(() -> assertThat(failure(leader.changeMembers(MemberChange.add(added), SOON)))
+				.hasMessageContaining("another change"));
 		assertThat(format("n4")).as("marked for a level that may be outdated when it is added").isEqualTo(1);
 		raise.complete(null);
-		leader.addMember(added, TIMEOUT).join();
+		leader.changeMembers(MemberChange.add(added), TIMEOUT).join();
 		assertThat(format("n4")).isEqualTo(3);
 	}
 
@@ -235,7 +236,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		levels.check();
 		Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> {
 			levels.check();
-			assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine().level()).isEqualTo(2));
+			assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine(0).level()).isEqualTo(2));
 		});
 	}
 
@@ -253,7 +254,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		awaitMember("n3");
 		RaftMember leader = leader();
 		leader.levels().require(0, FeatureLevel.RESTORE).join();
-		Awaitility.await().atMost(TIMEOUT).until(() -> node("n3").engine().level() == 2);
+		Awaitility.await().atMost(TIMEOUT).until(() -> node("n3").engine(0).level() == 2);
 	}
 
 	private void assertSameDigests() {

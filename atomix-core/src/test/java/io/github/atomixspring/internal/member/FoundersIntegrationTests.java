@@ -50,8 +50,8 @@ class FoundersIntegrationTests {
 				FeatureLevel.LATEST); RaftMember older = create(patient, FeatureLevel.KEY_MIGRATION)) {
 			TestMembers.start(newer);
 			TestMembers.start(older);
-			Awaitility.await().until(() -> newer.engine().lastNumber() > 0);
-			assertThat(newer.engine().level()).isEqualTo(FeatureLevel.KEY_MIGRATION);
+			Awaitility.await().until(() -> newer.engine(0).lastNumber() > 0);
+			assertThat(newer.engine(0).level()).isEqualTo(FeatureLevel.KEY_MIGRATION);
 			TestCluster.atOnce(List.of(newer, older), RaftMember::terminate);
 		}
 	}

@@ -30,7 +30,6 @@ import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.ratis.Engine;
-import io.github.atomixspring.internal.ratis.ReplicaEngine;
 import io.github.atomixspring.internal.ratis.TestEngines;
 import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
@@ -54,8 +53,8 @@ class LevelOfOneMemberIntegrationTests {
 	@Test
 	void allPartitionsOfANewClusterBeginAtTheLatestLevel() {
 		ServerConfig config = TestConfig.from(config()).withPartitions(4).build();
-		List<ReplicaEngine> engines = new ArrayList<>();
-		Function<EngineContext, ReplicaEngine> factory = (context) -> {
+		List<Engine> engines = new ArrayList<>();
+		Function<EngineContext, Engine> factory = (context) -> {
 			Engine engine = new Engine(context);
 			engines.add(engine);
 			return engine;
@@ -63,7 +62,7 @@ class LevelOfOneMemberIntegrationTests {
 		try (RaftMember member = new RaftMember(config, factory, null)) {
 			TestMembers.start(member);
 			Awaitility.await().until(() -> engines.stream().allMatch((engine) -> engine.lastNumber() > 0));
-			assertThat(engines).extracting(ReplicaEngine::level).containsOnly(FeatureLevel.LATEST);
+			assertThat(engines).extracting(Engine::level).containsOnly(FeatureLevel.LATEST);
 		}
 	}
 
@@ -81,11 +80,11 @@ class LevelOfOneMemberIntegrationTests {
 			Awaitility.await()
 				.untilAsserted(() -> assertThatThrownBy(member.levels().require(0, FeatureLevel.KEY_MIGRATION)::join)
 					.hasMessageContaining("the client 'reports' runs a release"));
-			assertThat(member.engine().level()).isEqualTo(FeatureLevel.RESTORE);
+			assertThat(member.engine(0).level()).isEqualTo(FeatureLevel.RESTORE);
 			client.leave();
 			Awaitility.await().until(() -> {
 				member.levels().check();
-				return member.engine().level() >= FeatureLevel.KEY_MIGRATION;
+				return member.engine(0).level() >= FeatureLevel.KEY_MIGRATION;
 			});
 		}
 	}
@@ -109,7 +108,7 @@ class LevelOfOneMemberIntegrationTests {
 		private final Link link;
 
 		OldClient(RaftMember member, String name) {
-			this.link = member.engine().acceptor().accept(this);
+			this.link = member.engine(0).acceptor().accept(this);
 			this.link.send(new ClientFrame.Hello(1, "aging", null, name, 1, false));
 			this.link.send(new ClientFrame.Open(name, name, 600_000, 0));
 			this.session.join();

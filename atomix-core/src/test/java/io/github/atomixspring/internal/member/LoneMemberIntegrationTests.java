@@ -102,7 +102,7 @@ class LoneMemberIntegrationTests {
 	}
 
 	private static RaftMember member(ServerConfig config) {
-		return new RaftMember(config, (context) -> new CountingEngine(), null);
+		return new RaftMember(config, CountingEngine::new, null);
 	}
 
 	private static ServerConfig alone(TestCluster cluster, String id) {

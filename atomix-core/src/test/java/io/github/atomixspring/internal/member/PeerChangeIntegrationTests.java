@@ -108,7 +108,8 @@ class PeerChangeIntegrationTests {
 		AtomicBoolean busy = new AtomicBoolean(true);
 		CompletableFuture<Void> writes = CompletableFuture.runAsync(() -> write(leader, busy));
 		try {
-			assertThatThrownBy(() -> this.cluster.member(leader).addMember(this.added, SOON).join())
+			assertThatThrownBy(
+					() -> this.cluster.member(leader).changeMembers(MemberChange.add(this.added), SOON).join())
 				.hasCauseInstanceOf(UnavailableException.class)
 				.hasMessageContainingAll("'n4'", "stopped answering");
 		}
@@ -128,7 +129,7 @@ class PeerChangeIntegrationTests {
 		String voter = this.cluster.ids().stream().filter((id) -> !id.equals(leader)).findFirst().orElseThrow();
 		RaftServer.Division division = division(leader);
 		replaceAppender(division, division(voter).getId());
-		assertThatThrownBy(() -> this.cluster.member(leader).addMember(this.added, SOON).join())
+		assertThatThrownBy(() -> this.cluster.member(leader).changeMembers(MemberChange.add(this.added), SOON).join())
 			.isInstanceOf(CompletionException.class);
 		ClusterFormationIntegrationTests.submit(this.cluster, this.cluster.awaitLeader(), "a");
 		ClusterFormationIntegrationTests.awaitTexts(this.cluster, voter, List.of("a"));

@@ -27,7 +27,6 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.consensus.EngineContext;
 import io.github.atomixspring.internal.ratis.Engine;
-import io.github.atomixspring.internal.ratis.ReplicaEngine;
 import io.github.atomixspring.internal.ratis.TestEngines;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.testing.FreePorts;
@@ -63,22 +62,23 @@ class StartingMemberIntegrationTests {
 				// A busy machine may take longer to find that out than it is asked to.
 				Awaitility.await()
 					.atMost(TIMEOUT)
-					.untilAsserted(() -> assertThat(leader.addMember(second, SOON)).failsWithin(TIMEOUT)
-						.withThrowableThat()
-						.havingCause()
-						.isInstanceOf(UnavailableException.class)
-						.withMessageContainingAll("'n2'", "starting"));
+					.untilAsserted(
+							() -> assertThat(leader.changeMembers(MemberChange.add(second), SOON)).failsWithin(TIMEOUT)
+								.withThrowableThat()
+								.havingCause()
+								.isInstanceOf(UnavailableException.class)
+								.withMessageContainingAll("'n2'", "starting"));
 			}
 			finally {
 				mayStart.countDown();
 			}
-			assertThat(leader.addMember(second, TIMEOUT)).succeedsWithin(TIMEOUT);
+			assertThat(leader.changeMembers(MemberChange.add(second), TIMEOUT)).succeedsWithin(TIMEOUT);
 			await(late, NodeState.RUNNING);
 		}
 	}
 
 	private static RaftMember member(Path directory, String id, List<Member> members,
-			Function<EngineContext, ReplicaEngine> engine) {
+			Function<EngineContext, Engine> engine) {
 		ServerConfig config = TestConfig.of("late", id, members, directory.resolve(id))
 			.withTimeouts(Duration.ofSeconds(4), Duration.ofSeconds(1))
 			.build();
@@ -91,7 +91,7 @@ class StartingMemberIntegrationTests {
 			.until(() -> member.status(), (status) -> status.state() == state && status.leader() != null);
 	}
 
-	private static Function<EngineContext, ReplicaEngine> slow(CountDownLatch starts, CountDownLatch mayStart) {
+	private static Function<EngineContext, Engine> slow(CountDownLatch starts, CountDownLatch mayStart) {
 		return TestEngines.withStart(() -> {
 			starts.countDown();
 			Awaitility.await().atMost(TIMEOUT).until(() -> mayStart.getCount() == 0);

@@ -48,7 +48,7 @@ public final class TestMembers {
 	 * @param filter decides which messages reach it
 	 */
 	static RaftMember createCounting(ServerConfig config, NetworkFilter filter) {
-		return new RaftMember(config, (context) -> new CountingEngine(), filter);
+		return new RaftMember(config, CountingEngine::new, filter);
 	}
 
 	/**
@@ -164,7 +164,7 @@ public final class TestMembers {
 	}
 
 	static CountingEngine engine(RaftMember member) {
-		return (CountingEngine) member.engine();
+		return (CountingEngine) member.engine(0);
 	}
 
 }

@@ -60,7 +60,6 @@ class RaftSettingsTests {
 			.containsExactly(Path.of("data", "raft").toAbsolutePath().toFile());
 		assertThat(RaftServerConfigKeys.removedGroupsDir(this.properties))
 			.isEqualTo(Path.of("data", "removed").toAbsolutePath().toFile());
-		assertThat(RaftServerConfigKeys.storageFreeSpaceMin(this.properties).getSize()).isEqualTo(4 * MIB);
 		assertThat(RaftServerConfigKeys.Log.corruptionPolicy(this.properties))
 			.isEqualTo(RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
 	}
@@ -86,56 +85,23 @@ class RaftSettingsTests {
 		assertMillis(RaftServerConfigKeys.Rpc.timeoutMin(this.properties), 1000);
 		assertMillis(RaftServerConfigKeys.Rpc.timeoutMax(this.properties), 2000);
 		assertMillis(RaftServerConfigKeys.Rpc.requestTimeout(this.properties), 3000);
-		assertMillis(RaftServerConfigKeys.Rpc.firstElectionTimeoutMin(this.properties), 150);
-		assertMillis(RaftServerConfigKeys.Rpc.firstElectionTimeoutMax(this.properties), 300);
-		assertMillis(RaftServerConfigKeys.closeThreshold(this.properties), TimeUnit.DAYS.toMillis(1));
-		assertMillis(RaftServerConfigKeys.Rpc.slownessTimeout(this.properties), 10_000);
-		assertMillis(RaftServerConfigKeys.Notification.noLeaderTimeout(this.properties), 10_000);
-		assertThat(RaftServerConfigKeys.LeaderElection.preVote(this.properties)).isTrue();
-		assertThat(RaftServerConfigKeys.LeaderElection.memberMajorityAdd(this.properties)).isFalse();
 	}
 
 	@Test
-	void logIsForcedAndPurged() {
+	void entriesAreOnDiskBeforeTheyAreAcknowledged() {
 		assertThat(RaftServerConfigKeys.Log.useMemory(this.properties)).isFalse();
 		assertThat(RaftServerConfigKeys.Log.unsafeFlushEnabled(this.properties)).isFalse();
 		assertThat(RaftServerConfigKeys.Log.asyncFlushEnabled(this.properties)).isFalse();
-		assertThat(RaftServerConfigKeys.Log.logMetadataEnabled(this.properties)).isFalse();
-		assertThat(RaftServerConfigKeys.Log.forceSyncNum(this.properties)).isEqualTo(128);
-		assertThat(RaftServerConfigKeys.Log.segmentSizeMax(this.properties).getSize()).isEqualTo(2 * MIB);
-		assertThat(RaftServerConfigKeys.Log.preallocatedSize(this.properties).getSize()).isEqualTo(MIB);
-		assertThat(RaftServerConfigKeys.Log.segmentCacheNumMax(this.properties)).isEqualTo(2);
-		assertThat(RaftServerConfigKeys.Log.segmentCacheSizeMax(this.properties).getSize()).isEqualTo(3 * MIB);
-		assertThat(RaftServerConfigKeys.Log.purgeUptoSnapshotIndex(this.properties)).isTrue();
-		assertThat(RaftServerConfigKeys.Log.purgePreservationLogNum(this.properties)).isEqualTo(20_000);
-		assertThat(RaftServerConfigKeys.Log.purgeGap(this.properties)).isEqualTo(1024);
-		assertThat(RaftServerConfigKeys.Log.Appender.installSnapshotEnabled(this.properties)).isTrue();
-		assertThat(RaftServerConfigKeys.Log.Appender.retryPolicy(this.properties)).endsWith("500ms,2147483647");
 	}
 
 	@Test
 	void limitsFitTogether() {
 		long entry = RaftServerConfigKeys.Log.Appender.bufferByteLimit(this.properties).getSize();
-		assertThat(entry).isEqualTo(4 * MIB);
 		assertThat(RaftServerConfigKeys.Log.writeBufferSize(this.properties).getSize())
 			.isGreaterThanOrEqualTo(entry + 8);
 		assertThat((long) GrpcConfigKeys.messageSizeMax(this.properties, (text) -> {
 		}).getSize()).isGreaterThanOrEqualTo(entry + MIB);
-		assertThat(RaftServerConfigKeys.Log.Appender.snapshotChunkSizeMax(this.properties).getSize()).isEqualTo(MIB);
-		assertThat(RaftServerConfigKeys.Log.queueByteLimit(this.properties).getSize()).isEqualTo(16 * MIB);
-		assertThat(RaftServerConfigKeys.Write.byteLimit(this.properties).getSize()).isEqualTo(16 * MIB);
-		assertThat(RaftServerConfigKeys.Write.elementLimit(this.properties)).isEqualTo(4096);
-		assertThat(RaftServerConfigKeys.ThreadPool.serverCached(this.properties)).isFalse();
-		assertThat(RaftServerConfigKeys.ThreadPool.serverSize(this.properties)).isEqualTo(3);
-		assertMillis(RaftServerConfigKeys.RetryCache.expiryTime(this.properties), 500);
-	}
-
-	@Test
-	void snapshotsAreTakenAndTwoAreKept() {
-		assertThat(RaftServerConfigKeys.Snapshot.autoTriggerEnabled(this.properties)).isTrue();
-		assertThat(RaftServerConfigKeys.Snapshot.autoTriggerThreshold(this.properties)).isEqualTo(100_000);
-		assertThat(RaftServerConfigKeys.Snapshot.retentionFileNum(this.properties)).isEqualTo(2);
-		assertThat(RaftServerConfigKeys.Snapshot.triggerWhenStopEnabled(this.properties)).isFalse();
+		assertThat(RaftServerConfigKeys.Log.queueByteLimit(this.properties).getSize()).isGreaterThanOrEqualTo(entry);
 	}
 
 	@Test

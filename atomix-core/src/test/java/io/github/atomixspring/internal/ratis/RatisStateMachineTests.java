@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.ratis.log.SnapshotStore;
+import io.github.atomixspring.internal.ratis.log.StateHandoff;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
@@ -74,6 +75,8 @@ class RatisStateMachineTests {
 
 	private final FullListener listener = new FullListener();
 
+	private final DivisionEvents events = new DivisionEvents(System::nanoTime);
+
 	private final RatisStateMachine stateMachine = new RatisStateMachine(
 			new SnapshotStore("n1", FreeSpace.ENOUGH, new SnapshotCounts()) {
 
@@ -83,7 +86,8 @@ class RatisStateMachineTests {
 					return termIndex.getIndex();
 				}
 
-			}, this.listener, (reason, cause) -> this.failures.add(reason), FeatureLevel.LATEST, LogDurability.DURABLE);
+			}, this.listener, (reason, cause) -> this.failures.add(reason), FeatureLevel.LATEST, LogDurability.DURABLE,
+			new StateHandoff(), this.events);
 
 	@BeforeEach
 	void applyOne() {
@@ -98,10 +102,8 @@ class RatisStateMachineTests {
 
 	@Test
 	void leaderAndFollowerSignalAGrowingLogButNotSingleSmallEntries() {
-		DivisionEvents events = new DivisionEvents(System::nanoTime);
 		AtomicInteger signals = new AtomicInteger();
-		events.writes().subscribe(signals::incrementAndGet);
-		this.stateMachine.reportTo(events);
+		this.events.writes().subscribe(signals::incrementAndGet);
 		ByteString data = ByteString.copyFrom(new byte[10_000]);
 		this.stateMachine.startTransaction(LogEntryProto.newBuilder()
 			.setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder().setLogData(data))

@@ -44,7 +44,7 @@ public final class TestEngines {
 	 * Creates an engine with the software of some time.
 	 * @param known the greatest feature level that the software knows
 	 */
-	public static Function<EngineContext, ReplicaEngine> create(int known) {
+	public static Function<EngineContext, Engine> create(int known) {
 		return (context) -> new Engine(context, known);
 	}
 
@@ -52,7 +52,7 @@ public final class TestEngines {
 	 * Creates an engine whose start can be held up.
 	 * @param beforeStart called before the state machine of a server is made
 	 */
-	public static Function<EngineContext, ReplicaEngine> withStart(Runnable beforeStart) {
+	public static Function<EngineContext, Engine> withStart(Runnable beforeStart) {
 		return (context) -> new Engine(context) {
 
 			@Override
@@ -69,13 +69,14 @@ public final class TestEngines {
 	 * @param beforeForce called in the thread that writes the log, before it forces the
 	 * file
 	 */
-	public static Function<EngineContext, ReplicaEngine> withForce(Runnable beforeForce) {
+	public static Function<EngineContext, Engine> withForce(Runnable beforeForce) {
 		return (context) -> new Engine(context) {
 
 			@Override
 			RatisStateMachine create(SnapshotStore snapshots, DivisionListener listener, FailureListener failures,
 					int level) {
-				return new RatisStateMachine(snapshots, listener, failures, level, LogDurability.DURABLE) {
+				return new RatisStateMachine(snapshots, listener, failures, level, LogDurability.DURABLE, handoff(),
+						events()) {
 
 					@Override
 					public DataApi data() {
@@ -100,13 +101,14 @@ public final class TestEngines {
 	 * Creates an engine that can be slow to load the snapshot of a leader.
 	 * @param afterReading called in the thread that loads, before Ratis goes on
 	 */
-	public static Function<EngineContext, ReplicaEngine> withReload(Runnable afterReading) {
+	public static Function<EngineContext, Engine> withReload(Runnable afterReading) {
 		return (context) -> new Engine(context) {
 
 			@Override
 			RatisStateMachine create(SnapshotStore snapshots, DivisionListener listener, FailureListener failures,
 					int level) {
-				return new RatisStateMachine(snapshots, listener, failures, level, LogDurability.DURABLE) {
+				return new RatisStateMachine(snapshots, listener, failures, level, LogDurability.DURABLE, handoff(),
+						events()) {
 
 					@Override
 					public void reinitialize() throws IOException {

@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
 import io.github.atomixspring.internal.net.tls.TlsMode;
 import io.github.atomixspring.internal.protocol.MessageCodec;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
@@ -75,8 +76,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 		this.connections = new PeerConnections(greeting, tls, scheduler, fallback);
 		this.answers = new ThreadPoolExecutor(1, 1, IDLE_THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
 				(task) -> {
-					Thread thread = new Thread(null, task, "atomix-calls-" + greeting.node(), 0, false);
-					thread.setDaemon(true);
+					Thread thread = DaemonThreads.named("atomix-calls-" + greeting.node()).newThread(task);
 					this.answerThread = thread;
 					return thread;
 				}, (task, closed) -> task.run());

@@ -32,6 +32,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.net.Greeting;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.primitive.Registration;
 import org.slf4j.Logger;
@@ -93,8 +94,7 @@ public final class Acceptor {
 		this.pending = pending;
 		this.refusals = refusals;
 		this.routes = routes;
-		this.thread = new Thread(null, this::run, "atomix-port-" + node, 0, false);
-		this.thread.setDaemon(true);
+		this.thread = DaemonThreads.named("atomix-port-" + node).newThread(this::run);
 		this.selector = Selector.open();
 		ServerSocketChannel channel = null;
 		try {

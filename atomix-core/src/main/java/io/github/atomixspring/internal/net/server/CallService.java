@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.net.calls.CallFailedException;
 import io.github.atomixspring.internal.net.calls.CallFrame;
 import io.github.atomixspring.internal.net.calls.CallHandler;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,11 +64,7 @@ public final class CallService {
 	CallService(String node, Function<String, CallHandler> handlers) {
 		this.node = node;
 		this.handlers = handlers;
-		this.threads = Executors.newCachedThreadPool((task) -> {
-			Thread thread = new Thread(null, task, "atomix-answers-" + node, 0, false);
-			thread.setDaemon(true);
-			return thread;
-		});
+		this.threads = Executors.newCachedThreadPool(DaemonThreads.named("atomix-answers-" + node));
 	}
 
 	/**

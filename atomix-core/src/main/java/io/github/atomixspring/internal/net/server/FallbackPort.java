@@ -25,6 +25,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -61,11 +62,8 @@ public final class FallbackPort {
 		this.factory = factory;
 		this.pending = pending;
 		this.thread = new ThreadPoolExecutor(1, 1, IDLE_THREAD_SECONDS, TimeUnit.SECONDS,
-				new LinkedBlockingQueue<>(PendingConnections.LIMIT), (task) -> {
-					Thread created = new Thread(null, task, "atomix-port-" + node + "-fallback", 0, false);
-					created.setDaemon(true);
-					return created;
-				});
+				new LinkedBlockingQueue<>(PendingConnections.LIMIT),
+				DaemonThreads.named("atomix-port-" + node + "-fallback"));
 		this.thread.allowCoreThreadTimeOut(true);
 	}
 

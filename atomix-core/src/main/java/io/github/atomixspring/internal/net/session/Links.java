@@ -43,9 +43,6 @@ public final class Links implements Dialer {
 
 	private final @Nullable TlsConfig tls;
 
-	/**
-	 * Created for the first fallback, so that gRPC is not loaded before.
-	 */
 	private final Function<String, Dialer> fallbacks;
 
 	/**

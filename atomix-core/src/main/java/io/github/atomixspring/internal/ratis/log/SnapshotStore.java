@@ -33,6 +33,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.StateDigest;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.internal.storage.DurableFiles;
@@ -138,11 +139,7 @@ public class SnapshotStore {
 	public SnapshotStore(String node, FreeSpace freeSpace, SnapshotCounts counts) {
 		this.freeSpace = freeSpace;
 		this.counts = counts;
-		this.executor = Executors.newSingleThreadExecutor((task) -> {
-			Thread thread = new Thread(task, "atomix-snapshot-" + node);
-			thread.setDaemon(true);
-			return thread;
-		});
+		this.executor = Executors.newSingleThreadExecutor(DaemonThreads.named("atomix-snapshot-" + node));
 	}
 
 	public void open(RaftStorage raftStorage) throws IOException {

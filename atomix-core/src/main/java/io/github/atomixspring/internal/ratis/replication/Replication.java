@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.ratis.replication;
 
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -29,6 +28,7 @@ import io.github.atomixspring.internal.net.calls.TermClient;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.runtime.Problems;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -94,12 +94,10 @@ public final class Replication {
 	 * @return the problem, or null
 	 */
 	public @Nullable String problem(RaftServer.Division division) {
-		return this.appenders.stream()
+		return Problems.join(this.appenders.stream()
 			.filter((appender) -> appender.getServer() == division)
 			.map((appender) -> appender.snapshotFailures().problem())
-			.filter(Objects::nonNull)
-			.findFirst()
-			.orElse(null);
+			.toArray(String[]::new));
 	}
 
 	/**

@@ -16,6 +16,9 @@
 
 package io.github.atomixspring.internal.ratis.replication;
 
+import java.util.function.UnaryOperator;
+
+import io.github.atomixspring.internal.runtime.Problem;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,37 +42,32 @@ final class SnapshotFailures {
 
 	private int failures;
 
-	private volatile @Nullable String problem;
+	private final Problem problem;
 
 	SnapshotFailures(String leader, String follower) {
 		this.leader = leader;
 		this.follower = follower;
+		this.problem = new Problem(logger, UnaryOperator.identity(),
+				(last) -> "Member '" + leader + "' replicates to member '" + follower + "' again, after "
+						+ this.failures + " failed transfers of a snapshot");
 	}
 
 	synchronized void transferFailed(Throwable failure) {
 		if (++this.failures <= TOLERATED_FAILURES) {
 			return;
 		}
-		boolean first = this.problem == null;
-		this.problem = "Member '" + this.leader + "' cannot send its snapshot to member '" + this.follower + "': "
+		this.problem.raise("Member '" + this.leader + "' cannot send its snapshot to member '" + this.follower + "': "
 				+ this.failures + " transfers failed in a row (" + failure.getMessage() + "). Check the log and the"
-				+ " free disk space of that member, and whether a proxy or firewall ends long connections";
-		if (first) {
-			logger.warn("{}", this.problem);
-		}
+				+ " free disk space of that member, and whether a proxy or firewall ends long connections");
 	}
 
 	synchronized void recovered() {
-		if (this.problem != null) {
-			logger.info("Member '{}' replicates to member '{}' again, after {} failed transfers of a snapshot",
-					this.leader, this.follower, this.failures);
-		}
-		this.problem = null;
+		this.problem.resolve();
 		this.failures = 0;
 	}
 
 	@Nullable String problem() {
-		return this.problem;
+		return this.problem.text();
 	}
 
 }

@@ -31,6 +31,7 @@ import java.util.function.Function;
 
 import io.github.atomixspring.internal.net.Connection;
 import io.github.atomixspring.internal.net.FrameHandler;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -85,15 +86,9 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 		this.listener = new AtomicReference<>(listener);
 		this.whenClosed = whenClosed;
 		this.reads = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-				(task) -> newThread(name + "-reads", task), (task, closed) -> task.run());
+				DaemonThreads.named(name + "-reads"), (task, closed) -> task.run());
 		this.data = connections.apply(this);
 		this.control = connections.apply(this);
-	}
-
-	private static Thread newThread(String name, Runnable task) {
-		Thread thread = new Thread(null, task, name, 0, false);
-		thread.setDaemon(true);
-		return thread;
 	}
 
 	void start() {
