@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.member;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.BackupException;
 import io.github.atomixspring.internal.consensus.Consensus;
@@ -57,8 +56,6 @@ final class PeerRequestHandler implements NodeService.Handler {
 
 	private static final Logger logger = LoggerFactory.getLogger(PeerRequestHandler.class);
 
-	private static final long WARN_INTERVAL = TimeUnit.MINUTES.toNanos(1);
-
 	private final ServerConfig config;
 
 	private final StorageDirectory storage;
@@ -81,7 +78,7 @@ final class PeerRequestHandler implements NodeService.Handler {
 		this.membership = membership;
 		this.levels = levels;
 		this.backups = backups;
-		this.warnings = new LogThrottle(WARN_INTERVAL, context.scheduler()::nanoTime);
+		this.warnings = LogThrottle.perMinute(context.scheduler()::nanoTime);
 	}
 
 	@Override

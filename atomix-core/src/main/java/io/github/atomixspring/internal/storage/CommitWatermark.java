@@ -17,8 +17,6 @@
 package io.github.atomixspring.internal.storage;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -82,20 +80,11 @@ public final class CommitWatermark {
 	 * @throws IOException if the file cannot be written
 	 */
 	public void advance(long committed) throws IOException {
-		if (committed <= this.index) {
-			return;
+		if (committed > this.index) {
+			DurableFiles.replace(this.directory.resolve(FILE),
+					Long.toString(committed).getBytes(StandardCharsets.US_ASCII));
+			this.index = committed;
 		}
-		Path file = this.directory.resolve(FILE);
-		Path temporary = this.directory.resolve(FILE + ".tmp");
-		try (FileChannel channel = DurableFiles.create(temporary)) {
-			ByteBuffer buffer = StandardCharsets.US_ASCII.encode(Long.toString(committed));
-			while (buffer.hasRemaining()) {
-				channel.write(buffer);
-			}
-			channel.force(true);
-		}
-		DurableFiles.move(temporary, file);
-		this.index = committed;
 	}
 
 }

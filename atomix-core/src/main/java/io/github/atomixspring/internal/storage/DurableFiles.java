@@ -18,9 +18,11 @@ package io.github.atomixspring.internal.storage;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -87,6 +89,34 @@ public final class DurableFiles {
 	public static void move(Path temporary, Path target) throws IOException {
 		Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
 		forceDirectoryOf(target);
+	}
+
+	/**
+	 * Replaces a small file atomically, through a file of the same name with
+	 * {@code .tmp}.
+	 */
+	static void replace(Path file, byte[] content) throws IOException {
+		Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+		try (FileChannel channel = create(temporary)) {
+			Channels.newOutputStream(channel).write(content);
+			channel.force(true);
+		}
+		move(temporary, file);
+	}
+
+	/**
+	 * Returns the entries of a directory by name, or none if it does not exist.
+	 */
+	public static List<Path> list(Path directory) throws IOException {
+		try (Stream<Path> files = Files.list(directory)) {
+			return files.sorted().toList();
+		}
+		catch (NoSuchFileException ex) {
+			return List.of();
+		}
+		catch (UncheckedIOException ex) {
+			throw ex.getCause();
+		}
 	}
 
 	/**

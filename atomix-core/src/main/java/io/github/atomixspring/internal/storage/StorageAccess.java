@@ -27,7 +27,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.StorageException;
 
@@ -98,14 +97,12 @@ final class StorageAccess {
 				|| Files.exists(directory.resolve(StorageDirectory.RAFT_DIRECTORY))) {
 			return;
 		}
-		List<String> foreign;
-		try (Stream<Path> files = Files.list(directory)) {
-			foreign = files.map((file) -> file.getFileName().toString())
-				.filter((name) -> !ALLOWED_FILES.matcher(name).matches())
-				.sorted()
-				.limit(3)
-				.toList();
-		}
+		List<String> foreign = DurableFiles.list(directory)
+			.stream()
+			.map((file) -> file.getFileName().toString())
+			.filter((name) -> !ALLOWED_FILES.matcher(name).matches())
+			.limit(3)
+			.toList();
 		if (!foreign.isEmpty()) {
 			throw new StorageException(directory,
 					"contains files that do not belong to an Atomix node, such as " + foreign,

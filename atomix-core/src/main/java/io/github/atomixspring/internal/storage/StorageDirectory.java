@@ -302,14 +302,9 @@ public final class StorageDirectory implements AutoCloseable {
 	}
 
 	private static void checkEmpty(Path directory) throws IOException {
-		Path raft = directory.resolve(RAFT_DIRECTORY);
-		if (Files.exists(raft)) {
-			try (Stream<Path> files = Files.list(raft)) {
-				if (files.findAny().isPresent()) {
-					throw new StorageException(directory, "has a Raft log but no " + METADATA_FILE,
-							StorageFailures.REPLACE, null);
-				}
-			}
+		if (!DurableFiles.list(directory.resolve(RAFT_DIRECTORY)).isEmpty()) {
+			throw new StorageException(directory, "has a Raft log but no " + METADATA_FILE, StorageFailures.REPLACE,
+					null);
 		}
 	}
 
@@ -333,16 +328,7 @@ public final class StorageDirectory implements AutoCloseable {
 	}
 
 	private static void write(Path directory, NodeMetadata metadata) throws IOException {
-		Path file = directory.resolve(METADATA_FILE);
-		Path temporary = directory.resolve(METADATA_FILE + ".tmp");
-		try (FileChannel channel = DurableFiles.create(temporary)) {
-			ByteBuffer buffer = ByteBuffer.wrap(MetadataJson.write(metadata));
-			while (buffer.hasRemaining()) {
-				channel.write(buffer);
-			}
-			channel.force(true);
-		}
-		DurableFiles.move(temporary, file);
+		DurableFiles.replace(directory.resolve(METADATA_FILE), MetadataJson.write(metadata));
 	}
 
 	/**

@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.ratis.log;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
@@ -28,7 +27,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.consensus.LogPosition;
@@ -249,14 +247,11 @@ public final class GroupDirectory {
 			}
 		}
 		SnapshotLeftovers.clearInstallations(this.path);
-		try (Stream<Path> files = Files.list(this.snapshots)) {
-			for (Path file : files.toList()) {
-				// Restoring the MD5 file would load the snapshot into the heap beside the
-				// state, so the snapshot is deleted instead.
-				if (SnapshotLeftovers.SNAPSHOT.matcher(file.getFileName().toString()).matches()
-						&& !MD5FileUtil.getDigestFileForFile(file.toFile()).exists()) {
-					Files.deleteIfExists(file);
-				}
+		for (Path file : DurableFiles.list(this.snapshots)) {
+			// Restoring the MD5 file would load the snapshot into the heap beside the
+			// state, so the snapshot is deleted instead.
+			if (SnapshotLeftovers.indexOf(file) >= 0 && !MD5FileUtil.getDigestFileForFile(file.toFile()).exists()) {
+				Files.deleteIfExists(file);
 			}
 		}
 	}
@@ -327,12 +322,11 @@ public final class GroupDirectory {
 			.stream()
 			.filter((segment) -> segment.last() <= snapshot)
 			.forEach((segment) -> covered.add(segment.file()));
-		if (snapshot >= 0) {
-			try (Stream<Path> files = Files.list(this.snapshots)) {
-				files.filter((file) -> {
-					Matcher name = SnapshotLeftovers.SNAPSHOT.matcher(file.getFileName().toString());
-					return name.lookingAt() && Long.parseLong(name.group(1)) < snapshot;
-				}).forEach(covered::add);
+		for (Path file : DurableFiles.list(this.snapshots)) {
+			// Also finds the MD5 files of the snapshots.
+			Matcher name = SnapshotLeftovers.SNAPSHOT.matcher(file.getFileName().toString());
+			if (name.lookingAt() && Long.parseLong(name.group(1)) < snapshot) {
+				covered.add(file);
 			}
 		}
 		if (!covered.isEmpty() && SnapshotLeftovers.isWhole(this.snapshots, snapshot)) {
@@ -369,14 +363,12 @@ public final class GroupDirectory {
 	}
 
 	private static LongStream numbers(Path directory, Pattern name) {
-		try (Stream<Path> files = Files.list(directory)) {
-			return LongStream.of(files.map((file) -> name.matcher(file.getFileName().toString()))
+		try {
+			return DurableFiles.list(directory)
+				.stream()
+				.map((file) -> name.matcher(file.getFileName().toString()))
 				.filter(Matcher::matches)
-				.mapToLong((matcher) -> Long.parseLong(matcher.group(1)))
-				.toArray());
-		}
-		catch (NoSuchFileException ex) {
-			return LongStream.empty();
+				.mapToLong((matcher) -> Long.parseLong(matcher.group(1)));
 		}
 		catch (IOException ex) {
 			throw StorageFailures.unusable(directory, ex);

@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.internal.ratis.patch.SegmentedLogs;
 import io.github.atomixspring.internal.runtime.Interval;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -89,7 +90,7 @@ public final class LogCompaction {
 
 	private final Interval retryWhileFull = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
-	private final Interval warnings = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+	private final LogThrottle warnings = LogThrottle.perMinute(System::nanoTime);
 
 	private final AtomicBoolean scheduled = new AtomicBoolean();
 
@@ -298,7 +299,7 @@ public final class LogCompaction {
 		return commits.values().stream().min(Comparator.naturalOrder()).orElse(Long.MAX_VALUE);
 	}
 
-	private synchronized void warn(Exception failure) {
+	private void warn(Exception failure) {
 		if (this.warnings.isDue()) {
 			logger.warn("The log in {} could not be purged; this will be retried", this.directory, failure);
 		}

@@ -17,16 +17,14 @@
 package io.github.atomixspring.internal.ratis.log;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.Matcher;
-import java.util.stream.Stream;
+import java.util.Comparator;
 
 import io.github.atomixspring.internal.consensus.AppliedState;
 import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
+import io.github.atomixspring.internal.storage.DurableFiles;
 import io.github.atomixspring.internal.storage.SnapshotFile;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
@@ -92,18 +90,13 @@ public final class LogReplay {
 	}
 
 	private void loadLaterSnapshot(Path snapshots) throws IOException {
-		Path latest = null;
-		long latestIndex = this.index;
-		for (Path file : list(snapshots)) {
-			Matcher name = SnapshotLeftovers.SNAPSHOT.matcher(file.getFileName().toString());
-			if (name.matches() && Long.parseLong(name.group(1)) > latestIndex) {
-				latest = file;
-				latestIndex = Long.parseLong(name.group(1));
-			}
-		}
-		if (latest != null) {
+		Path latest = DurableFiles.list(snapshots)
+			.stream()
+			.max(Comparator.comparingLong(SnapshotLeftovers::indexOf))
+			.orElse(null);
+		if (latest != null && SnapshotLeftovers.indexOf(latest) > this.index) {
 			this.state = SnapshotFile.read(latest, FeatureLevel.LATEST);
-			this.index = latestIndex;
+			this.index = SnapshotLeftovers.indexOf(latest);
 		}
 	}
 
@@ -126,15 +119,6 @@ public final class LogReplay {
 			this.state.apply(entry.getStateMachineLogEntry().getLogData().toByteArray());
 		}
 		this.index++;
-	}
-
-	private static List<Path> list(Path directory) throws IOException {
-		if (!Files.isDirectory(directory)) {
-			return List.of();
-		}
-		try (Stream<Path> files = Files.list(directory)) {
-			return files.toList();
-		}
 	}
 
 }

@@ -17,9 +17,6 @@
 package io.github.atomixspring.internal.ratis.log;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -28,6 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.storage.DurableFiles;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
@@ -56,15 +54,11 @@ record Segment(Path file, long first, long last) {
 	 * @throws IOException if the directory cannot be read
 	 */
 	static List<Segment> list(Path directory) throws IOException {
-		try (Stream<Path> files = Files.list(directory)) {
-			return files.flatMap(Segment::of).sorted(Comparator.comparingLong(Segment::first)).toList();
-		}
-		catch (NoSuchFileException ex) {
-			return List.of();
-		}
-		catch (UncheckedIOException ex) {
-			throw ex.getCause();
-		}
+		return DurableFiles.list(directory)
+			.stream()
+			.flatMap(Segment::of)
+			.sorted(Comparator.comparingLong(Segment::first))
+			.toList();
 	}
 
 	/**

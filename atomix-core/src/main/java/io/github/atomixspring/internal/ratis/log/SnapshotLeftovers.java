@@ -19,12 +19,10 @@ package io.github.atomixspring.internal.ratis.log;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.storage.DurableFiles;
@@ -70,7 +68,7 @@ final class SnapshotLeftovers {
 	 * @throws IOException if that fails
 	 */
 	static void clear(Path directory) throws IOException {
-		for (Path file : list(directory)) {
+		for (Path file : DurableFiles.list(directory)) {
 			String name = file.getFileName().toString();
 			if (UNFINISHED.matcher(name).matches()) {
 				// The file may be gone already: recreating an MD5 file reuses the name of
@@ -118,7 +116,7 @@ final class SnapshotLeftovers {
 		for (Path movedAside : movedAside(group)) {
 			FileUtils.deleteFully(movedAside.toFile());
 		}
-		for (Path received : list(group.resolve("tmp"))) {
+		for (Path received : DurableFiles.list(group.resolve("tmp"))) {
 			FileUtils.deleteFully(received.toFile());
 		}
 	}
@@ -129,9 +127,8 @@ final class SnapshotLeftovers {
 	 * @throws IOException if the directory cannot be read
 	 */
 	static boolean isWhole(Path directory, long index) throws IOException {
-		for (Path file : list(directory)) {
-			Matcher name = SNAPSHOT.matcher(file.getFileName().toString());
-			if (name.matches() && Long.parseLong(name.group(1)) == index) {
+		for (Path file : DurableFiles.list(directory)) {
+			if (index >= 0 && indexOf(file) == index) {
 				try {
 					SnapshotFile.load(file, FeatureLevel.LATEST);
 					return true;
@@ -144,31 +141,30 @@ final class SnapshotLeftovers {
 		return false;
 	}
 
+	/**
+	 * Returns the index in the name of a snapshot, or -1 for any other file.
+	 */
+	static long indexOf(Path file) {
+		Matcher name = SNAPSHOT.matcher(file.getFileName().toString());
+		return (name.matches()) ? Long.parseLong(name.group(1)) : -1;
+	}
+
 	private static List<Path> movedAside(Path group) throws IOException {
-		return list(group).stream()
+		return DurableFiles.list(group)
+			.stream()
 			.filter((path) -> path.getFileName().toString().startsWith(DIRECTORY + ".tmp"))
 			.toList();
 	}
 
 	private static long latest(Path directory) throws IOException {
 		long latest = -1;
-		for (Path file : list(directory)) {
-			Matcher name = SNAPSHOT.matcher(file.getFileName().toString());
+		for (Path file : DurableFiles.list(directory)) {
 			// The file is empty if the power failed before its fsync.
-			if (name.matches() && Files.size(file) > 0) {
-				latest = Math.max(latest, Long.parseLong(name.group(1)));
+			if (indexOf(file) >= 0 && Files.size(file) > 0) {
+				latest = Math.max(latest, indexOf(file));
 			}
 		}
 		return latest;
-	}
-
-	private static List<Path> list(Path directory) throws IOException {
-		try (Stream<Path> files = Files.list(directory)) {
-			return files.sorted().toList();
-		}
-		catch (NoSuchFileException ex) {
-			return List.of();
-		}
 	}
 
 	private static boolean hasDigest(File snapshot) {
