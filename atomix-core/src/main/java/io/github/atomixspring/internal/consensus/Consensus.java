@@ -36,6 +36,15 @@ public interface Consensus extends ServerHandle {
 	@Nullable RaftStatus status(int partition);
 
 	/**
+	 * Returns whether this member leads a partition, and has applied an entry of its
+	 * term.
+	 */
+	default boolean isLeaderReady(int partition) {
+		RaftStatus status = status(partition);
+		return status != null && status.leaderReady();
+	}
+
+	/**
 	 * Returns how long ago a follower last heard from its leader, or a leader from the
 	 * follower that has been silent for longest. Never waits, like {@link #status}.
 	 * @return the nanoseconds, or {@link Long#MAX_VALUE} if no leader is known

@@ -37,6 +37,7 @@ import io.github.atomixspring.internal.peer.CapturedState;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.runtime.DaemonThreads;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.internal.storage.BackupFile;
@@ -104,8 +105,7 @@ final class Backups {
 				int partition = i;
 				states.add(this.leaders.confirm(i).thenCompose((other) -> capture(partition, other)));
 			}
-			return CompletableFuture.allOf(states.toArray(new CompletableFuture<?>[0]))
-				.thenApply((done) -> states.stream().map(CompletableFuture::join).toList());
+			return Waits.all(states);
 		}).thenApplyAsync((states) -> write(target, states), this.executor);
 	}
 

@@ -36,6 +36,7 @@ import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
@@ -159,7 +160,7 @@ public final class ClusterProbe {
 				.exceptionally((ex) -> new MemberReport(member, null,
 						String.valueOf(AtomixException.unwrap(ex).getMessage()))))
 			.toList();
-		List<MemberReport> reports = answers.stream().map(CompletableFuture::join).toList();
+		List<MemberReport> reports = Waits.all(answers).join();
 		reports.stream()
 			.flatMap((report) -> Stream.ofNullable(report.status()))
 			.max(Comparator.comparingLong(NodeStatus::commitIndex))
@@ -176,13 +177,8 @@ public final class ClusterProbe {
 			return new MemberReport(member, null, "It belongs to the cluster with the id " + answer.clusterId()
 					+ ", but this node belongs to " + own);
 		}
-		return new MemberReport(member, answer.toStatus(answer.peers().stream().map(ClusterProbe::member).toList()),
+		return new MemberReport(member, answer.toStatus(answer.peers().stream().map(PeerInfo::toMember).toList()),
 				null);
-	}
-
-	private static Member member(PeerInfo peer) {
-		Member member = Member.parse(peer.node() + "=" + peer.address());
-		return (peer.listener()) ? member.asListener() : member;
 	}
 
 }

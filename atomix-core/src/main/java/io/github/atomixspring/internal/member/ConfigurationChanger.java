@@ -17,13 +17,13 @@
 package io.github.atomixspring.internal.member;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.consensus.Consensus;
@@ -39,6 +39,7 @@ import io.github.atomixspring.internal.peer.JoinRole;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -350,29 +351,26 @@ final class ConfigurationChanger {
 	 * @return why they would have no majority, or null
 	 */
 	private CompletableFuture<@Nullable String> checkMajority(ChangeRequest request, List<PeerInfo> remaining) {
-		List<CompletableFuture<Boolean>> answers = new ArrayList<>();
-		for (PeerInfo peer : remaining) {
-			if (peer.node().equals(this.config.self().id())) {
-				answers.add(CompletableFuture.completedFuture(true));
-				continue;
-			}
-			answers.add(this.client.describe(this.memberList.member(peer), this.view.request(), DESCRIBE_TIMEOUT)
-				.handle((answer, failure) -> failure == null && answer.peer().equals(peer.id())
-						&& answer.isIn(NodeMetadata.Phase.FORMED)));
-		}
-		return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0])).thenApply((done) -> {
-			List<PeerInfo> up = new ArrayList<>();
-			for (int i = 0; i < remaining.size(); i++) {
-				if (answers.get(i).join()) {
-					up.add(remaining.get(i));
-				}
-			}
+		return Waits.all(remaining.stream().map(this::isRunning).toList()).thenApply((running) -> {
+			List<PeerInfo> up = IntStream.range(0, remaining.size())
+				.filter(running::get)
+				.mapToObj(remaining::get)
+				.toList();
 			if (up.size() > remaining.size() / 2) {
 				return null;
 			}
 			return "without node '" + request.node() + "' the voters would be " + nodes(remaining) + ", of which only "
 					+ nodes(up) + " are running, which is not a majority: ";
 		});
+	}
+
+	private CompletableFuture<Boolean> isRunning(PeerInfo peer) {
+		if (peer.node().equals(this.config.self().id())) {
+			return CompletableFuture.completedFuture(true);
+		}
+		return this.client.describe(this.memberList.member(peer), this.view.request(), DESCRIBE_TIMEOUT)
+			.handle((answer, failure) -> failure == null && answer.peer().equals(peer.id())
+					&& answer.isIn(NodeMetadata.Phase.FORMED));
 	}
 
 	private static CompletableFuture<ChangeReply> transferLeadership(Consensus leader, int partition) {

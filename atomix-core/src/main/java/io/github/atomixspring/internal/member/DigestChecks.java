@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.member;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.consensus.Consensus;
-import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.runtime.Interval;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,8 +45,7 @@ final class DigestChecks {
 			return;
 		}
 		for (int partition = 0; partition < this.context.engines().size(); partition++) {
-			RaftStatus status = server.status(partition);
-			if (status != null && status.leaderReady()) {
+			if (server.isLeaderReady(partition)) {
 				this.context.engines().get(partition).verify().exceptionally(this::notVerified);
 			}
 		}

@@ -17,13 +17,13 @@
 package io.github.atomixspring.internal.member;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -39,6 +39,7 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.LogThrottle;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -387,23 +388,12 @@ final class FeatureLevelUpgrader {
 		return peer.id().equals(this.storage.metadata().peer());
 	}
 
-	private static CompletableFuture<Void> all(List<PeerInfo> peers, PeerRequest request) {
-		List<CompletableFuture<Void>> answers = new ArrayList<>();
-		peers.forEach((peer) -> answers.add(request.ask(peer)));
-		return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]));
+	private static CompletableFuture<?> all(List<PeerInfo> peers, Function<PeerInfo, CompletableFuture<Void>> request) {
+		return Waits.all(peers.stream().map(request).toList());
 	}
 
 	private <T> CompletableFuture<T> failed(String reason) {
 		return CompletableFuture.failedFuture(new UnavailableException(NOTHING_DONE + reason, null));
-	}
-
-	/**
-	 * A request to one peer.
-	 */
-	private interface PeerRequest {
-
-		CompletableFuture<Void> ask(PeerInfo peer);
-
 	}
 
 }

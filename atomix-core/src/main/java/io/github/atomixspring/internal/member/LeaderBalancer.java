@@ -37,6 +37,7 @@ import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.runtime.BackOff;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -143,10 +144,9 @@ final class LeaderBalancer {
 					.<@Nullable NodeDescription>handle((answer, failure) -> (failure != null) ? null : answer));
 			}
 		}
-		return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0])).thenCompose((done) -> {
+		return Waits.all(answers).thenCompose((descriptions) -> {
 			Map<String, NodeDescription> live = new HashMap<>();
-			for (CompletableFuture<@Nullable NodeDescription> future : answers) {
-				NodeDescription answer = future.join();
+			for (NodeDescription answer : descriptions) {
 				if (answer != null && answer.isIn(NodeMetadata.Phase.FORMED)
 						&& NodeState.RUNNING.name().equals(answer.state()) && answer.shortage() == null
 						&& answer.problem() == null) {

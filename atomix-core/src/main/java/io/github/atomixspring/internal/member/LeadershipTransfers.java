@@ -25,12 +25,18 @@ import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Transfers the leadership of this member to the member that an operator names.
  * Thread-safe.
  */
 final class LeadershipTransfers {
+
+	private static final Logger logger = LoggerFactory.getLogger(LeadershipTransfers.class);
+
+	private static final long HANDOVER_TIMEOUT_MILLIS = 3000;
 
 	private final ServerConfig config;
 
@@ -102,6 +108,18 @@ final class LeadershipTransfers {
 		}
 		return (target.equals(self)) ? CompletableFuture.completedFuture(null)
 				: current.transferLeadership(partition, peer, timeout.toMillis());
+	}
+
+	/**
+	 * Hands the leadership over because of a problem. The caller tries again while that
+	 * lasts.
+	 */
+	static void handOver(Consensus server, int partition, String successor) {
+		server.transferLeadership(partition, successor, HANDOVER_TIMEOUT_MILLIS).exceptionally((ex) -> {
+			logger.warn("The leadership could not be handed over to '{}', and this will be retried: {}",
+					PeerInfo.nodeOf(successor), String.valueOf(ex.getMessage()));
+			return null;
+		});
 	}
 
 }

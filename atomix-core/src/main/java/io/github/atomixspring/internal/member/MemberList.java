@@ -114,7 +114,7 @@ final class MemberList {
 			.stream()
 			.filter((configured) -> configured.id().equals(peer.node()))
 			.findFirst()
-			.orElseGet(() -> Member.parse(peer.node() + "=" + peer.address()));
+			.orElseGet(peer::toMember);
 		return new Member(member.id(), member.host(), member.port(), peer.listener());
 	}
 

@@ -41,6 +41,7 @@ import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.registry.RegistryNodeStatus;
 import io.github.atomixspring.internal.runtime.Problem;
 import io.github.atomixspring.internal.runtime.Problems;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
@@ -210,8 +211,7 @@ final class MemberView {
 					.exceptionally((ex) -> new MemberReport(member, null, describe(ex))));
 			}
 		}
-		return CompletableFuture.allOf(reports.toArray(new CompletableFuture<?>[0]))
-			.thenApply((done) -> new ClusterReport(reports.stream().map(CompletableFuture::join).toList()));
+		return Waits.all(reports).thenApply(ClusterReport::new);
 	}
 
 	private static String describe(Throwable failure) {

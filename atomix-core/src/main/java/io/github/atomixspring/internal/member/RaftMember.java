@@ -44,6 +44,7 @@ import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.HeapProbe;
 import io.github.atomixspring.internal.storage.OldGenerationProbe;
@@ -196,7 +197,7 @@ public final class RaftMember implements AutoCloseable {
 	 * @return the index of the first partition; fails if this member does not lead that
 	 */
 	public CompletableFuture<Long> verify() {
-		return forAll(this.engines.stream()
+		return firstOfAll(this.engines.stream()
 			.filter((engine) -> engine.isLeading() || engine == engine(0))
 			.map(Engine::verify)
 			.toList());
@@ -208,12 +209,11 @@ public final class RaftMember implements AutoCloseable {
 	 * one cannot be written
 	 */
 	public CompletableFuture<Long> takeSnapshot() {
-		return forAll(this.engines.stream().map(Engine::takeSnapshot).toList());
+		return firstOfAll(this.engines.stream().map(Engine::takeSnapshot).toList());
 	}
 
-	private static CompletableFuture<Long> forAll(List<CompletableFuture<Long>> futures) {
-		return CompletableFuture.allOf(futures.toArray(new CompletableFuture<?>[0]))
-			.thenCompose((done) -> futures.get(0));
+	private static CompletableFuture<Long> firstOfAll(List<CompletableFuture<Long>> futures) {
+		return Waits.all(futures).thenApply((indexes) -> indexes.get(0));
 	}
 
 	/**

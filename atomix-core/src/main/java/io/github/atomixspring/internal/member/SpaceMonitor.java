@@ -57,8 +57,6 @@ final class SpaceMonitor {
 
 	private static final long TRANSFER_INTERVAL = TimeUnit.SECONDS.toNanos(10);
 
-	private static final long TRANSFER_TIMEOUT_MILLIS = 3000;
-
 	private final Headroom headroom;
 
 	private final MemberView view;
@@ -93,10 +91,7 @@ final class SpaceMonitor {
 		if (!this.timer.isDue() && !this.hasNews.getAndSet(false)) {
 			return;
 		}
-		List<Integer> led = IntStream.range(0, partitions)
-			.filter((partition) -> leads(server, partition))
-			.boxed()
-			.toList();
+		List<Integer> led = IntStream.range(0, partitions).filter(server::isLeaderReady).boxed().toList();
 		RaftStatus status = (!led.isEmpty()) ? server.status(led.get(0)) : null;
 		if (status == null) {
 			this.headroom.others(Admission.ALL);
@@ -124,11 +119,6 @@ final class SpaceMonitor {
 			logger.debug("Commands cannot be refused one by one in partition {} yet", partition, ex);
 			return null;
 		});
-	}
-
-	private static boolean leads(Consensus server, int partition) {
-		RaftStatus status = server.status(partition);
-		return status != null && status.leaderReady();
 	}
 
 	private void decide(Consensus server, List<Integer> led, List<PeerInfo> others,
@@ -168,11 +158,7 @@ final class SpaceMonitor {
 			.max(Comparator.comparingLong((answer) -> answer.lastIndex(partition)))
 			.orElseThrow();
 		logger.warn("{}: it hands the leadership over to '{}'", this.headroom.shortage(), successor.node());
-		server.transferLeadership(partition, successor.peer(), TRANSFER_TIMEOUT_MILLIS).exceptionally((ex) -> {
-			logger.warn("The leadership could not be handed over to '{}', and this will be retried: {}",
-					successor.node(), String.valueOf(ex.getMessage()));
-			return null;
-		});
+		LeadershipTransfers.handOver(server, partition, successor.peer());
 	}
 
 }

@@ -51,8 +51,6 @@ final class StallMonitor implements AutoCloseable {
 
 	private static final int CHECKS_PER_UNIT = 10;
 
-	private static final long TRANSFER_TIMEOUT_MILLIS = 3000;
-
 	private final String self;
 
 	private final MemberView view;
@@ -187,11 +185,7 @@ final class StallMonitor implements AutoCloseable {
 				String successor = Objects.requireNonNull(stall.successor());
 				logger.warn("Node '{}' hands the leadership over to '{}': {}", this.self, PeerInfo.nodeOf(successor),
 						text);
-				server.transferLeadership(partition, successor, TRANSFER_TIMEOUT_MILLIS).exceptionally((ex) -> {
-					logger.warn("The leadership could not be handed over to '{}', and this will be retried: {}",
-							PeerInfo.nodeOf(successor), String.valueOf(ex.getMessage()));
-					return null;
-				});
+				LeadershipTransfers.handOver(server, partition, successor);
 			}
 		}
 	}

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.internal.peer;
 
+import io.github.atomixspring.cluster.Member;
+
 /**
  * A Raft peer, which is one incarnation of a node.
  *
@@ -57,6 +59,11 @@ public record PeerInfo(String id, String address, boolean listener) {
 
 	public String node() {
 		return nodeOf(this.id);
+	}
+
+	public Member toMember() {
+		Member member = Member.parse(node() + "=" + this.address);
+		return (this.listener) ? member.asListener() : member;
 	}
 
 	@Override

@@ -243,17 +243,13 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 	}
 
 	private void continueWith(ReplicatedState next, TermIndex termIndex) {
-		this.lock.lock();
-		try {
+		locked(() -> {
 			this.handoff.applying(termIndex.getIndex());
 			this.state = next;
 			publish();
 			setLastAppliedTermIndex(termIndex);
 			applied(termIndex.getIndex());
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	private void publish() {
@@ -349,13 +345,7 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 	@Override
 	public void notifyTermIndexUpdated(long term, long index) {
 		super.notifyTermIndexUpdated(term, index);
-		this.lock.lock();
-		try {
-			applied(index);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		locked(() -> applied(index));
 	}
 
 	private void applied(long index) {
@@ -370,8 +360,7 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 
 	@Override
 	public void whenApplied(long index, StateTask task) {
-		this.lock.lock();
-		try {
+		locked(() -> {
 			if (this.broken) {
 				task.abandoned();
 			}
@@ -381,10 +370,7 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 			else {
 				this.waiting.add(new Waiting(index, task));
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	/**
@@ -457,15 +443,11 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 	}
 
 	private void beginSnapshot() {
-		this.lock.lock();
-		try {
+		locked(() -> {
 			if (!this.broken && !this.closed) {
 				this.snapshots.takeNow(getLastAppliedTermIndex(), this.level, this.state::capture);
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	/**
@@ -473,15 +455,11 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 	 * is outdated from now on.
 	 */
 	void started() {
-		this.lock.lock();
-		try {
+		locked(() -> {
 			if (!this.closed) {
 				this.handoff.drop();
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 		compact();
 	}
 
@@ -647,20 +625,20 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 
 	@Override
 	public void discard() {
-		this.lock.lock();
-		try {
+		locked(() -> {
 			this.broken = true;
 			this.state = new ReplicatedState(this.known);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	private void releaseState() {
+		locked(() -> this.broken = true);
+	}
+
+	private void locked(Runnable task) {
 		this.lock.lock();
 		try {
-			this.broken = true;
+			task.run();
 		}
 		finally {
 			this.lock.unlock();
