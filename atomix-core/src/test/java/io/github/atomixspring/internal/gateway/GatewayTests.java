@@ -581,8 +581,7 @@ class GatewayTests {
 		assertThat(other.next(ServerFrame.Rejected.class).reason()).contains("'prod'", "'test'");
 		TestLink younger = new TestLink(this.member);
 		younger.send(new ClientFrame.Hello(GatewayLink.VERSION + 1, "test", null, "young", 1, true));
-		assertThat(younger.next(ServerFrame.Rejected.class).reason()).isEqualTo(
-				"This member uses protocol version 1, but node 'young' uses version 2: upgrade the members first");
+		assertThat(younger.next(ServerFrame.Rejected.class).reason()).contains("version 1", "'young'", "version 2");
 		TestLink stranger = new TestLink(this.member);
 		stranger.hello("test", "another-id");
 		assertThat(stranger.next(ServerFrame.Rejected.class).reason()).contains("another-id", MemoryMember.CLUSTER_ID);

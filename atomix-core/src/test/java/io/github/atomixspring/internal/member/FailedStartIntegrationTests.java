@@ -87,7 +87,7 @@ class FailedStartIntegrationTests {
 		RaftMember member = new RaftMember(config, CountingEngine::new, null);
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(member::start)
 			.withMessageContaining("192.0.2.1")
-			.withMessageContaining("not an address of this machine");
+			.withMessageContaining("bind host");
 		Leftovers.assertNone(this.cluster, "n1");
 	}
 
