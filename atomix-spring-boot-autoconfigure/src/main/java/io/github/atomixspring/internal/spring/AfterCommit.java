@@ -38,14 +38,21 @@ public final class AfterCommit {
 	}
 
 	/**
+	 * Returns whether the calling thread is in a transaction.
+	 */
+	public static boolean isTransactionActive() {
+		return TransactionSynchronizationManager.isSynchronizationActive()
+				&& TransactionSynchronizationManager.isActualTransactionActive();
+	}
+
+	/**
 	 * Puts off work.
 	 * @param work the work, done on this thread after the commit, and not at all after a
 	 * rollback
 	 * @return whether there is a transaction
 	 */
 	public static boolean defer(Runnable work) {
-		if (!TransactionSynchronizationManager.isSynchronizationActive()
-				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
+		if (!isTransactionActive()) {
 			return false;
 		}
 		TransactionSynchronizationManager.registerSynchronization(new Synchronization(work));

@@ -144,7 +144,7 @@ public final class AfterCommitCalls {
 		Scheduler node = Schedulers.of(session);
 		Supplier<CompletableFuture<?>> send = () -> this.repeated.send(session, call.destination(), call.key(),
 				(call.content() != null) ? call.content().length : 0, attempt);
-		if (!TRANSACTIONS_PRESENT || !ThreadTransaction.isActive()) {
+		if (!TRANSACTIONS_PRESENT || !AfterCommit.isTransactionActive()) {
 			return REACTIVE_PRESENT ? deferReactive(node, call, requested, send) : null;
 		}
 		if (!(requested || isConfiguredToWait(call, ThreadTransaction.isReadOnly()))) {
@@ -237,7 +237,7 @@ public final class AfterCommitCalls {
 	}
 
 	boolean drop(Scheduler node, String destination, String key) {
-		if (TRANSACTIONS_PRESENT && ThreadTransaction.isActive() && Boolean.TRUE.equals(this.always.get())
+		if (TRANSACTIONS_PRESENT && AfterCommit.isTransactionActive() && Boolean.TRUE.equals(this.always.get())
 				&& isFirst("cancel")) {
 			logger.warn("The " + OutboxCall.cancellation(destination, key) + " was made in a database transaction, but "
 					+ "takes effect at once, even if that is rolled back. Use cancelAfterCommit to make it part of the transaction");

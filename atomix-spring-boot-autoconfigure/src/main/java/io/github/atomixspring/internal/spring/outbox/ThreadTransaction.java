@@ -52,14 +52,6 @@ final class ThreadTransaction implements TransactionSynchronization {
 		this.outer = outer;
 	}
 
-	/**
-	 * Returns whether the calling thread is in a transaction.
-	 */
-	static boolean isActive() {
-		return TransactionSynchronizationManager.isSynchronizationActive()
-				&& TransactionSynchronizationManager.isActualTransactionActive();
-	}
-
 	static boolean isReadOnly() {
 		return TransactionSynchronizationManager.isCurrentTransactionReadOnly();
 	}
