@@ -134,7 +134,7 @@ public class ClusterEvents implements ApplicationListener<ApplicationEvent>, Ord
 			// wait
 			// for it.
 			boolean awaited = declared.stream().anyMatch(ClusteredTypes::isClustered);
-			this.listeners.addEventListener(LISTENER_ID, topic(), new Receiver(), awaited);
+			this.listeners.addTopicListener(LISTENER_ID, topic(), new Receiver(), true, awaited);
 		}
 	}
 

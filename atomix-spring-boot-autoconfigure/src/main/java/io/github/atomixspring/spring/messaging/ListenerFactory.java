@@ -81,17 +81,16 @@ record ListenerFactory(Atomix atomix, ListenerPrimitives primitives, Configurabl
 	}
 
 	/**
-	 * Adds a container.
+	 * Resolves the id of a container, which must be free.
 	 * @param id the id as written
-	 * @param adder adds it under the id
 	 */
-	void add(ListenerMethod method, String id, Adder adder) {
+	String id(ListenerMethod method, String id) {
 		String resolved = (id.isEmpty()) ? method.defaultId() : text(method, "id", id);
 		if (this.listeners.container(resolved).isPresent()) {
 			throw method.invalid("has the id '" + resolved + "', which another listener already uses",
 					"Give it a unique id with the attribute 'id'");
 		}
-		adder.add(resolved);
+		return resolved;
 	}
 
 	/**
@@ -100,7 +99,7 @@ record ListenerFactory(Atomix atomix, ListenerPrimitives primitives, Configurabl
 	 * @param value its value as written
 	 */
 	String text(ListenerMethod method, String attribute, String value) {
-		String resolved = resolve(value);
+		String resolved = new EmbeddedValueResolver(this.beanFactory).resolveStringValue(value);
 		if (!StringUtils.hasText(resolved)) {
 			throw method.invalid("has a blank '" + attribute + "', resolved from '" + value + "'",
 					"Correct the placeholder or the expression");
@@ -169,22 +168,8 @@ record ListenerFactory(Atomix atomix, ListenerPrimitives primitives, Configurabl
 		}
 	}
 
-	private @Nullable String resolve(String value) {
-		return new EmbeddedValueResolver(this.beanFactory).resolveStringValue(value);
-	}
-
 	private static String from(String value, String resolved) {
 		return (value.equals(resolved)) ? "" : " from " + value;
-	}
-
-	/**
-	 * Adds a container under an id.
-	 */
-	@FunctionalInterface
-	interface Adder {
-
-		void add(String id);
-
 	}
 
 }

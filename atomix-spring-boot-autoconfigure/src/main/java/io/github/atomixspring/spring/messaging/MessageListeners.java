@@ -105,17 +105,17 @@ public class MessageListeners implements SmartLifecycle {
 	public <T> ListenerContainer addTopicListener(String id, DistributedTopic<T> topic, TopicListener<T> listener) {
 		Assert.notNull(topic, "'topic' must not be null");
 		Assert.notNull(listener, "'listener' must not be null");
-		return add(new TopicListenerContainer<>(id, topic, listener, this.shutdownTimeout), true, true);
+		return addTopicListener(id, topic, listener, true, true);
 	}
 
 	/**
-	 * Adds a listener of events that other nodes publish.
-	 * @param <T> the type of the messages
-	 * @param id the id, unique in the application
+	 * Adds a listener for a topic.
+	 * @param starts whether it starts with the application
 	 * @param needed whether the process stays alive for it
 	 */
-	<T> void addEventListener(String id, DistributedTopic<T> topic, TopicListener<T> listener, boolean needed) {
-		add(new TopicListenerContainer<>(id, topic, listener, this.shutdownTimeout), true, needed);
+	<T> ListenerContainer addTopicListener(String id, DistributedTopic<T> topic, TopicListener<T> listener,
+			boolean starts, boolean needed) {
+		return add(new TopicListenerContainer<>(id, topic, listener, this.shutdownTimeout), starts, needed);
 	}
 
 	/**
@@ -188,11 +188,6 @@ public class MessageListeners implements SmartLifecycle {
 	void observeTaskQueues(Consumer<String> observer) {
 		this.queueObservers.add(observer);
 		taskQueues().forEach(observer);
-	}
-
-	<T> ListenerContainer addTopicListener(String id, DistributedTopic<T> topic, TopicListener<T> listener,
-			boolean starts) {
-		return add(new TopicListenerContainer<>(id, topic, listener, this.shutdownTimeout), starts, true);
 	}
 
 	private ListenerContainer add(AbstractListenerContainer container, boolean starts, boolean needed) {

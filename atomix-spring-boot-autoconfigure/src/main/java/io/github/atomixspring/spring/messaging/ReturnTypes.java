@@ -35,10 +35,9 @@ final class ReturnTypes {
 	 * later: the listener would not wait for it, or it would never begin.
 	 */
 	static void requireUnused(ListenerMethod method) {
-		if (Future.class.isAssignableFrom(method.returnType()) || isStage(method)) {
+		if (isStage(method) || isFutureOrReactive(method.returnType())) {
 			refuse(method, "Return void");
 		}
-		requireNotReactive(method, "Return void");
 	}
 
 	/**
@@ -46,21 +45,14 @@ final class ReturnTypes {
 	 * or none.
 	 */
 	static void requireStageOrUnused(ListenerMethod method) {
-		if (!isStage(method)) {
-			String action = "Return void or a CompletionStage, such as CompletableFuture";
-			if (Future.class.isAssignableFrom(method.returnType())) {
-				refuse(method, action);
-			}
-			requireNotReactive(method, action);
+		if (!isStage(method) && isFutureOrReactive(method.returnType())) {
+			refuse(method, "Return void or a CompletionStage, such as CompletableFuture");
 		}
 	}
 
-	private static void requireNotReactive(ListenerMethod method, String action) {
-		Class<?> type = method.returnType();
-		if (Flow.Publisher.class.isAssignableFrom(type) || (type != void.class && type != Object.class
-				&& ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null)) {
-			refuse(method, action);
-		}
+	private static boolean isFutureOrReactive(Class<?> type) {
+		return Future.class.isAssignableFrom(type) || Flow.Publisher.class.isAssignableFrom(type) || (type != void.class
+				&& type != Object.class && ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null);
 	}
 
 	private static boolean isStage(ListenerMethod method) {

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.messaging;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.internal.spring.guard.LeaderGuard;
@@ -54,8 +55,11 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 
 	private final PayloadType type;
 
-	/** For each parameter whether it takes the task with all that is known of it. */
-	private final boolean[] takesTask;
+	/**
+	 * The position of the parameter that takes the task with all that is known of it, or
+	 * -1.
+	 */
+	private final int taskParameter;
 
 	/**
 	 * Creates a listener.
@@ -68,10 +72,10 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 		if (annotation.queue().isBlank()) {
 			throw method.invalid("does not name a task queue", "Name it, as in @TaskListener(\"mails\")");
 		}
-		this.takesTask = new boolean[method.parameterCount()];
+		this.taskParameter = findTaskParameter(method);
 		this.type = findType();
 		boolean explicit = annotation.acknowledgement() == Acknowledgement.EXPLICIT;
-		if (explicit && !takesTask()) {
+		if (explicit && this.taskParameter < 0) {
 			throw method.invalid("uses explicit acknowledgment, but has no Task parameter to acknowledge with",
 					"Add a parameter of the type Task<" + this.type.type().toClass().getSimpleName()
 							+ ">, or leave the acknowledgement automatic");
@@ -92,10 +96,9 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 	private PayloadType findType() {
 		PayloadType value = null;
 		PayloadType task = null;
-		for (int i = 0; i < this.takesTask.length; i++) {
+		for (int i = 0; i < this.method.parameterCount(); i++) {
 			ResolvableType parameter = this.method.parameterType(i);
-			if (parameter.resolve() == Task.class && task == null) {
-				this.takesTask[i] = true;
+			if (i == this.taskParameter) {
 				task = new PayloadType(parameter.getGeneric(), this.method.place());
 			}
 			else if (value == null) {
@@ -122,13 +125,11 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 						+ "Task<Mail> task)");
 	}
 
-	private boolean takesTask() {
-		for (boolean takes : this.takesTask) {
-			if (takes) {
-				return true;
-			}
-		}
-		return false;
+	private static int findTaskParameter(ListenerMethod method) {
+		return IntStream.range(0, method.parameterCount())
+			.filter((i) -> method.parameterType(i).resolve() == Task.class)
+			.findFirst()
+			.orElse(-1);
 	}
 
 	@Override
@@ -147,8 +148,8 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 		}
 		TaskRetries retries = hasRetries() ? retries(factory) : null;
 		boolean starts = factory.isTrue(this.method, "autoStartup", this.annotation.autoStartup());
-		factory.add(this.method, this.annotation.id(),
-				(id) -> factory.listeners().addTaskListener(id, queue, options, retries, this, starts));
+		String id = factory.id(this.method, this.annotation.id());
+		factory.listeners().addTaskListener(id, queue, options, retries, this, starts);
 	}
 
 	private boolean hasRetries() {
@@ -189,9 +190,9 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 
 	@Override
 	public CompletableFuture<CallOutcome> handle(Task<Object> task, Duration patience) {
-		Object[] arguments = new Object[this.takesTask.length];
+		Object[] arguments = new Object[this.method.parameterCount()];
 		for (int i = 0; i < arguments.length; i++) {
-			arguments[i] = (this.takesTask[i]) ? task : task.value();
+			arguments[i] = (i == this.taskParameter) ? task : task.value();
 		}
 		return this.method.follow(patience, () -> this.method.invoke(arguments));
 	}

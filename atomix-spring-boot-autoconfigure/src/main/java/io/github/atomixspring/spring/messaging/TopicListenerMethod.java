@@ -69,8 +69,8 @@ final class TopicListenerMethod implements AnnotatedListener {
 		TopicErrorHandler errorHandler = factory.errorHandler(this.method, this.annotation.errorHandler(),
 				TopicErrorHandler.class);
 		boolean starts = factory.isTrue(this.method, "autoStartup", this.annotation.autoStartup());
-		factory.add(this.method, this.annotation.id(),
-				(id) -> factory.listeners().addTopicListener(id, topic, new Invoker(id, name, errorHandler), starts));
+		String id = factory.id(this.method, this.annotation.id());
+		factory.listeners().addTopicListener(id, topic, new Invoker(id, name, errorHandler), starts, true);
 	}
 
 	/**
