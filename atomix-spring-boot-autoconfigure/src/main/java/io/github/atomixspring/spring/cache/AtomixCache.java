@@ -101,7 +101,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	private final CacheCounters counters = new CacheCounters();
 
-	private final OutageDetector outageDetector;
+	private final CacheOutage outage;
 
 	private final OwedEvictions owed;
 
@@ -109,18 +109,18 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	 * Creates a cache.
 	 * @param name the name of the cache
 	 * @param atomix the node
-	 * @param outageDetector notices that the cluster does not answer the caches of this
-	 * node, or null to fail at once while the node is not connected
+	 * @param outage notices that the cluster does not answer the caches of this node, or
+	 * null to fail at once while the node is not connected
 	 * @param budget the heap that all caches of the manager share
 	 */
-	AtomixCache(String name, Atomix atomix, String mapName, AtomixCacheOptions options,
-			@Nullable OutageDetector outageDetector, CacheBudget budget) {
+	AtomixCache(String name, Atomix atomix, String mapName, AtomixCacheOptions options, @Nullable CacheOutage outage,
+			CacheBudget budget) {
 		super(options.allowNullValues());
 		this.name = name;
 		this.atomix = atomix;
 		this.map = MarkedPrimitives.cache(() -> atomix.map(mapName, options.mapOptions()));
-		this.failFast = outageDetector == null;
-		this.outageDetector = (outageDetector != null) ? outageDetector : new OutageDetector(Schedulers.of(atomix));
+		this.failFast = outage == null;
+		this.outage = (outage != null) ? outage : new CacheOutage(Schedulers.of(atomix));
 		this.timeToLive = options.timeToLive();
 		this.keys = new CacheKeys(atomix, name, options.keyCodec());
 		this.values = new CacheValues(atomix, name, options.valueCodec());
@@ -230,7 +230,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 		catch (UnavailableException ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
-		this.outageDetector.asked();
+		this.outage.asked();
 		return this.map.async().get(key).whenComplete((value, ex) -> answered(ex));
 	}
 
@@ -493,7 +493,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	 * Returns whether the cluster does not answer the caches of this node.
 	 */
 	boolean isSilent() {
-		return !this.failFast && this.outageDetector.isSilent();
+		return !this.failFast && this.outage.isSilent();
 	}
 
 	/**
@@ -504,7 +504,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	private void requireAnswers(byte[] key) {
 		requireConnected();
 		if (isSilent()) {
-			this.outageDetector.probe(() -> this.map.async().get(key));
+			this.outage.probe(() -> this.map.async().get(key));
 			throw unavailable("the cluster does not answer");
 		}
 		requireNothingOwed(key);
@@ -554,7 +554,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	// While evictions are owed, the outage is known, and may already be over.
 	private void report(Throwable failure) {
 		if (!this.failFast && this.owed.isEmpty()) {
-			this.outageDetector.failed(failure);
+			this.outage.failed(failure);
 		}
 	}
 
@@ -582,7 +582,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	}
 
 	private <T extends @Nullable Object> T ask(Supplier<T> operation) {
-		this.outageDetector.asked();
+		this.outage.asked();
 		try {
 			T answer = operation.get();
 			answered(null);
@@ -596,7 +596,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	private void answered(@Nullable Throwable failure) {
 		if (failure == null || !isUnanswered(AtomixException.unwrap(failure))) {
-			this.outageDetector.answered();
+			this.outage.answered();
 		}
 	}
 

@@ -67,7 +67,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 	private final boolean dynamic;
 
 	/** Shared by all caches, or null to fail at once. */
-	private final @Nullable OutageDetector outageDetector;
+	private final @Nullable CacheOutage outage;
 
 	private final CacheBudget budget;
 
@@ -83,7 +83,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		this.known = new LinkedHashMap<>(builder.caches);
 		builder.names.forEach((name) -> this.known.putIfAbsent(name, builder.defaults));
 		this.dynamic = builder.dynamic;
-		this.outageDetector = (builder.failFast) ? null : OutageDetector.of(builder.atomix.session());
+		this.outage = (builder.failFast) ? null : CacheOutage.of(builder.atomix.session());
 		this.budget = new CacheBudget(builder.atomix, builder.maxBytes);
 		this.valueTypes = builder.valueTypes;
 		setTransactionAware(builder.transactionAware);
@@ -118,7 +118,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 
 	private AtomixCache create(String name, AtomixCacheOptions options) {
 		return this.caches.computeIfAbsent(name, (key) -> new AtomixCache(key, this.atomix, this.prefix + key,
-				complete(key, options), this.outageDetector, this.budget));
+				complete(key, options), this.outage, this.budget));
 	}
 
 	private AtomixCacheOptions complete(String name, AtomixCacheOptions options) {

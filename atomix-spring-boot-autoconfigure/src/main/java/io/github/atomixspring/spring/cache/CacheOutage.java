@@ -37,9 +37,9 @@ import org.apache.commons.logging.LogFactory;
  * The state of the session would say so late: it counts as connected until its lease has
  * run out.
  */
-final class OutageDetector {
+final class CacheOutage {
 
-	private static final Log logger = LogFactory.getLog(OutageDetector.class);
+	private static final Log logger = LogFactory.getLog(CacheOutage.class);
 
 	/**
 	 * Longer than the election of a leader takes as a rule.
@@ -74,7 +74,7 @@ final class OutageDetector {
 
 	private final Interval warnings;
 
-	OutageDetector(Scheduler scheduler) {
+	CacheOutage(Scheduler scheduler) {
 		this.warnings = new Interval(WARNING_INTERVAL.toNanos(), scheduler::nanoTime);
 		this.scheduler = scheduler;
 		this.noted = scheduler.nanoTime() - NOTE_INTERVAL.toNanos();
@@ -85,14 +85,14 @@ final class OutageDetector {
 	 * before may have given up.
 	 * @param session the session of the node
 	 */
-	static OutageDetector of(Session session) {
-		OutageDetector outageDetector = new OutageDetector(Schedulers.of(session));
+	static CacheOutage of(Session session) {
+		CacheOutage outage = new CacheOutage(Schedulers.of(session));
 		session.addListener((id, state) -> {
 			if (state == SessionState.CONNECTED) {
-				outageDetector.answered();
+				outage.answered();
 			}
 		});
-		return outageDetector;
+		return outage;
 	}
 
 	/**
