@@ -85,7 +85,7 @@ class HeadroomTests {
 		assertThat(this.headroom.storage().hasRoom()).isTrue();
 		assertThat(this.headroom.shortage()).isNull();
 		assertThat(levelAt(1000, 81)).isEqualTo(Admission.Level.RELEASES);
-		assertThat(this.headroom.problem()).isEqualTo(this.headroom.memory().shortage());
+		assertThat(this.headroom.problem()).contains(this.headroom.memory().shortage(), shortage.reason());
 		this.headroom.others(Admission.ALL);
 		assertThat(this.headroom.admission().level()).isEqualTo(Admission.Level.REMOVALS);
 		assertThat(levelAt(1000, 0)).isEqualTo(Admission.Level.ALL);
