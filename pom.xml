@@ -100,7 +100,8 @@
 		<failsafe.forkCount>1</failsafe.forkCount>
 		<failsafe.runOrder>filesystem</failsafe.runOrder>
 		<!-- CI runs the slow ones as well, with the profile 'slow'. -->
-		<excludedGroups>long, slow, fault, linearizability</excludedGroups>
+		<test.excluded-tags>long, slow, fault, linearizability, full-length</test.excluded-tags>
+		<excludedGroups>${test.excluded-tags}</excludedGroups>
 		<!-- What tests print goes to target/*-reports/*-output.txt; false brings it back to the console. -->
 		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 	</properties>
@@ -647,7 +648,7 @@
 				<surefire.failIfNoTests>false</surefire.failIfNoTests>
 			</properties>
 		</profile>
-		<!-- Lets .ci/run take all steps of the seeded random tests in a plain 'mvn verify'. -->
+		<!-- Lets .ci/run take all steps of the seeded random tests, and run the tests with the tag 'full-length', in a plain 'mvn verify'. -->
 		<profile>
 			<id>full-length</id>
 			<activation>
@@ -656,6 +657,7 @@
 				</property>
 			</activation>
 			<properties>
+				<test.excluded-tags>long, slow, fault, linearizability</test.excluded-tags>
 				<test.iterations.percent>100</test.iterations.percent>
 			</properties>
 		</profile>

@@ -43,6 +43,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.collect.ImmutableSortedSet;
 import io.github.atomixspring.internal.runtime.CapturedLog;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.core.JsonGenerator;
@@ -57,6 +58,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests that {@link JsonCodec} loses no state in silence.
  */
+@Tag("full-length")
 class LostStateTests {
 
 	private static final LocalDateTime START = LocalDateTime.parse("2027-01-01T10:00:59.000000123");

@@ -63,6 +63,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,6 +78,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that whatever {@link JsonCodec} takes comes back equal, over types and values
  * that are made up.
  */
+@Tag("full-length")
 class ValuePropertyTests {
 
 	private static final TypeFactory TYPES = JsonMappers.FORMER.getTypeFactory();

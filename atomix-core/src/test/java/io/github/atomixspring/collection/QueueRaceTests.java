@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.proxy.Races;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,6 +45,7 @@ import static org.awaitility.Awaitility.await;
  * Races of grants with timeouts, interrupts and cancellations of {@link QueueProxy}:
  * nothing is lost and nothing comes twice.
  */
+@Tag("full-length")
 class QueueRaceTests {
 
 	private static final int ROUNDS = 10_000;

@@ -28,6 +28,7 @@ import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.sync.DistributedCountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /**
  * The contract of {@link DistributedCountDownLatch}.
  */
+@Tag("full-length")
 class CountDownLatchContractIntegrationTests extends AbstractContractTests {
 
 	private static final int RACES = 10_000;

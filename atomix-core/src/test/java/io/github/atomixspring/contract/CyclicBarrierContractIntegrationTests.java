@@ -43,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /**
  * The contract of {@link DistributedCyclicBarrier}.
  */
+@Tag("full-length")
 class CyclicBarrierContractIntegrationTests extends AbstractContractTests {
 
 	private static final int RACES = 5_000;

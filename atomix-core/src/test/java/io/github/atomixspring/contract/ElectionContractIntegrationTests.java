@@ -24,6 +24,7 @@ import io.github.atomixspring.election.CandidateExistsException;
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.election.Leadership;
 import io.github.atomixspring.election.LeadershipEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * The contract of {@link DistributedLeaderElection}.
  */
+@Tag("full-length")
 class ElectionContractIntegrationTests extends AbstractContractTests {
 
 	private DistributedLeaderElection election() {

@@ -33,6 +33,7 @@ import io.github.atomixspring.group.LocalGroupMember;
 import io.github.atomixspring.group.MemberExistsException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.ReadConsistency;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * The contract of the members and the leadership of a {@link DistributedGroup}.
  */
+@Tag("full-length")
 class GroupContractIntegrationTests extends AbstractContractTests {
 
 	private DistributedGroup group() {

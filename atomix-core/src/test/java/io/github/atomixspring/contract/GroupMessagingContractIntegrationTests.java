@@ -42,6 +42,7 @@ import io.github.atomixspring.group.PartitionTable;
 import io.github.atomixspring.group.ProducerOptions;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,6 +51,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * The contract of the messages and the partitions of a {@link DistributedGroup}.
  */
+@Tag("full-length")
 class GroupMessagingContractIntegrationTests extends AbstractContractTests {
 
 	private static final GroupChannel<String, Integer> CHANNEL = GroupChannel.of("c", String.class, Integer.class);

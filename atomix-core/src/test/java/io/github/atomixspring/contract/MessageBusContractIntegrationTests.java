@@ -31,6 +31,7 @@ import io.github.atomixspring.messaging.ConsumerLostException;
 import io.github.atomixspring.messaging.DistributedMessageBus;
 import io.github.atomixspring.messaging.NoConsumerException;
 import io.github.atomixspring.primitive.Registration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * The contract of {@link DistributedMessageBus}.
  */
+@Tag("full-length")
 class MessageBusContractIntegrationTests extends AbstractContractTests {
 
 	private DistributedMessageBus bus() {

@@ -32,6 +32,7 @@ import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests the contract of {@link DistributedMultimap}.
  */
+@Tag("full-length")
 class MultimapContractIntegrationTests extends AbstractContractTests {
 
 	private DistributedMultimap<String, String> multimap() {

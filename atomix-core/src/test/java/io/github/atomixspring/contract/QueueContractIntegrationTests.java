@@ -37,6 +37,7 @@ import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.primitive.PrimitiveType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,6 +46,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests the contract of {@link DistributedQueue}.
  */
+@Tag("full-length")
 class QueueContractIntegrationTests extends AbstractContractTests {
 
 	private static final QueueOptions<Integer> BOUNDED = QueueOptions.of(Codecs.ints()).withCapacity(4);

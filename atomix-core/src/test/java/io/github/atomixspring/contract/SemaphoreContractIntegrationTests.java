@@ -32,6 +32,7 @@ import io.github.atomixspring.sync.DistributedSemaphore;
 import io.github.atomixspring.sync.NotPermitHolderException;
 import io.github.atomixspring.sync.PermitHandle;
 import io.github.atomixspring.sync.PermitsLostException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /**
  * The contract of {@link DistributedSemaphore}.
  */
+@Tag("full-length")
 class SemaphoreContractIntegrationTests extends AbstractContractTests {
 
 	private static final int PERMITS = 3;

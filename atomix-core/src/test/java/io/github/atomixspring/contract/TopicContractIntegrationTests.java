@@ -27,6 +27,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.messaging.TopicListener;
 import io.github.atomixspring.primitive.Registration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The contract of {@link DistributedTopic}.
  */
+@Tag("full-length")
 class TopicContractIntegrationTests extends AbstractContractTests {
 
 	private DistributedTopic<String> topic() {

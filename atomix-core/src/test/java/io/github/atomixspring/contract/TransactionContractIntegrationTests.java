@@ -34,6 +34,7 @@ import io.github.atomixspring.transaction.TransactionResult;
 import io.github.atomixspring.transaction.TransactionResult.Status;
 import io.github.atomixspring.transaction.TransactionService;
 import io.github.atomixspring.transaction.TransactionalMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The contract of {@link TransactionService}.
  */
+@Tag("full-length")
 class TransactionContractIntegrationTests extends AbstractContractTests {
 
 	private DistributedMap<String, Integer> left() {

@@ -26,6 +26,7 @@ import io.github.atomixspring.value.DistributedLong;
 import io.github.atomixspring.value.DistributedValue;
 import io.github.atomixspring.value.LongEvent;
 import io.github.atomixspring.value.ValueEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The contracts of {@link DistributedValue} and {@link DistributedLong}.
  */
+@Tag("full-length")
 class ValueContractIntegrationTests extends AbstractContractTests {
 
 	private DistributedValue<String> value() {

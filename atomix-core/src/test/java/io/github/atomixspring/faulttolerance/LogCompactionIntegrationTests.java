@@ -37,6 +37,7 @@ import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Large values make few entries, so that the log must be limited in bytes.
  */
+@Tag("full-length")
 class LogCompactionIntegrationTests {
 
 	private static final long MIB = 1 << 20;

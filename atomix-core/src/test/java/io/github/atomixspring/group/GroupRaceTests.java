@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.protocol.GroupMessages.Sent;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.proxy.Races;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,6 +39,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Races of acknowledgements with cancellations and lost sessions.
  */
+@Tag("full-length")
 class GroupRaceTests {
 
 	private static final int ROUNDS = 10_000;

@@ -19,6 +19,7 @@ package io.github.atomixspring.linearizability;
 import java.util.List;
 import java.util.function.Supplier;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Comparison of the {@link LinearizabilityChecker} with one that tries everything.
  */
+@Tag("full-length")
 class SmallHistoriesTests {
 
 	private static final int SEEDS = 3000;

@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.internal.proxy.Races;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,6 +35,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Races of grants with timeouts, interrupts and cancellations of {@link LockProxy}.
  */
+@Tag("full-length")
 class LockRaceTests {
 
 	private static final int ROUNDS = 10_000;

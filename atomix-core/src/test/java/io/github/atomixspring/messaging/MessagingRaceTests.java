@@ -49,6 +49,7 @@ import static org.awaitility.Awaitility.await;
  * Races of receipts, ends of tasks and replies with timeouts, interrupts and
  * cancellations of those who wait for them.
  */
+@Tag("full-length")
 class MessagingRaceTests {
 
 	private static final int ROUNDS = 10_000;

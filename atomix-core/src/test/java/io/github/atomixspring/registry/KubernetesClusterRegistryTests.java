@@ -38,6 +38,7 @@ import io.github.atomixspring.testing.TestAuthority;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /**
  * Tests of {@link KubernetesClusterRegistry} with a {@link FakeApiServer}.
  */
+@Tag("full-length")
 class KubernetesClusterRegistryTests extends ClusterRegistryContract {
 
 	private static final TestAuthority AUTHORITY = new TestAuthority("kubernetes");

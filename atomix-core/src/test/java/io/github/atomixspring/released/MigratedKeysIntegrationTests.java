@@ -33,6 +33,7 @@ import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.released.Samples.Sku;
 import io.github.atomixspring.released.Samples.Status;
 import io.github.atomixspring.testing.FreePorts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the keys which earlier releases have stored are those of this one, also when
  * the cluster has the latest feature level, at which some are written with other bytes.
  */
+@Tag("full-length")
 class MigratedKeysIntegrationTests {
 
 	private static final ZonedDateTime BERLIN = ZonedDateTime.of(2026, 10, 24, 12, 0, 0, 0, ZoneId.of("Europe/Berlin"));

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.internal.proxy.Races;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,6 +34,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Races of grants with timeouts, interrupts and cancellations of semaphores.
  */
+@Tag("full-length")
 class SemaphoreRaceTests {
 
 	private static final int ROUNDS = 10_000;

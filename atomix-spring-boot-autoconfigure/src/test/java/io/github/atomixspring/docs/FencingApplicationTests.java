@@ -31,6 +31,7 @@ import io.github.atomixspring.spring.fencing.Fence;
 import io.github.atomixspring.spring.fencing.ForeignTokens;
 import io.github.atomixspring.spring.fencing.StaleTokenException;
 import io.github.atomixspring.spring.lock.HeldLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ import static org.awaitility.Awaitility.await;
  * Tests fencing as an application with two databases sees it.
  */
 @ExtendWith(SingleMember.class)
+@Tag("full-length")
 class FencingApplicationTests {
 
 	private final JdbcTemplate first = database();

@@ -47,6 +47,7 @@ import io.github.atomixspring.map.Maps;
 import io.github.atomixspring.session.Sessions;
 import io.github.atomixspring.transaction.TransactionService;
 import io.github.atomixspring.transaction.Transactions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,6 +58,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests three releases of an application whose class of keys has grown, against
  * collections of the JDK with the keys of the last release.
  */
+@Tag("full-length")
 class GrownKeysTests {
 
 	private static final Runnable NOTHING = () -> {

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Files of a fixed member are deleted while it runs.
  */
+@Tag("full-length")
 class DeletedFilesIntegrationTests {
 
 	@Test

@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.ratis.TestEngines;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests of a member that is to be added while its Raft server still starts.
  */
+@Tag("full-length")
 class StartingMemberIntegrationTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -49,6 +49,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for {@link Connection} on loopback.
  */
+@Tag("full-length")
 class ConnectionTests {
 
 	private static final TlsCredentials CREDENTIALS = new TestAuthority("authority").issue("n1", "127.0.0.1");

@@ -41,6 +41,7 @@ import io.github.atomixspring.messaging.TopicListener;
 import io.github.atomixspring.value.DistributedLong;
 import io.github.atomixspring.value.LongOptions;
 import io.github.atomixspring.value.Values;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -49,6 +50,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link CallbackQueue} behind the listeners of the primitives. No callback of
  * the slow node runs until a test says so.
  */
+@Tag("full-length")
 class SlowListenerTests {
 
 	private static final String LARGE = "x".repeat(500_000);

@@ -67,6 +67,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for {@link RaftNode}.
  */
+@Tag("full-length")
 class RaftNodeTests {
 
 	private static final PortServices NO_SERVICES = new PortServices(List.of(), mock(CallHandler.class), null);

@@ -56,6 +56,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests of nodes with {@link AutomaticTls}. They announce loopback, but have to listen on
  * all interfaces for TLS to be automatic.
  */
+@Tag("full-length")
 class AutomaticTlsIntegrationTests {
 
 	private static final String MEMBER_KEYS = "atomix.member-keys";

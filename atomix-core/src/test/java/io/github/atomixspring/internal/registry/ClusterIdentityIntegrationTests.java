@@ -25,6 +25,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.session.SessionState;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Tests of two clusters with the same name on one network, each with its own registry.
  */
+@Tag("full-length")
 class ClusterIdentityIntegrationTests {
 
 	private final Fleet production;

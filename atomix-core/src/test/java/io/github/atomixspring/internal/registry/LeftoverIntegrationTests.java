@@ -60,6 +60,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * each test gets a copy of its directory.
  */
 @EnabledOnOs({ OS.LINUX, OS.MAC })
+@Tag("full-length")
 class LeftoverIntegrationTests {
 
 	private static final int ENTRIES = 40;

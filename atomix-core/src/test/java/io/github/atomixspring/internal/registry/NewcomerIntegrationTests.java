@@ -28,6 +28,7 @@ import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.Relay;
 import io.github.atomixspring.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests of when a node that joins gets its vote.
  */
+@Tag("full-length")
 class NewcomerIntegrationTests {
 
 	private final Fleet fleet;

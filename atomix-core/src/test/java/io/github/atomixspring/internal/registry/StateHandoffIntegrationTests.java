@@ -34,6 +34,7 @@ import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A voter needs none of its files for a takeover, and repairs those that are deleted.
  */
+@Tag("full-length")
 class StateHandoffIntegrationTests {
 
 	private static final int ENTRIES = 30;

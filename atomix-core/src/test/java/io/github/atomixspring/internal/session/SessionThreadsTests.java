@@ -42,6 +42,7 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.SessionConfigs;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -51,6 +52,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for which thread of {@link SessionClient} does what.
  */
+@Tag("full-length")
 class SessionThreadsTests {
 
 	private static final PrimitiveId X = PrimitiveId.of(PrimitiveType.LONG, "x");

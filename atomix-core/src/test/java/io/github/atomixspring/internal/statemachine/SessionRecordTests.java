@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link SessionRecord} as {@link ReplicatedState} uses it.
  */
+@Tag("full-length")
 class SessionRecordTests {
 
 	private static final PrimitiveId LONG = PrimitiveId.of(PrimitiveType.LONG, "n");

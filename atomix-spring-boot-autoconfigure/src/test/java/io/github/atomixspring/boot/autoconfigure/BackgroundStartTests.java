@@ -38,6 +38,7 @@ import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
 import io.github.atomixspring.sync.DistributedSemaphore;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -56,6 +57,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests that the node starts while the beans that do not need it are created.
  */
+@Tag("full-length")
 class BackgroundStartTests {
 
 	private final MemoryRegistry entries = new MemoryRegistry();

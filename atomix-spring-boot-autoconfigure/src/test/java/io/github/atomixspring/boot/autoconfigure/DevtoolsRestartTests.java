@@ -47,6 +47,7 @@ import static org.awaitility.Awaitility.await;
  * same process, on the same port and in the same directory, with its own classes in a new
  * class loader.
  */
+@Tag("full-length")
 class DevtoolsRestartTests {
 
 	// Of the JDK, made by whoever needs it first.

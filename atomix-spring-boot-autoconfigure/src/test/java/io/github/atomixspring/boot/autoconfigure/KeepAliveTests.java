@@ -29,6 +29,7 @@ import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.messaging.MessageListeners;
 import io.github.atomixspring.spring.messaging.TaskListenerOptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -46,6 +47,7 @@ import static org.mockito.Mockito.mock;
  * Tests which applications stay alive although nothing but the cluster would give them
  * anything to do: a virtual machine ends with its last thread that is no daemon.
  */
+@Tag("full-length")
 class KeepAliveTests {
 
 	private final ApplicationContextRunner contextRunner = TestAtomix.create().contextRunner();

@@ -32,6 +32,7 @@ import io.github.atomixspring.spring.integration.AtomixMetadataStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests that all integrations work with several partitions, and show them.
  */
+@Tag("full-length")
 class PartitionsTests {
 
 	@TempDir

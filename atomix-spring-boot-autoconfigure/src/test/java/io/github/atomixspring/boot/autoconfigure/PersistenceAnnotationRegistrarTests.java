@@ -23,6 +23,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PersistenceContextType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -36,6 +37,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for {@link PersistenceAnnotationRegistrar}.
  */
+@Tag("full-length")
 class PersistenceAnnotationRegistrarTests {
 
 	@Test

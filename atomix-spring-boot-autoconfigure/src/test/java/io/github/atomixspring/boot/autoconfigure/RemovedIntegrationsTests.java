@@ -48,6 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * all of them. They are not only hidden from conditions, but gone for all classes: each
  * application is loaded again, without their jars and those that need them.
  */
+@Tag("full-length")
 class RemovedIntegrationsTests {
 
 	private static final String INTEGRATION = "|spring-integration-.*|spring-boot-integration";

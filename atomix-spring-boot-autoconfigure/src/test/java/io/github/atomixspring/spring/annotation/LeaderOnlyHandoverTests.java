@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
 import io.github.atomixspring.docs.SingleMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -39,6 +40,7 @@ import static org.awaitility.Awaitility.await;
  * other is stopped, as in a rolling update.
  */
 @ExtendWith(SingleMember.class)
+@Tag("full-length")
 class LeaderOnlyHandoverTests {
 
 	private final Shift shift = new Shift();

@@ -27,6 +27,7 @@ import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.election.LeadershipLostException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -40,6 +41,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that another application can be elected only when running
  * {@link LeaderOnly @LeaderOnly} methods have ended.
  */
+@Tag("full-length")
 class LeaderOnlyShutdownTests {
 
 	private final TestAtomix node = TestAtomix.create();

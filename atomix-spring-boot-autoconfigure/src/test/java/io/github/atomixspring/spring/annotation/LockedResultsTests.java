@@ -31,6 +31,7 @@ import io.github.atomixspring.spring.lock.HeldLock;
 import io.github.atomixspring.spring.lock.LockNotAcquiredException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.Disposable;
@@ -46,6 +47,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for {@link Locked @Locked} on methods with asynchronous results.
  */
 @ExtendWith(SingleMember.class)
+@Tag("full-length")
 class LockedResultsTests {
 
 	private static final Duration LONG = Duration.ofMinutes(1);

@@ -27,6 +27,7 @@ import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.spring.lock.LockNotAcquiredException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +43,7 @@ import static org.awaitility.Awaitility.await;
  * cluster.
  */
 @ExtendWith(SingleMember.class)
+@Tag("full-length")
 class LockedShortWaitTests {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -28,6 +28,7 @@ import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.spring.lock.HeldLock;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.Disposable;
@@ -49,6 +50,7 @@ import static org.awaitility.Awaitility.await;
  * transaction of their subscriber.
  */
 @ExtendWith(SingleMember.class)
+@Tag("full-length")
 class ReactiveLockedTransactionTests {
 
 	private static final Duration LONG = Duration.ofMinutes(1);

@@ -49,6 +49,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for what {@link AtomixCache} loads: once in the whole cluster.
  */
+@Tag("full-length")
 class AtomixCacheLoadTests {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -50,6 +50,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for {@link AtomixServiceRegistry} and {@link AtomixServiceCatalog} on a member
  * and a client of a real cluster.
  */
+@Tag("full-length")
 class ServiceDiscoveryTests {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);

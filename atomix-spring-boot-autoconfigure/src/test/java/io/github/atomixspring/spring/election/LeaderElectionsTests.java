@@ -32,6 +32,7 @@ import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.context.ApplicationEventPublisher;
@@ -46,6 +47,7 @@ import static org.mockito.BDDMockito.mock;
 /**
  * Tests for {@link LeaderElections} and {@link Leadership}.
  */
+@Tag("full-length")
 class LeaderElectionsTests {
 
 	private final FakeElection election = new FakeElection("main");

@@ -29,6 +29,7 @@ import io.github.atomixspring.spring.election.LeaderElections;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.context.ApplicationEvent;
@@ -50,6 +51,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for {@link AtomixLeaderInitiator}: what Spring Integration tests of its
  * initiators, and what ours promises beyond.
  */
+@Tag("full-length")
 class AtomixLeaderInitiatorTests {
 
 	private static LocalCluster cluster;

@@ -32,6 +32,7 @@ import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.integration.metadata.MetadataStoreListener;
@@ -45,6 +46,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for {@link AtomixMetadataStore}: what Spring Integration tests of its stores, and
  * what ours promises beyond.
  */
+@Tag("full-length")
 class AtomixMetadataStoreTests {
 
 	private static LocalCluster cluster;

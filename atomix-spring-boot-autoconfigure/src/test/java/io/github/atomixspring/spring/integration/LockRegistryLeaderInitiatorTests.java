@@ -23,6 +23,7 @@ import io.github.atomixspring.Atomix;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.integration.leader.DefaultCandidate;
@@ -35,6 +36,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that Spring Integration's own {@link LockRegistryLeaderInitiator}, which acquires
  * the lock that it holds again and again, works with {@link AtomixLockRegistry}.
  */
+@Tag("full-length")
 class LockRegistryLeaderInitiatorTests {
 
 	private static LocalCluster cluster;

@@ -33,6 +33,7 @@ import io.github.atomixspring.spring.event.RemoteEvent;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -74,6 +75,7 @@ import static org.mockito.Mockito.timeout;
  * several applications.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class ClusterEventsTests {
 
 	private static ListenerCluster cluster;

@@ -42,6 +42,7 @@ import io.r2dbc.spi.ConnectionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.reactivestreams.Publisher;
@@ -74,6 +75,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for {@link TaskOptions#afterCommit()} in reactive transactions.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class ReactiveTasksAfterCommitTests {
 
 	private static final TaskOptions AFTER_COMMIT = TaskOptions.now().afterCommit();

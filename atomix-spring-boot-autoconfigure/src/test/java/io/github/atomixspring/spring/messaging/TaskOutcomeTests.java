@@ -46,6 +46,7 @@ import io.github.atomixspring.spring.annotation.TopicListener;
 import io.github.atomixspring.spring.election.LeaderElections;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,6 +68,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that only the result of a {@link TaskListener @TaskListener} method settles a
  * task, whatever advice is around it.
  */
+@Tag("full-length")
 class TaskOutcomeTests {
 
 	@AutoClose

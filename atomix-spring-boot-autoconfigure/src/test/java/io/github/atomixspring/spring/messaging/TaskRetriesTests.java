@@ -41,6 +41,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for the backoff and the dead-letter queue of {@link TaskListener @TaskListener}.
  */
+@Tag("full-length")
 class TaskRetriesTests {
 
 	private static ListenerCluster cluster;

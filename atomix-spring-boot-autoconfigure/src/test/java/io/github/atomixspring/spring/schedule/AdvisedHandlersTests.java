@@ -34,6 +34,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -57,6 +58,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that the history tells what has become of runs whose beans have advice.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class AdvisedHandlersTests {
 
 	private static final JobSchedule DAILY = JobSchedule.fixedRate(Duration.ofDays(1));

@@ -72,6 +72,7 @@ import static org.awaitility.Awaitility.await;
  * Tests registered jobs and stored schedules in applications on a member and its clients.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class JobsFromCodeTests {
 
 	private static final Duration DAY = Duration.ofDays(1);

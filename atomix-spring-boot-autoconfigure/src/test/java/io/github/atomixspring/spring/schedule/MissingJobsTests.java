@@ -34,6 +34,7 @@ import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -50,6 +51,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for {@link MissingJobs}, with clocks that the tests move.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class MissingJobsTests {
 
 	private static final JobSchedule TOMORROW = JobSchedule.fixedRate(Duration.ofDays(1))

@@ -36,6 +36,7 @@ import io.github.atomixspring.docs.SingleMember;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that {@link ClusterScheduled} changes only where a {@link Scheduled} method runs.
  */
 @ExtendWith({ SingleMember.class, OutputCaptureExtension.class })
+@Tag("full-length")
 class SpringSchedulingTests {
 
 	private static final ThreadLocal<String> user = new ThreadLocal<>();

@@ -30,6 +30,7 @@ import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -52,6 +53,7 @@ import static org.mockito.Mockito.timeout;
  * Tests for releases of an {@link AtomixLockProvider} that the cluster does not confirm.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class UnconfirmedReleaseTests {
 
 	private static final long LONG = Duration.ofMinutes(1).toMillis();

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 import org.apache.ratis.util.AwaitToRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests what becomes of the threads of a Raft server, with a log that is closed as Ratis
  * does it: it waits for its eviction while it holds the lock that this needs.
  */
+@Tag("full-length")
 class RaftThreadsTests {
 
 	private static final String PEER = "n1@00000001";

@@ -61,6 +61,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests of a leader whose followers are reached through relays.
  */
+@Tag("full-length")
 class AppenderIntegrationTests {
 
 	private static final String INSTALL = "RaftServerImpl.installSnapshot";

@@ -25,6 +25,7 @@ import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.member.TestMembers;
 import io.github.atomixspring.internal.ratis.patch.FirstElection;
 import io.github.atomixspring.testing.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link FirstElection}.
  */
+@Tag("full-length")
 class FirstElectionIntegrationTests {
 
 	/**

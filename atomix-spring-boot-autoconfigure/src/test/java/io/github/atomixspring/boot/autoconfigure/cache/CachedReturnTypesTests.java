@@ -29,6 +29,7 @@ import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -55,6 +56,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests caches whose methods return interfaces, or different types.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class CachedReturnTypesTests {
 
 	private static final Pageable SECOND = PageRequest.of(1, 2,

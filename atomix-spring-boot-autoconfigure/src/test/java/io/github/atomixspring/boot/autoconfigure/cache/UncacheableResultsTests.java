@@ -45,6 +45,7 @@ import io.github.atomixspring.spring.testing.OneMember;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -70,6 +71,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * fails no call and shows in the log, in the health and in the endpoint.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class UncacheableResultsTests {
 
 	private static OneMember cluster;

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -47,6 +48,7 @@ import static org.mockito.Mockito.mock;
  * Tests for {@link ConfigRefresher}.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class ConfigRefresherTests {
 
 	@Test

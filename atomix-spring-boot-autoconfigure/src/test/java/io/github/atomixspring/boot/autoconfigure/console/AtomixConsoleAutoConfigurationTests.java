@@ -96,6 +96,7 @@ import static org.awaitility.Awaitility.await;
  * path.
  */
 @ExtendWith({ SingleMember.class, OutputCaptureExtension.class })
+@Tag("full-length")
 class AtomixConsoleAutoConfigurationTests {
 
 	private static final String ENABLED = "atomix.console.enabled=true";

@@ -33,6 +33,7 @@ import io.github.atomixspring.spring.discovery.AtomixServiceRegistry;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.BDDMockito;
 
@@ -81,6 +82,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for {@link AtomixDiscoveryClientAutoConfiguration} and
  * {@link AtomixServiceRegistryAutoConfiguration}.
  */
+@Tag("full-length")
 class AtomixDiscoveryAutoConfigurationTests {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -41,6 +41,7 @@ import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistryException;
 import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for {@link AtomixJdbcRegistryAutoConfiguration}.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class AtomixJdbcRegistryAutoConfigurationTests {
 
 	private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";

@@ -26,6 +26,7 @@ import io.github.atomixspring.spring.observation.AtomixObservations;
 import io.github.atomixspring.spring.observation.DefaultAtomixCallConvention;
 import io.micrometer.observation.tck.TestObservationRegistry;
 import io.micrometer.observation.tck.TestObservationRegistryAssert;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -43,6 +44,7 @@ import static org.mockito.BDDMockito.then;
 /**
  * Tests for {@link AtomixObservationAutoConfiguration}.
  */
+@Tag("full-length")
 class AtomixObservationAutoConfigurationTests {
 
 	private final TestAtomix atomix = TestAtomix.create();

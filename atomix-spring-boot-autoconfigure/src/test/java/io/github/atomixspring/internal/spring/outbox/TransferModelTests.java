@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * submits a task with a key, and the third cancels it in a later transaction. The other
  * two have no key, and commit at any time.
  */
+@Tag("full-length")
 class TransferModelTests {
 
 	private static final int SUBMISSION = 0b0001;
