@@ -230,8 +230,8 @@ public final class Archiver implements AutoCloseable {
 	}
 
 	private void noticeRecovery(ArchiveProgress progress) {
-		if (this.scheduler.nanoTime() - this.failedAt > RECOVERY_TIME && progress.hasBaseline()
-				&& progress.lag() < RECOVERY_TIME) {
+		if (this.problem.text() != null && this.scheduler.nanoTime() - this.failedAt > RECOVERY_TIME
+				&& progress.hasBaseline() && progress.lag() < RECOVERY_TIME) {
 			this.problem.resolve();
 		}
 	}
