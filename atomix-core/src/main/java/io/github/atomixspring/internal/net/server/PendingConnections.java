@@ -36,6 +36,10 @@ public final class PendingConnections {
 
 	static final int LIMIT = 1000;
 
+	/**
+	 * How long a connection may take until it has named its protocol or ended its
+	 * handshake.
+	 */
 	public static final long HANDSHAKE_TIMEOUT_SECONDS = 10;
 
 	private final int limit;

@@ -20,7 +20,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 import io.github.atomixspring.cluster.NetworkFilter;
-import org.apache.ratis.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
