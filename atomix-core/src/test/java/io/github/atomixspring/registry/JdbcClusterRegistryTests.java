@@ -45,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
@@ -98,6 +99,8 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 	@ValueSource(ints = { Connection.TRANSACTION_READ_UNCOMMITTED, Connection.TRANSACTION_READ_COMMITTED,
 			Connection.TRANSACTION_REPEATABLE_READ, Connection.TRANSACTION_SERIALIZABLE })
 	void oneWriterWinsWithoutAutoCommitAtAnyIsolation(int isolation) throws Exception {
+		assumeFalse(isolation == Connection.TRANSACTION_READ_UNCOMMITTED && URL.startsWith("jdbc:h2:"),
+				"At this level, H2 sometimes loses a row that is updated concurrently, and times out");
 		this.connections = () -> transactional(isolation);
 		exactlyOneOfConcurrentWritersWins();
 	}
