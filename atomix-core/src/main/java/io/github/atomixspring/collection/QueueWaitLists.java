@@ -29,10 +29,9 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
-import io.github.atomixspring.internal.proxy.RetryingCleanup;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -51,13 +50,11 @@ final class QueueWaitLists {
 
 	private final PrimitiveId id;
 
-	private final SerialExecutor mailbox;
+	private final Mailbox mailbox;
 
 	private final WaitList.Gate gate;
 
 	private final List<Setting> settings;
-
-	private final RetryingCleanup cleanup;
 
 	private final WaitList<byte[]> takes;
 
@@ -76,14 +73,13 @@ final class QueueWaitLists {
 	 * @param gate what a request has to pass before it is submitted
 	 * @param settings the configuration of the queue
 	 */
-	QueueWaitLists(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, WaitList.Gate gate,
+	QueueWaitLists(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, WaitList.Gate gate,
 			List<Setting> settings) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
 		this.gate = gate;
 		this.settings = settings;
-		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.takes = new WaitList<>(session, id, mailbox, new TakeProtocol());
 		this.puts = new WaitList<>(session, id, mailbox, new PutProtocol());
 	}
@@ -125,7 +121,7 @@ final class QueueWaitLists {
 	}
 
 	private void settle(Wait<?> wait) {
-		this.mailbox.execute(() -> this.cleanup.submit(new QueueMessages.Settle(this.id, wait.number())));
+		this.mailbox.execute(() -> this.mailbox.submitUntilSent(new QueueMessages.Settle(this.id, wait.number())));
 	}
 
 	/**

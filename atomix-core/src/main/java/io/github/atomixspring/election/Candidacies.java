@@ -28,9 +28,8 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.RetryingCleanup;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.runtime.LogThrottle;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -58,9 +57,7 @@ final class Candidacies {
 
 	private final PrimitiveId id;
 
-	private final SerialExecutor mailbox;
-
-	private final RetryingCleanup cleanup;
+	private final Mailbox mailbox;
 
 	private final LogThrottle failureLogs;
 
@@ -79,11 +76,10 @@ final class Candidacies {
 	 * @param id the election
 	 * @param onEntered called in the mailbox when a candidate was entered
 	 */
-	Candidacies(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, Runnable onEntered) {
+	Candidacies(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, Runnable onEntered) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
-		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.failureLogs = LogThrottle.perMinute(session.scheduler()::nanoTime);
 		this.onEntered = onEntered;
 	}
@@ -120,13 +116,13 @@ final class Candidacies {
 			send(candidacy);
 		}
 		Duration timeout = this.session.operationTimeout();
-		this.session.schedule(timeout, () -> this.mailbox.execute(() -> {
+		this.mailbox.schedule(timeout, () -> {
 			if (candidacy.removeCaller(caller)) {
 				dropUnlessWanted(candidacy);
 				caller.completeExceptionally(new UnavailableException("The candidate '" + candidate
 						+ "' could not enter the election '" + this.id.name() + "' within " + timeout, null));
 			}
-		}));
+		});
 		return caller;
 	}
 
@@ -193,12 +189,12 @@ final class Candidacies {
 	}
 
 	private void sendLater(Candidacy candidacy, long attempt) {
-		this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> {
+		this.mailbox.schedule(PAUSE, () -> {
 			if (this.candidacies.get(candidacy.name()) == candidacy && candidacy.isCurrent(attempt)
 					&& this.session.state() != SessionState.CLOSED) {
 				send(candidacy);
 			}
-		}));
+		});
 	}
 
 	private void dropUnlessWanted(Candidacy candidacy) {
@@ -218,8 +214,8 @@ final class Candidacies {
 	}
 
 	private CompletableFuture<Result> leave(String candidate) {
-		CompletableFuture<Result> resignation = this.cleanup.submit(new ElectionMessages.Resign(this.id, candidate),
-				() -> !this.candidacies.containsKey(candidate));
+		CompletableFuture<Result> resignation = this.mailbox.submitUntilSent(
+				new ElectionMessages.Resign(this.id, candidate), () -> !this.candidacies.containsKey(candidate));
 		this.resignations.put(candidate, resignation);
 		resignation.thenRun(() -> this.mailbox.execute(() -> this.resignations.remove(candidate, resignation)));
 		return resignation;

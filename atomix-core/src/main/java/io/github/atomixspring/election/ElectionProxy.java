@@ -309,7 +309,7 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 		this.reading = false;
 		if (ex != null) {
 			if (session().state() != SessionState.CLOSED) {
-				session().schedule(PAUSE, () -> mailbox().execute(this::readIfNeeded));
+				mailbox().schedule(PAUSE, this::readIfNeeded);
 			}
 		}
 		else if (this.events != before || !session().isLive()) {

@@ -151,9 +151,7 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 	 * Adds a listener, in the mailbox.
 	 */
 	CompletableFuture<Registration> listen(GroupLeaderListener listener) {
-		CompletableFuture<Registration> added = new CompletableFuture<>();
-		mailbox().execute(() -> added.complete(this.leaderListeners.add(listener, presentLeadership())));
-		return added;
+		return mailbox().call(() -> this.leaderListeners.add(listener, presentLeadership()));
 	}
 
 	private GroupLeadership presentLeadership() {

@@ -27,10 +27,9 @@ import io.github.atomixspring.internal.protocol.GroupMessages.Send;
 import io.github.atomixspring.internal.protocol.GroupMessages.Sent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.Futures;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
 
@@ -43,7 +42,7 @@ final class GroupSender implements WaitList.Protocol<Sent> {
 
 	private final PrimitiveId id;
 
-	private final SerialExecutor mailbox;
+	private final Mailbox mailbox;
 
 	private final WaitList<Sent> waits;
 
@@ -53,7 +52,7 @@ final class GroupSender implements WaitList.Protocol<Sent> {
 	 * @param id the group
 	 * @param mailbox the mailbox of the group
 	 */
-	GroupSender(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox) {
+	GroupSender(PrimitiveSession session, PrimitiveId id, Mailbox mailbox) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
@@ -71,7 +70,7 @@ final class GroupSender implements WaitList.Protocol<Sent> {
 	 */
 	CompletableFuture<Sent> send(String channel, ProducerOptions options, byte[] content) {
 		// In the mailbox as the others, so that messages keep their order.
-		return Futures.startIn(this.mailbox, () -> this.session.submit(command(0, channel, options, content)))
+		return this.mailbox.start(() -> this.session.submit(command(0, channel, options, content)))
 			.thenApply(Sent.class::cast);
 	}
 

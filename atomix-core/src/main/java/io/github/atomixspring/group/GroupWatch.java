@@ -26,9 +26,8 @@ import java.util.function.Supplier;
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.proxy.Futures;
 import io.github.atomixspring.internal.proxy.ListenerSet;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
@@ -60,7 +59,7 @@ final class GroupWatch {
 
 	private final PrimitiveId id;
 
-	private final SerialExecutor mailbox;
+	private final Mailbox mailbox;
 
 	private final Observer observer;
 
@@ -101,7 +100,7 @@ final class GroupWatch {
 	 * @param observer is told in the mailbox
 	 * @param closed the exception if the group was closed meanwhile
 	 */
-	GroupWatch(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, Observer observer,
+	GroupWatch(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, Observer observer,
 			Supplier<PrimitiveClosedException> closed) {
 		this.session = session;
 		this.id = id;
@@ -140,7 +139,7 @@ final class GroupWatch {
 	 * @return completes when there is one
 	 */
 	CompletableFuture<Void> begin() {
-		return Futures.startIn(this.mailbox, () -> {
+		return this.mailbox.start(() -> {
 			CompletableFuture<Void> attempt = this.loaded;
 			if (attempt == null) {
 				attempt = new CompletableFuture<>();
@@ -218,7 +217,7 @@ final class GroupWatch {
 					fail(attempt, ex);
 				}
 				else if (this.session.state() != SessionState.CLOSED) {
-					this.session.schedule(PAUSE, () -> this.mailbox.execute(again));
+					this.mailbox.schedule(PAUSE, again);
 				}
 			}));
 	}
@@ -303,7 +302,7 @@ final class GroupWatch {
 	 * Adds a listener.
 	 */
 	CompletableFuture<Registration> add(GroupListener listener) {
-		return begin().thenCompose((nothing) -> register(() -> {
+		return begin().thenCompose((nothing) -> this.mailbox.call(() -> {
 			ListenerSet.Entry<GroupListener> entry = this.listeners.add(listener);
 			GroupEvent event = new GroupEvent(this.id.name(), GroupEvent.Type.RESYNC, null, this.known.view);
 			entry.call((added) -> added.onEvent(event));
@@ -317,21 +316,11 @@ final class GroupWatch {
 	 * @param viewer the function
 	 */
 	CompletableFuture<Registration> addViewer(Consumer<GroupView> viewer) {
-		return begin().thenCompose((nothing) -> register(() -> {
+		return begin().thenCompose((nothing) -> this.mailbox.call(() -> {
 			this.viewers.add(viewer);
 			viewer.accept(this.known.view);
 			return () -> this.mailbox.execute(() -> this.viewers.remove(viewer));
 		}));
-	}
-
-	/**
-	 * Makes a registration in the mailbox.
-	 * @param registration makes it
-	 */
-	private CompletableFuture<Registration> register(Supplier<Registration> registration) {
-		CompletableFuture<Registration> added = new CompletableFuture<>();
-		this.mailbox.execute(() -> added.complete(registration.get()));
-		return added;
 	}
 
 	/**

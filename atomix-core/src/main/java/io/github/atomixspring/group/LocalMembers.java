@@ -32,11 +32,9 @@ import io.github.atomixspring.internal.protocol.GroupMessages.Joined;
 import io.github.atomixspring.internal.protocol.GroupMessages.Member;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.Futures;
-import io.github.atomixspring.internal.proxy.RetryingCleanup;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.internal.runtime.LogThrottle;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -64,15 +62,13 @@ final class LocalMembers {
 
 	private final PrimitiveId id;
 
-	private final SerialExecutor mailbox;
+	private final Mailbox mailbox;
 
 	private final WaitList.Gate gate;
 
 	private final GroupWatch watch;
 
 	private final Runnable onEntered;
-
-	private final RetryingCleanup cleanup;
 
 	private final LogThrottle failureLogs;
 
@@ -89,7 +85,7 @@ final class LocalMembers {
 	 * @param watch what this node knows of the group
 	 * @param onEntered called in the mailbox when a member has entered
 	 */
-	LocalMembers(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, WaitList.Gate gate, GroupWatch watch,
+	LocalMembers(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, WaitList.Gate gate, GroupWatch watch,
 			Runnable onEntered) {
 		this.session = session;
 		this.id = id;
@@ -97,7 +93,6 @@ final class LocalMembers {
 		this.gate = gate;
 		this.watch = watch;
 		this.onEntered = onEntered;
-		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.failureLogs = LogThrottle.perMinute(session.scheduler()::nanoTime);
 	}
 
@@ -117,12 +112,12 @@ final class LocalMembers {
 		this.members.put(member, joined);
 		send(joined);
 		Duration timeout = this.session.operationTimeout();
-		this.session.schedule(timeout, () -> this.mailbox.execute(() -> {
+		this.mailbox.schedule(timeout, () -> {
 			if (joined.hasCaller()) {
 				giveUp(joined, new UnavailableException("The member '" + member + "' could not join the group '"
 						+ this.id.name() + "' within " + timeout, null));
 			}
-		}));
+		});
 		return caller;
 	}
 
@@ -181,11 +176,11 @@ final class LocalMembers {
 	}
 
 	private void sendLater(JoinedMember member, long attempt) {
-		this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> {
+		this.mailbox.schedule(PAUSE, () -> {
 			if (member.isCurrent(attempt) && this.session.state() != SessionState.CLOSED) {
 				send(member);
 			}
-		}));
+		});
 	}
 
 	private void giveUp(JoinedMember member, Throwable reason) {
@@ -201,7 +196,7 @@ final class LocalMembers {
 	 * @return completes when the cluster has done so
 	 */
 	CompletableFuture<Void> leave(JoinedMember member) {
-		return Futures.startIn(this.mailbox, () -> takeOut(member).thenApply((result) -> null));
+		return this.mailbox.start(() -> takeOut(member).thenApply((result) -> null));
 	}
 
 	private CompletableFuture<?> takeOut(JoinedMember member) {
@@ -213,7 +208,8 @@ final class LocalMembers {
 	}
 
 	private CompletableFuture<Result> submitLeave(String member) {
-		return this.cleanup.submit(new GroupMessages.Leave(this.id, member), () -> !this.members.containsKey(member));
+		return this.mailbox.submitUntilSent(new GroupMessages.Leave(this.id, member),
+				() -> !this.members.containsKey(member));
 	}
 
 	/**
@@ -225,16 +221,9 @@ final class LocalMembers {
 			GroupMessageHandler<T, R> handler) {
 		Objects.requireNonNull(channel, "'channel' must not be null");
 		Objects.requireNonNull(handler, "'handler' must not be null");
-		CompletableFuture<Registration> added = new CompletableFuture<>();
-		this.mailbox.execute(() -> {
-			if (this.members.get(member.id()) == member) {
-				member.consumers().add(channel, handler, member.entered() != null, added);
-			}
-			else {
-				added.completeExceptionally(new IllegalStateException(describe(member, "left")));
-			}
-		});
-		return added;
+		return this.mailbox.start(() -> (this.members.get(member.id()) == member)
+				? member.consumers().add(channel, handler, member.entered() != null)
+				: CompletableFuture.failedFuture(new IllegalStateException(describe(member, "left"))));
 	}
 
 	/**
@@ -345,11 +334,11 @@ final class LocalMembers {
 				}
 				else if (ex != null) {
 					// No other view may follow, since the session outlasts an outage.
-					this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> {
+					this.mailbox.schedule(PAUSE, () -> {
 						if (member.entered() == entered) {
 							endIfRemoved(member, entered);
 						}
-					}));
+					});
 				}
 			}));
 	}

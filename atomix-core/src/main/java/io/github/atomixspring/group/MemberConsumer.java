@@ -23,8 +23,7 @@ import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.GroupMessages.Outcome;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.Encoding;
-import io.github.atomixspring.internal.proxy.RetryingCleanup;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,9 +53,7 @@ final class MemberConsumer<T, R> {
 
 	private final Encoding<R> replies;
 
-	private final SerialExecutor mailbox;
-
-	private final RetryingCleanup cleanup;
+	private final Mailbox mailbox;
 
 	private final Executor executor;
 
@@ -77,7 +74,7 @@ final class MemberConsumer<T, R> {
 	 * @param session the session of the node
 	 */
 	MemberConsumer(PrimitiveId group, String member, GroupChannel<T, R> channel, GroupMessageHandler<T, R> handler,
-			SerialExecutor mailbox, RetryingCleanup cleanup, PrimitiveSession session) {
+			Mailbox mailbox, PrimitiveSession session) {
 		this.group = group;
 		this.member = member;
 		this.channel = channel.name();
@@ -86,7 +83,6 @@ final class MemberConsumer<T, R> {
 		this.messages = new Encoding<>(channel.messageCodec(), "a message of the " + where, session);
 		this.replies = new Encoding<>(channel.replyCodec(), "a reply of the " + where, session);
 		this.mailbox = mailbox;
-		this.cleanup = cleanup;
 		this.executor = session.newSerialExecutor();
 	}
 
@@ -149,7 +145,7 @@ final class MemberConsumer<T, R> {
 	}
 
 	private void submit(GroupMessages.Settle settle) {
-		this.cleanup.submit(settle, () -> this.settled == settle);
+		this.mailbox.submitUntilSent(settle, () -> this.settled == settle);
 	}
 
 	/**

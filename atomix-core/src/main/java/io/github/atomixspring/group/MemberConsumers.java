@@ -25,8 +25,8 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.proxy.RetryingCleanup;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
+import io.github.atomixspring.internal.proxy.Futures;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 
@@ -40,9 +40,7 @@ final class MemberConsumers {
 
 	private final PrimitiveId group;
 
-	private final SerialExecutor mailbox;
-
-	private final RetryingCleanup cleanup;
+	private final Mailbox mailbox;
 
 	private final String member;
 
@@ -54,11 +52,10 @@ final class MemberConsumers {
 	 * @param mailbox the mailbox of the group
 	 * @param member the id of the member
 	 */
-	MemberConsumers(PrimitiveSession session, PrimitiveId group, SerialExecutor mailbox, String member) {
+	MemberConsumers(PrimitiveSession session, PrimitiveId group, Mailbox mailbox, String member) {
 		this.session = session;
 		this.group = group;
 		this.mailbox = mailbox;
-		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.member = member;
 	}
 
@@ -67,43 +64,31 @@ final class MemberConsumers {
 	 * @param <T> the type of the messages
 	 * @param <R> the type of the replies
 	 * @param entered whether the member is known to the cluster
-	 * @param added is told the registration
+	 * @return the registration
 	 */
-	<T, R> void add(GroupChannel<T, R> channel, GroupMessageHandler<T, R> handler, boolean entered,
-			CompletableFuture<Registration> added) {
+	<T, R> CompletableFuture<Registration> add(GroupChannel<T, R> channel, GroupMessageHandler<T, R> handler,
+			boolean entered) {
 		if (this.consumers.containsKey(channel.name())) {
-			added.completeExceptionally(new IllegalStateException("The member '" + this.member
+			return CompletableFuture.failedFuture(new IllegalStateException("The member '" + this.member
 					+ "' already has a consumer for the channel '" + channel.name() + "'"));
-			return;
 		}
 		MemberConsumer<T, R> consumer = new MemberConsumer<>(this.group, this.member, channel, handler, this.mailbox,
-				this.cleanup, this.session);
+				this.session);
 		this.consumers.put(consumer.channel(), consumer);
 		Registration registration = () -> this.mailbox.execute(() -> remove(consumer));
-		if (!entered) {
-			added.complete(registration);
-			return;
-		}
-		attach(consumer).whenComplete((result, ex) -> {
-			if (ex != null) {
-				registration.close();
-				added.completeExceptionally(ex);
-			}
-			else {
-				added.complete(registration);
-			}
-		});
+		return entered ? Futures.registered(attach(consumer), registration)
+				: CompletableFuture.completedFuture(registration);
 	}
 
 	private CompletableFuture<?> attach(MemberConsumer<?, ?> consumer) {
-		return this.cleanup.submit(new GroupMessages.Attach(this.group, this.member, consumer.channel()),
+		return this.mailbox.submitUntilSent(new GroupMessages.Attach(this.group, this.member, consumer.channel()),
 				() -> !consumer.isClosed());
 	}
 
 	private void remove(MemberConsumer<?, ?> consumer) {
 		consumer.close();
 		if (this.consumers.remove(consumer.channel(), consumer)) {
-			this.cleanup.submit(new GroupMessages.Detach(this.group, this.member, consumer.channel()),
+			this.mailbox.submitUntilSent(new GroupMessages.Detach(this.group, this.member, consumer.channel()),
 					() -> !this.consumers.containsKey(consumer.channel()));
 		}
 	}

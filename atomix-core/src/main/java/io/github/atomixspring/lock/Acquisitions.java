@@ -30,11 +30,9 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.Futures;
-import io.github.atomixspring.internal.proxy.RetryingCleanup;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
@@ -62,9 +60,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	private final PrimitiveId id;
 
-	private final SerialExecutor mailbox;
-
-	private final RetryingCleanup cleanup;
+	private final Mailbox mailbox;
 
 	private final WaitList<Grant> waits;
 
@@ -93,12 +89,11 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 * @param lossHandler is told of each lost grant once, in the mailbox or on an
 	 * internal thread
 	 */
-	Acquisitions(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, LongSupplier clock,
+	Acquisitions(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, LongSupplier clock,
 			Consumer<Grant> lossHandler) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
-		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.waits = new WaitList<>(session, id, mailbox, this);
 		this.clock = clock;
 		this.lossHandler = lossHandler;
@@ -147,8 +142,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		if (lease != null) {
 			lease.notGrantedBefore(sent);
 			long pause = Math.max(lease.millis() / CHECKS_PER_LEASE, MIN_PAUSE);
-			lease.timer(this.session.schedule(Duration.ofMillis(pause),
-					() -> this.mailbox.execute(() -> this.waits.ask(number))));
+			lease.timer(this.mailbox.schedule(Duration.ofMillis(pause), () -> this.waits.ask(number)));
 		}
 	}
 
@@ -157,7 +151,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 * @return completes when the cluster has done so
 	 */
 	CompletableFuture<Void> unlock(Grant grant) {
-		return Futures.startIn(this.mailbox, () -> switch (grant.state()) {
+		return this.mailbox.start(() -> switch (grant.state()) {
 			case HELD -> release(grant);
 			case LOST -> CompletableFuture.failedFuture(lost(grant));
 			case RELEASED -> CompletableFuture.failedFuture(new NotLockOwnerException(
@@ -177,7 +171,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	private CompletableFuture<Result> giveBack(Grant grant) {
-		return this.cleanup.submit(withdrawal(grant.number()));
+		return this.mailbox.submitUntilSent(withdrawal(grant.number()));
 	}
 
 	/**
@@ -229,11 +223,11 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		long millis = lease.millis() - Math.max(1, lease.millis() / LEASE_MARGIN);
 		long end = lease.notGrantedBefore() + Duration.ofMillis(millis).toNanos();
 		Duration rest = Duration.ofNanos(Math.max(0, end - this.clock.getAsLong()));
-		grant.limit(end, this.session.schedule(rest, () -> this.mailbox.execute(() -> {
+		grant.limit(end, this.mailbox.schedule(rest, () -> {
 			if (grant.state() == Grant.State.HELD) {
 				forfeit(grant, "its lease has expired");
 			}
-		})));
+		}));
 	}
 
 	@Override
@@ -247,7 +241,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	public void overtaken(long number, @Nullable Grant grant) {
 		Grant own = this.held.get(number);
 		if (own == null) {
-			this.cleanup.submit(withdrawal(number));
+			this.mailbox.submitUntilSent(withdrawal(number));
 		}
 		else if (grant == null || grant.token() != own.token()) {
 			verify(own);

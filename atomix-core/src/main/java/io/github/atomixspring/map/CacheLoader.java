@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 import io.github.atomixspring.internal.protocol.KeyValue;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ final class CacheLoader {
 
 	private final PrimitiveSession session;
 
-	private final SerialExecutor mailbox;
+	private final Mailbox mailbox;
 
 	/**
 	 * Creates a loader.
@@ -49,7 +49,7 @@ final class CacheLoader {
 	 * @param mailbox the mailbox of the map
 	 */
 	CacheLoader(NearCache<?> cache, Function<byte @Nullable [], CompletableFuture<List<KeyValue>>> pages,
-			PrimitiveSession session, SerialExecutor mailbox) {
+			PrimitiveSession session, Mailbox mailbox) {
 		this.cache = cache;
 		this.pages = pages;
 		this.session = session;
@@ -80,11 +80,11 @@ final class CacheLoader {
 
 	private void retry(long loading) {
 		if (this.session.state() != SessionState.CLOSED) {
-			this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> {
+			this.mailbox.schedule(PAUSE, () -> {
 				if (this.cache.isLoading(loading)) {
 					load();
 				}
-			}));
+			});
 		}
 	}
 

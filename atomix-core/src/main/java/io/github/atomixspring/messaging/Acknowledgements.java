@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TopicMessages;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ final class Acknowledgements {
 
 	private final PrimitiveId id;
 
-	private final SerialExecutor mailbox;
+	private final Mailbox mailbox;
 
 	/**
 	 * Waits for the listeners for which publishers wait.
@@ -62,7 +62,7 @@ final class Acknowledgements {
 	 */
 	private boolean missed;
 
-	Acknowledgements(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox,
+	Acknowledgements(PrimitiveSession session, PrimitiveId id, Mailbox mailbox,
 			Supplier<CompletableFuture<Void>> handled) {
 		this.session = session;
 		this.id = id;
@@ -127,13 +127,13 @@ final class Acknowledgements {
 			return;
 		}
 		long of = this.generation;
-		this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> {
+		this.mailbox.schedule(PAUSE, () -> {
 			if (of == this.generation) {
 				this.sending = false;
 				this.missed |= asked;
 				send();
 			}
-		}));
+		});
 	}
 
 }

@@ -33,8 +33,7 @@ import io.github.atomixspring.internal.protocol.DeliveryMessages.Assignment;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TaskMessages;
-import io.github.atomixspring.internal.proxy.RetryingCleanup;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -61,9 +60,7 @@ final class LocalConsumer {
 
 	private final PrimitiveId id;
 
-	private final SerialExecutor mailbox;
-
-	private final RetryingCleanup cleanup;
+	private final Mailbox mailbox;
 
 	private final DeliveryMessages.Consume registration;
 
@@ -104,13 +101,11 @@ final class LocalConsumer {
 	 * @param executor runs the receiver
 	 * @param receiver called for each delivery
 	 */
-	LocalConsumer(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox,
-			DeliveryMessages.Consume registration, Function<Command, CompletableFuture<Result>> operations,
-			Executor executor, Consumer<Delivery> receiver) {
+	LocalConsumer(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, DeliveryMessages.Consume registration,
+			Function<Command, CompletableFuture<Result>> operations, Executor executor, Consumer<Delivery> receiver) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
-		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.registration = registration;
 		this.operations = operations;
 		this.executor = executor;
@@ -141,7 +136,7 @@ final class LocalConsumer {
 	private void registered(long asked, Set<Long> known, @Nullable Result result, @Nullable Throwable ex) {
 		if (this.closed) {
 			// It may have come to the cluster after it was cancelled.
-			this.cleanup.submit(cancellation());
+			this.mailbox.submitUntilSent(cancellation());
 		}
 		else if (asked == this.generation) {
 			if (result instanceof DeliveryMessages.Assignments assignments) {
@@ -151,11 +146,11 @@ final class LocalConsumer {
 				}
 			}
 			else if (ex != null && this.session.state() != SessionState.CLOSED) {
-				this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> {
+				this.mailbox.schedule(PAUSE, () -> {
 					if (asked == this.generation && !this.closed) {
 						open();
 					}
-				}));
+				});
 			}
 		}
 	}
@@ -200,11 +195,11 @@ final class LocalConsumer {
 			return;
 		}
 		long asked = this.generation;
-		this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> {
+		this.mailbox.schedule(PAUSE, () -> {
 			if (asked == this.generation) {
 				fetch(assignment);
 			}
-		}));
+		});
 	}
 
 	/**
@@ -228,15 +223,14 @@ final class LocalConsumer {
 	 * cluster cannot postpone a task, only that leaves its count of deliveries as it is.
 	 */
 	void deliverAgain(Delivery delivery, Duration delay) {
-		this.session.schedule((delay.compareTo(SHORTEST_HOLD) > 0) ? delay : SHORTEST_HOLD,
-				() -> this.mailbox.execute(() -> {
-					if (this.pauses > 0 && isCurrent(delivery)) {
-						deliverAgain(delivery, Duration.ZERO);
-					}
-					else if (this.deliveries.remove(delivery.assignment().token(), delivery)) {
-						deliver(delivery.assignment(), delivery.content());
-					}
-				}));
+		this.mailbox.schedule((delay.compareTo(SHORTEST_HOLD) > 0) ? delay : SHORTEST_HOLD, () -> {
+			if (this.pauses > 0 && isCurrent(delivery)) {
+				deliverAgain(delivery, Duration.ZERO);
+			}
+			else if (this.deliveries.remove(delivery.assignment().token(), delivery)) {
+				deliver(delivery.assignment(), delivery.content());
+			}
+		});
 	}
 
 	/**
@@ -247,11 +241,11 @@ final class LocalConsumer {
 			if (this.pauses++ == 0) {
 				resize();
 			}
-			this.session.schedule(duration, () -> this.mailbox.execute(() -> {
+			this.mailbox.schedule(duration, () -> {
 				if (--this.pauses == 0) {
 					resize();
 				}
-			}));
+			});
 		});
 	}
 
@@ -262,7 +256,7 @@ final class LocalConsumer {
 		int parallelism = (this.pauses > 0) ? 0 : this.registration.parallelism();
 		this.session.submit(new TaskMessages.Resize(this.id, number(), parallelism)).whenComplete((result, ex) -> {
 			if (ex != null && !TaskFeatureLevel.isTooLow(ex)) {
-				this.session.schedule(PAUSE, () -> this.mailbox.execute(this::resize));
+				this.mailbox.schedule(PAUSE, this::resize);
 			}
 		});
 	}
@@ -278,7 +272,7 @@ final class LocalConsumer {
 			this.mailbox.execute(() -> submit(delivery, command, fallback));
 		}
 		else {
-			this.session.schedule(delay, () -> this.mailbox.execute(() -> submit(delivery, command, fallback)));
+			this.mailbox.schedule(delay, () -> submit(delivery, command, fallback));
 		}
 	}
 
@@ -359,9 +353,9 @@ final class LocalConsumer {
 			forget();
 			if (this.id.type() == PrimitiveType.TASK_QUEUE.code()) {
 				// The cancellation follows for a cluster that does not know this command.
-				this.cleanup.submit(new TaskMessages.Leave(this.id, number(), begun));
+				this.mailbox.submitUntilSent(new TaskMessages.Leave(this.id, number(), begun));
 			}
-			this.cleanup.submit(cancellation());
+			this.mailbox.submitUntilSent(cancellation());
 		}
 	}
 

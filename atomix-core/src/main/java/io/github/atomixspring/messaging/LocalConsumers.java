@@ -29,7 +29,8 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
+import io.github.atomixspring.internal.proxy.Futures;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -45,7 +46,7 @@ final class LocalConsumers {
 
 	private final PrimitiveId id;
 
-	private final SerialExecutor mailbox;
+	private final Mailbox mailbox;
 
 	private final Function<Command, CompletableFuture<Result>> operations;
 
@@ -65,7 +66,7 @@ final class LocalConsumers {
 	 * @param mailbox the mailbox of the primitive
 	 * @param operations submits registrations
 	 */
-	LocalConsumers(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox,
+	LocalConsumers(PrimitiveSession session, PrimitiveId id, Mailbox mailbox,
 			Function<Command, CompletableFuture<Result>> operations) {
 		this.session = session;
 		this.nextNumber = session.scheduler().random().nextLong(1L << 32) << 30;
@@ -83,28 +84,17 @@ final class LocalConsumers {
 	 */
 	CompletableFuture<Registration> add(LongFunction<DeliveryMessages.Consume> command, Executor executor,
 			Consumer<Delivery> receiver) {
-		CompletableFuture<Registration> added = new CompletableFuture<>();
-		this.mailbox.execute(() -> {
+		return this.mailbox.start(() -> {
 			PrimitiveClosedException reason = this.closed;
 			if (reason != null) {
-				added.completeExceptionally(reason);
-				return;
+				return CompletableFuture.failedFuture(reason);
 			}
 			long number = this.nextNumber++;
 			LocalConsumer localConsumer = new LocalConsumer(this.session, this.id, this.mailbox, command.apply(number),
 					this.operations, executor, receiver);
 			this.localConsumers.put(number, localConsumer);
-			localConsumer.open().whenComplete((result, ex) -> {
-				if (ex != null) {
-					remove(localConsumer);
-					added.completeExceptionally(ex);
-				}
-				else {
-					added.complete(() -> remove(localConsumer));
-				}
-			});
+			return Futures.registered(localConsumer.open(), () -> remove(localConsumer));
 		});
-		return added;
 	}
 
 	private void remove(LocalConsumer localConsumer) {

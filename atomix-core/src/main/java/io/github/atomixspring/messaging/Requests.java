@@ -29,9 +29,9 @@ import io.github.atomixspring.internal.protocol.ReceiptMessages;
 import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -60,7 +60,7 @@ final class Requests<E> {
 	 * @param operations submits the commands of requests
 	 * @param end returns the end of which a receipt tells that is not awaited
 	 */
-	Requests(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox,
+	Requests(PrimitiveSession session, PrimitiveId id, Mailbox mailbox,
 			Function<Command, CompletableFuture<Result>> operations, Function<Receipt, E> end) {
 		this.session = session;
 		this.id = id;

@@ -31,7 +31,6 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Durations;
-import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -54,8 +53,6 @@ final class BarrierProxy extends AbstractPrimitive
 
 	private final int parties;
 
-	private final RetryingCleanup cleanup;
-
 	private final WaitList<BarrierOutcome> waits;
 
 	private final BarrierCalls calls;
@@ -72,7 +69,6 @@ final class BarrierProxy extends AbstractPrimitive
 		super(session, PrimitiveType.CYCLIC_BARRIER, name,
 				List.of(new Setting(Setting.PARTIES, Integer.toString(parties))), onClose);
 		this.parties = parties;
-		this.cleanup = new RetryingCleanup(session, mailbox());
 		this.waits = new WaitList<>(session, id(), mailbox(), this);
 		this.calls = new BarrierCalls(operations(), this);
 		this.async = new BarrierCalls(operations().forUsers(), this);
@@ -210,7 +206,7 @@ final class BarrierProxy extends AbstractPrimitive
 	@Override
 	public void granted(long number, BarrierOutcome grant) {
 		if (grant.end() == BarrierOutcome.End.UNKNOWN) {
-			this.cleanup.submit(withdrawal(number));
+			mailbox().submitUntilSent(withdrawal(number));
 		}
 	}
 

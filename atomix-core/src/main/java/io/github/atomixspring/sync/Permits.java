@@ -34,11 +34,9 @@ import io.github.atomixspring.internal.protocol.SemaphoreMessages;
 import io.github.atomixspring.internal.protocol.SemaphoreMessages.Portion;
 import io.github.atomixspring.internal.proxy.CreationGate;
 import io.github.atomixspring.internal.proxy.Durations;
-import io.github.atomixspring.internal.proxy.Futures;
-import io.github.atomixspring.internal.proxy.RetryingCleanup;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -59,11 +57,9 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 
 	private final PrimitiveId id;
 
-	private final SerialExecutor mailbox;
+	private final Mailbox mailbox;
 
 	private final WaitList.Gate gate;
-
-	private final RetryingCleanup cleanup;
 
 	private final WaitList<PermitGrant> waits;
 
@@ -86,13 +82,11 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 	 * @param gate what a request has to pass before it is submitted
 	 * @param lossHandler is told of lost permits
 	 */
-	Permits(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, WaitList.Gate gate,
-			IntConsumer lossHandler) {
+	Permits(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, WaitList.Gate gate, IntConsumer lossHandler) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
 		this.gate = gate;
-		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.waits = new WaitList<>(session, id, mailbox, this);
 		this.lossHandler = lossHandler;
 	}
@@ -154,7 +148,7 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 	 * @return completes when the cluster has done so
 	 */
 	CompletableFuture<Void> release(int permits, Thread thread) {
-		return Futures.startIn(this.mailbox, () -> {
+		return this.mailbox.start(() -> {
 			if (permits > this.ofThreads.permits()) {
 				return CompletableFuture.failedFuture(new NotPermitHolderException("Semaphore '" + this.id.name()
 						+ "': this node holds " + this.ofThreads.permits() + " permits and cannot release " + permits));
@@ -171,7 +165,7 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 	 * @return completes when the cluster has done so
 	 */
 	CompletableFuture<Void> release(PermitGrant grant) {
-		return Futures.startIn(this.mailbox, () -> {
+		return this.mailbox.start(() -> {
 			if (grant.left() == 0) {
 				return CompletableFuture.failedFuture(new NotPermitHolderException(
 						"Semaphore '" + this.id.name() + "': the permits of this handle were already released"));
@@ -245,7 +239,7 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 	public void overtaken(long number, @Nullable PermitGrant grant) {
 		PermitGrant own = this.held.get(number);
 		if (own == null) {
-			this.cleanup.submit(withdrawal(number));
+			this.mailbox.submitUntilSent(withdrawal(number));
 		}
 		else if (grant == null || grant.token() != own.token()) {
 			verify();
@@ -310,7 +304,7 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 			this.ofThreads.lost(grant);
 		}
 		if (giveBack) {
-			this.cleanup.submit(withdrawal(grant.number()));
+			this.mailbox.submitUntilSent(withdrawal(grant.number()));
 		}
 		this.lossHandler.accept(grant.left());
 	}
@@ -322,7 +316,7 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 	void close(PrimitiveClosedException reason) {
 		this.waits.close(reason);
 		for (PermitGrant grant : List.copyOf(this.held.values())) {
-			this.cleanup.submit(withdrawal(grant.number()));
+			this.mailbox.submitUntilSent(withdrawal(grant.number()));
 			returned(grant.number(), grant);
 		}
 		this.ofThreads.clear();
@@ -365,7 +359,7 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 		}
 
 		private CompletableFuture<Long> submit(SemaphoreMessages.Release release) {
-			return Permits.this.cleanup.submit(release)
+			return Permits.this.mailbox.submitUntilSent(release)
 				.thenApply((result) -> ((Result.Number) result).value())
 				.exceptionallyCompose((ex) -> CreationGate.isMissing(ex) ? CompletableFuture.completedFuture(0L)
 						: CompletableFuture.failedFuture(ex));

@@ -24,7 +24,7 @@ import java.util.function.IntFunction;
 
 import io.github.atomixspring.internal.protocol.IdMessages;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -48,7 +48,7 @@ final class IdRanges {
 
 	private final PrimitiveSession session;
 
-	private final SerialExecutor mailbox;
+	private final Mailbox mailbox;
 
 	private final int size;
 
@@ -77,7 +77,7 @@ final class IdRanges {
 	 * @param name type and name of the generator
 	 * @param reserve takes ids from the cluster
 	 */
-	IdRanges(PrimitiveSession session, SerialExecutor mailbox, int size, String name,
+	IdRanges(PrimitiveSession session, Mailbox mailbox, int size, String name,
 			IntFunction<CompletableFuture<Result>> reserve) {
 		this.session = session;
 		this.mailbox = mailbox;
@@ -122,8 +122,7 @@ final class IdRanges {
 			return;
 		}
 		this.waiting.add(wanted);
-		Registration timer = this.session.schedule(this.session.operationTimeout(),
-				() -> this.mailbox.execute(() -> timeOut(wanted)));
+		Registration timer = this.mailbox.schedule(this.session.operationTimeout(), () -> timeOut(wanted));
 		wanted.whenComplete((done, ex) -> timer.close());
 		fetch();
 	}

@@ -28,8 +28,8 @@ import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -258,7 +258,7 @@ class AcquisitionsTests {
 
 	private final class Node implements EventHandler {
 
-		private final SerialExecutor mailbox = SerialExecutor.mailbox();
+		private final Mailbox mailbox;
 
 		private final List<Grant> losses = new ArrayList<>();
 
@@ -279,6 +279,7 @@ class AcquisitionsTests {
 		Node(String name) {
 			FakeCluster cluster = AcquisitionsTests.this.cluster;
 			this.session = cluster.connect(name).withTimers(this::schedule);
+			this.mailbox = new Mailbox(this.session);
 			this.acquisitions = new Acquisitions(this.session, LOCK, this.mailbox,
 					() -> CLOCK_ORIGIN + cluster.nanoTime() + this.pause.toNanos(), this.losses::add);
 			this.session.subscribe(LOCK, this);

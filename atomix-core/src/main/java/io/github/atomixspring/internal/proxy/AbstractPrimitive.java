@@ -31,7 +31,6 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -61,7 +60,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	private final OperationChannel operations;
 
-	private final SerialExecutor mailbox = SerialExecutor.mailbox();
+	private final Mailbox mailbox;
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -97,6 +96,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 		this.type = type;
 		this.id = PrimitiveId.of(type, name);
 		this.onClose = onClose;
+		this.mailbox = new Mailbox(session);
 		this.gate = (configuration != null) ? new CreationGate(this, configuration) : null;
 		this.operations = new OperationChannel(this, this.gate);
 	}
@@ -288,7 +288,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	/**
 	 * Returns the mailbox in which the state of this instance lives.
 	 */
-	protected final SerialExecutor mailbox() {
+	protected final Mailbox mailbox() {
 		return this.mailbox;
 	}
 
@@ -351,15 +351,13 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	 * @return whether this call has closed it
 	 */
 	protected final boolean closeIf(BooleanSupplier unused) {
-		CompletableFuture<Boolean> outcome = new CompletableFuture<>();
-		this.mailbox.execute(() -> {
+		return this.mailbox.call(() -> {
 			boolean closing = unused.getAsBoolean() && this.closed.compareAndSet(false, true);
 			if (closing) {
 				doClose();
 			}
-			outcome.complete(closing);
-		});
-		return outcome.join();
+			return closing;
+		}).join();
 	}
 
 	private void doClose() {
@@ -405,7 +403,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	 */
 	protected final <T extends @Nullable Object> CompletableFuture<T> inMailbox(
 			Supplier<CompletableFuture<T>> operation) {
-		return Futures.startIn(this.mailbox, () -> ifOpen(operation));
+		return this.mailbox.start(() -> ifOpen(operation));
 	}
 
 	/**

@@ -27,7 +27,6 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
@@ -50,9 +49,7 @@ public final class EventFeed<L> {
 
 	private final PrimitiveId id;
 
-	private final SerialExecutor mailbox;
-
-	private final RetryingCleanup cleanup;
+	private final Mailbox mailbox;
 
 	private final ListenerSet<L> listeners;
 
@@ -84,17 +81,15 @@ public final class EventFeed<L> {
 	 * @param mailbox the mailbox of the primitive
 	 * @param onGap called in the mailbox when events may have been missed
 	 */
-	public EventFeed(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, Runnable onGap) {
+	public EventFeed(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, Runnable onGap) {
 		this(session, id, mailbox, null, onGap);
 	}
 
-	EventFeed(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, @Nullable Consumer<L> resync,
-			Runnable onGap) {
+	EventFeed(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, @Nullable Consumer<L> resync, Runnable onGap) {
 		this.session = session;
 		this.onGap = onGap;
 		this.id = id;
 		this.mailbox = mailbox;
-		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.resync = resync;
 		this.listeners = new ListenerSet<>(session, "'" + id.name() + "'");
 	}
@@ -109,26 +104,14 @@ public final class EventFeed<L> {
 	 * @return the registration, once the cluster knows of it
 	 */
 	public CompletableFuture<Registration> add(L listener, Supplier<? extends RuntimeException> closed) {
-		CompletableFuture<Registration> added = new CompletableFuture<>();
 		ListenerSet.Entry<L> entry = this.listeners.add(listener);
-		this.mailbox.execute(() -> {
+		return this.mailbox.start(() -> {
 			if (this.closed) {
 				entry.close();
-				added.completeExceptionally(closed.get());
-				return;
+				return CompletableFuture.failedFuture(closed.get());
 			}
-			CompletableFuture<Result> request = listen();
-			request.whenComplete((result, ex) -> {
-				if (ex != null) {
-					remove(entry);
-					added.completeExceptionally(ex);
-				}
-				else {
-					added.complete(() -> remove(entry));
-				}
-			});
+			return Futures.registered(listen(), () -> remove(entry));
 		});
-		return added;
 	}
 
 	/**
@@ -211,7 +194,7 @@ public final class EventFeed<L> {
 			if (!isWanted() && this.listening != null) {
 				this.listening = null;
 				this.missed = false;
-				this.cleanup.submit(new Command.Unlisten(this.id), () -> this.listening == null);
+				this.mailbox.submitUntilSent(new Command.Unlisten(this.id), () -> this.listening == null);
 			}
 		});
 	}
@@ -259,11 +242,11 @@ public final class EventFeed<L> {
 		}
 		this.listening = null;
 		if (this.session.state() != SessionState.CLOSED) {
-			this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> {
+			this.mailbox.schedule(PAUSE, () -> {
 				if (this.listening == null && this.session.isLive()) {
 					listenAgain();
 				}
-			}));
+			});
 		}
 	}
 
@@ -275,7 +258,7 @@ public final class EventFeed<L> {
 		this.listeners.clear();
 		if (this.listening != null) {
 			this.listening = null;
-			this.cleanup.submit(new Command.Unlisten(this.id));
+			this.mailbox.submitUntilSent(new Command.Unlisten(this.id));
 		}
 	}
 

@@ -17,9 +17,8 @@
 package io.github.atomixspring.internal.proxy;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.runtime.SerialExecutor;
+import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,14 +30,21 @@ public final class Futures {
 	}
 
 	/**
-	 * Starts an operation in a mailbox.
-	 * @return its outcome
+	 * Hands out a registration once the cluster has answered its request, and closes it
+	 * if that request fails.
 	 */
-	public static <T extends @Nullable Object> CompletableFuture<T> startIn(SerialExecutor mailbox,
-			Supplier<CompletableFuture<T>> operation) {
-		CompletableFuture<T> outcome = new CompletableFuture<>();
-		mailbox.execute(() -> relay(operation.get(), outcome));
-		return outcome;
+	public static CompletableFuture<Registration> registered(CompletableFuture<?> request, Registration registration) {
+		CompletableFuture<Registration> added = new CompletableFuture<>();
+		request.whenComplete((result, ex) -> {
+			if (ex != null) {
+				registration.close();
+				added.completeExceptionally(ex);
+			}
+			else {
+				added.complete(registration);
+			}
+		});
+		return added;
 	}
 
 	static <T extends @Nullable Object> void relay(CompletableFuture<T> from, CompletableFuture<T> to) {

@@ -160,8 +160,8 @@ public final class OperationChannel implements WaitList.Gate {
 	 */
 	@Override
 	public CompletableFuture<Result> submit(Command command, BooleanSupplier wanted) {
-		return whenCreated(() -> Futures.startIn(this.primitive.mailbox(),
-				() -> (wanted.getAsBoolean()) ? session().submit(command) : new CompletableFuture<>()));
+		return whenCreated(() -> this.primitive.mailbox()
+			.start(() -> (wanted.getAsBoolean()) ? session().submit(command) : new CompletableFuture<>()));
 	}
 
 	/**

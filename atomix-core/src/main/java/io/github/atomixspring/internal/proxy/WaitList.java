@@ -31,7 +31,6 @@ import java.util.function.LongFunction;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
@@ -82,11 +81,9 @@ public final class WaitList<T> {
 
 	private final PrimitiveId id;
 
-	private final SerialExecutor mailbox;
+	private final Mailbox mailbox;
 
 	private final Protocol<T> protocol;
-
-	private final RetryingCleanup cleanup;
 
 	private final Map<Long, Wait<T>> waiting = new LinkedHashMap<>();
 
@@ -114,13 +111,12 @@ public final class WaitList<T> {
 	 * @param mailbox the mailbox of the primitive
 	 * @param protocol how the primitive talks about waiting
 	 */
-	public WaitList(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, Protocol<T> protocol) {
+	public WaitList(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, Protocol<T> protocol) {
 		this.session = session;
 		this.nextNumber = session.scheduler().random().nextLong(1L << 32) << 30;
 		this.id = id;
 		this.mailbox = mailbox;
 		this.protocol = protocol;
-		this.cleanup = new RetryingCleanup(session, mailbox);
 	}
 
 	/**
@@ -183,11 +179,11 @@ public final class WaitList<T> {
 	}
 
 	private void after(Duration delay, Wait<T> wait, Runnable step) {
-		Registration timer = this.session.schedule(Durations.bounded(delay), () -> this.mailbox.execute(() -> {
+		Registration timer = this.mailbox.schedule(Durations.bounded(delay), () -> {
 			if (!wait.outcome().isDone()) {
 				step.run();
 			}
-		}));
+		});
 		wait.outcome().whenComplete((grant, ex) -> timer.close());
 	}
 
@@ -616,7 +612,7 @@ public final class WaitList<T> {
 		}
 		if (wait.isQueued() && !(unknown && this.protocol.isPerishable())) {
 			long number = wait.number();
-			this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> ask(number)));
+			this.mailbox.schedule(PAUSE, () -> ask(number));
 			return;
 		}
 		forget(wait);
@@ -660,7 +656,7 @@ public final class WaitList<T> {
 	}
 
 	private CompletableFuture<Result> giveBack(long number) {
-		return this.cleanup.submit(this.protocol.withdrawal(number));
+		return this.mailbox.submitUntilSent(this.protocol.withdrawal(number));
 	}
 
 	/**

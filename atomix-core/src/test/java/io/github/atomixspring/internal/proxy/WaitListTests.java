@@ -28,7 +28,6 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -511,7 +510,7 @@ class WaitListTests {
 
 		private final FakeSession session;
 
-		private final SerialExecutor mailbox = SerialExecutor.mailbox();
+		private final Mailbox mailbox;
 
 		private final WaitList<Long> waits;
 
@@ -525,6 +524,7 @@ class WaitListTests {
 
 		LockWaits(FakeSession session) {
 			this.session = session;
+			this.mailbox = new Mailbox(session);
 			this.waits = new WaitList<>(session, LOCK, this.mailbox, this);
 			session.subscribe(LOCK, this);
 		}

@@ -19,64 +19,93 @@ package io.github.atomixspring.internal.proxy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Submits commands that give something back to the cluster, again and again until they
- * were sent or the node is stopped: nothing may stay held forever because the network was
- * away longer than an operation waits.
+ * Runs the tasks of one primitive in order and without a lock. The state of the primitive
+ * is touched by these tasks only.
  */
-public final class RetryingCleanup {
+public final class Mailbox {
 
 	private static final Duration PAUSE = Duration.ofMillis(500);
 
+	private final SerialExecutor tasks = SerialExecutor.mailbox();
+
 	private final PrimitiveSession session;
 
-	private final SerialExecutor mailbox;
-
-	/**
-	 * Creates the cleanup of a primitive.
-	 * @param session the session of the node
-	 * @param mailbox the mailbox of the primitive, in which commands are submitted
-	 */
-	public RetryingCleanup(PrimitiveSession session, SerialExecutor mailbox) {
+	public Mailbox(PrimitiveSession session) {
 		this.session = session;
-		this.mailbox = mailbox;
 	}
 
 	/**
-	 * Submits a command. Called in the mailbox.
+	 * Runs a task after those that came before it.
+	 */
+	public void execute(Runnable task) {
+		this.tasks.execute(task);
+	}
+
+	/**
+	 * Runs a task after a delay.
+	 * @return cancels the task, unless the delay has already passed
+	 */
+	public Registration schedule(Duration delay, Runnable task) {
+		return this.session.schedule(delay, () -> execute(task));
+	}
+
+	/**
+	 * Runs a task that has a result.
+	 */
+	public <T> CompletableFuture<T> call(Supplier<T> task) {
+		return start(() -> CompletableFuture.completedFuture(task.get()));
+	}
+
+	/**
+	 * Starts an operation.
+	 * @return its outcome, with its exception as it is
+	 */
+	public <T extends @Nullable Object> CompletableFuture<T> start(Supplier<CompletableFuture<T>> operation) {
+		CompletableFuture<T> outcome = new CompletableFuture<>();
+		execute(() -> Futures.relay(operation.get(), outcome));
+		return outcome;
+	}
+
+	/**
+	 * Submits a command that gives something back to the cluster, again and again until
+	 * it was sent or the node is stopped: nothing may stay held forever because the
+	 * network was away longer than an operation waits. Called in the mailbox.
 	 * @return the outcome of the first try
 	 */
-	public CompletableFuture<Result> submit(Command command) {
-		return submit(command, () -> true);
+	public CompletableFuture<Result> submitUntilSent(Command command) {
+		return submitUntilSent(command, () -> true);
 	}
 
 	/**
-	 * Submits a command. Called in the mailbox.
+	 * Submits a command likewise, for as long as it is wanted. Called in the mailbox.
 	 * @param wanted asked in the mailbox before each further try
 	 * @return the outcome of the first try
 	 */
-	public CompletableFuture<Result> submit(Command command, BooleanSupplier wanted) {
+	public CompletableFuture<Result> submitUntilSent(Command command, BooleanSupplier wanted) {
 		long submitted = this.session.scheduler().nanoTime();
 		CompletableFuture<Result> result = this.session.submit(command);
 		result.whenComplete((done, ex) -> {
 			// What it gives back may have been queued too and go out in a later session.
 			if (isUnsent(ex) && isOpen()) {
-				retry(submitted, () -> this.mailbox.execute(() -> {
+				retry(submitted, () -> {
 					if (isOpen() && wanted.getAsBoolean()) {
-						submit(command, wanted);
+						submitUntilSent(command, wanted);
 					}
-				}));
+				});
 			}
 		});
 		return result;
@@ -86,10 +115,10 @@ public final class RetryingCleanup {
 	// the request that it withdraws could be granted, and keep others out for a pause.
 	private void retry(long submitted, Runnable again) {
 		if (this.session.scheduler().nanoTime() - submitted >= PAUSE.toNanos()) {
-			again.run();
+			execute(again);
 		}
 		else {
-			this.session.schedule(PAUSE, again);
+			schedule(PAUSE, again);
 		}
 	}
 

@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -35,9 +34,9 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.times;
 
 /**
- * Tests for {@link RetryingCleanup}.
+ * Tests for {@link Mailbox}.
  */
-class RetryingCleanupTests {
+class MailboxTests {
 
 	@Test
 	void commandThatHasTimedOutWaitsForTheNextLinkAtOnce() {
@@ -46,7 +45,7 @@ class RetryingCleanupTests {
 		VirtualTime time = new VirtualTime(1);
 		given(session.scheduler()).willReturn(time.newProcess("n1"));
 		given(session.submit(command)).willAnswer((call) -> new CompletableFuture<>());
-		CompletableFuture<Result> first = new RetryingCleanup(session, SerialExecutor.mailbox()).submit(command);
+		CompletableFuture<Result> first = new Mailbox(session).submitUntilSent(command);
 		time.runFor(Duration.ofMillis(500));
 		first.completeExceptionally(new UnavailableException("no link", null));
 		then(session).should(times(2)).submit(command);
