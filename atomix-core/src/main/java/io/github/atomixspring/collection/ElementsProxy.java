@@ -74,7 +74,7 @@ abstract class ElementsProxy<E> extends AbstractPrimitive implements Collection<
 
 	@Override
 	public final Iterator<E> iterator() {
-		return new PageIterator<>(this::page, (entry) -> await(removeEntries(List.of(entry)))).map(this::element);
+		return new PageIterator<>(this::page, (entry) -> await(removeEntries(List.of(entry))), this::element);
 	}
 
 	@Override
@@ -112,11 +112,6 @@ abstract class ElementsProxy<E> extends AbstractPrimitive implements Collection<
 	@Override
 	public final <T> T[] toArray(T[] array) {
 		return copy().toArray(array);
-	}
-
-	@SuppressWarnings("unchecked")
-	static <T> T cast(Object object) {
-		return (T) object;
 	}
 
 }

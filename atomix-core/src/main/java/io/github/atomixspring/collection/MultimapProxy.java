@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.atomixspring.internal.protocol.Event;
-import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Encoding;
@@ -154,16 +153,15 @@ final class MultimapProxy<K, V> extends AbstractPrimitive implements Distributed
 
 	@Override
 	public Iterable<K> keys() {
-		return () -> new PageIterator<KeyValue>((after) -> await(this.calls.keysAfter(after)),
-				(entry) -> await(this.calls.drop(entry.key())))
-			.map((entry) -> this.keys.decodeKey(entry.key()));
+		return () -> new PageIterator<>((after) -> await(this.calls.keysAfter(after)),
+				(entry) -> await(this.calls.drop(entry.key())), (entry) -> this.keys.decodeKey(entry.key()));
 	}
 
 	@Override
 	public Iterable<Map.Entry<K, V>> entries() {
-		return () -> new PageIterator<KeyValue>((after) -> await(this.calls.entriesAfter(after)),
-				(entry) -> await(this.calls.removeEntry(entry)))
-			.map((entry) -> Map.entry(this.keys.decodeKey(entry.key()), this.values.decodeKey(entry.value())));
+		return () -> new PageIterator<>((after) -> await(this.calls.entriesAfter(after)),
+				(entry) -> await(this.calls.removeEntry(entry)),
+				(entry) -> Map.entry(this.keys.decodeKey(entry.key()), this.values.decodeKey(entry.value())));
 	}
 
 	@Override

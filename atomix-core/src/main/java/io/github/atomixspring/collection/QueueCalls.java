@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.proxy.Chunks;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;

@@ -17,50 +17,72 @@
 package io.github.atomixspring.map;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.Query;
+import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.Mailbox;
-import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.internal.proxy.OperationChannel;
+import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills a near cache with the entries of its map, page by page.
+ * Fills a near cache with the entries of its map, page by page, whenever events begin to
+ * come: at first, and after a gap has emptied it.
+ *
+ * @param <K> the type of the keys
  */
-final class CacheLoader {
+final class CacheLoader<K> {
 
 	private static final Duration PAUSE = Duration.ofMillis(500);
 
-	private final NearCache<?> cache;
+	private final NearCache<K> cache;
 
-	private final Function<byte @Nullable [], CompletableFuture<List<KeyValue>>> pages;
-
-	private final PrimitiveSession session;
+	private final OperationChannel operations;
 
 	private final Mailbox mailbox;
 
-	/**
-	 * Creates a loader.
-	 * @param pages asks for the page after a key
-	 * @param session the session of the node
-	 * @param mailbox the mailbox of the map
-	 */
-	CacheLoader(NearCache<?> cache, Function<byte @Nullable [], CompletableFuture<List<KeyValue>>> pages,
-			PrimitiveSession session, Mailbox mailbox) {
+	private final EventFeed<?> feed;
+
+	private final AtomicBoolean started = new AtomicBoolean();
+
+	CacheLoader(NearCache<K> cache, OperationChannel operations, Mailbox mailbox, EventFeed<?> feed) {
 		this.cache = cache;
-		this.pages = pages;
-		this.session = session;
+		this.operations = operations;
 		this.mailbox = mailbox;
+		this.feed = feed;
+	}
+
+	NearCache<K> cache() {
+		return this.cache;
+	}
+
+	/**
+	 * Asks for events once the map was created, unless it has done so with success.
+	 */
+	void start() {
+		if (this.started.compareAndSet(false, true)) {
+			this.operations.pass(this::keepFeed).whenComplete((done, ex) -> {
+				if (ex != null) {
+					this.started.set(false);
+				}
+			});
+		}
+	}
+
+	private CompletableFuture<Void> keepFeed() {
+		this.mailbox.execute(() -> this.feed.keep(this::load));
+		return CompletableFuture.completedFuture(null);
 	}
 
 	/**
 	 * Begins from nothing. Called in the mailbox when events begin to come, and when some
 	 * were missed.
 	 */
-	void load() {
+	private void load() {
 		long loading = this.cache.begin();
 		if (loading != 0) {
 			next(loading, null);
@@ -68,7 +90,8 @@ final class CacheLoader {
 	}
 
 	private void next(long loading, byte @Nullable [] after) {
-		this.pages.apply(after).whenComplete((page, ex) -> {
+		Query query = new MapMessages.Page(this.operations.id(), after, MapCalls.PAGE_ENTRIES);
+		this.operations.entries(query, ReadConsistency.LINEARIZABLE).whenComplete((page, ex) -> {
 			if (ex != null) {
 				retry(loading);
 			}
@@ -79,7 +102,7 @@ final class CacheLoader {
 	}
 
 	private void retry(long loading) {
-		if (this.session.state() != SessionState.CLOSED) {
+		if (this.operations.session().state() != SessionState.CLOSED) {
 			this.mailbox.schedule(PAUSE, () -> {
 				if (this.cache.isLoading(loading)) {
 					load();

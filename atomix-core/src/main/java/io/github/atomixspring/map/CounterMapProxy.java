@@ -18,10 +18,10 @@ package io.github.atomixspring.map;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 
 import io.github.atomixspring.internal.protocol.Event;
-import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
@@ -39,7 +39,8 @@ import io.github.atomixspring.session.PrimitiveSession;
  */
 final class CounterMapProxy<K> extends AbstractPrimitive implements DistributedCounterMap<K> {
 
-	private final EventFeed<KeyedListener<MapListener<K, Long>>> feed = newFeed(this::resync);
+	private final EventFeed<KeyedListener<MapListener<K, Long>>> feed = newFeed(
+			(listener) -> MapCalls.resync(name(), listener));
 
 	private final MapCalls<K, Long> map;
 
@@ -130,11 +131,9 @@ final class CounterMapProxy<K> extends AbstractPrimitive implements DistributedC
 	@Override
 	public void forEach(ObjLongConsumer<? super K> action) {
 		Objects.requireNonNull(action, "'action' must not be null");
-		new PageIterator<KeyValue>(
-				(last) -> await(this.map.page((last != null) ? last.key() : null, this.map.consistency())), (entry) -> {
-				})
-			.forEachRemaining((entry) -> action.accept(this.map.keys().decodeKey(entry.key()),
-					this.map.values().decode(entry.value())));
+		new PageIterator<>((last) -> await(this.map.page(last)), (entry) -> {
+		}, Function.identity()).forEachRemaining((entry) -> action.accept(this.map.keys().decodeKey(entry.key()),
+				this.map.values().decode(entry.value())));
 	}
 
 	@Override
@@ -149,14 +148,7 @@ final class CounterMapProxy<K> extends AbstractPrimitive implements DistributedC
 
 	@Override
 	protected void handle(Event event) {
-		if (event instanceof Event.EntryChanged changed) {
-			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish(changed, (listener) -> listener.listener().onEvent(this.map.toEvent(changed)));
-		}
-	}
-
-	private void resync(KeyedListener<MapListener<K, Long>> listener) {
-		listener.listener().onEvent(new MapEvent<>(name(), MapEvent.Type.RESYNC, null, null, null, 0));
+		this.map.publish(event);
 	}
 
 }

@@ -45,6 +45,7 @@ import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Result.Updated;
+import io.github.atomixspring.internal.proxy.Chunks;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
@@ -88,7 +89,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	private final Encoding<V> values;
 
-	private final @Nullable NearCaching<K> caching;
+	private final @Nullable CacheLoader<K> loader;
 
 	private final long defaultTimeToLive;
 
@@ -101,12 +102,12 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 * @param caching the near cache, or null if there is none
 	 */
 	MapCalls(OperationChannel operations, EventFeed<KeyedListener<MapListener<K, V>>> feed, Encoding<K> keys,
-			Encoding<V> values, @Nullable NearCaching<K> caching, MapOptions<K, V> options) {
+			Encoding<V> values, @Nullable CacheLoader<K> loader, MapOptions<K, V> options) {
 		this.operations = operations;
 		this.feed = feed;
 		this.keys = keys;
 		this.values = values;
-		this.caching = caching;
+		this.loader = loader;
 		this.defaultTimeToLive = Durations.optionalMillis(options.timeToLive(), "timeToLive");
 		this.consistency = options.readConsistency();
 		keys.locateWith((key) -> locateToWrite(List.of(key)).thenApply((located) -> located.get(0)));
@@ -122,7 +123,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		this.feed = calls.feed;
 		this.keys = calls.keys;
 		this.values = calls.values;
-		this.caching = calls.caching;
+		this.loader = calls.loader;
 		this.defaultTimeToLive = calls.defaultTimeToLive;
 		this.consistency = calls.consistency;
 	}
@@ -132,8 +133,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 * now.
 	 */
 	final OperationChannel reading() {
-		if (this.caching != null) {
-			this.caching.start();
+		if (this.loader != null) {
+			this.loader.start();
 		}
 		return this.operations;
 	}
@@ -195,7 +196,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	final NearCache.@Nullable Cell findNear(K key, ReadConsistency howFresh) {
 		Objects.requireNonNull(key, "'key' must not be null");
 		Objects.requireNonNull(howFresh, "'consistency' must not be null");
-		NearCache<K> near = (this.caching != null) ? this.caching.cache() : null;
+		NearCache<K> near = (this.loader != null) ? this.loader.cache() : null;
 		NearCache.Cell cell = (near != null && howFresh == ReadConsistency.SEQUENTIAL) ? near.find(near.identify(key))
 				: null;
 		// What is not there under the present bytes may be there under the former ones.
@@ -219,7 +220,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	private CompletableFuture<Optional<KeyValue>> ask(K key, EncodedKey encoded, ReadConsistency howFresh,
 			boolean cacheable) {
-		NearCache<K> near = (this.caching != null) ? this.caching.cache() : null;
+		NearCache<K> near = (this.loader != null) ? this.loader.cache() : null;
 		NearCache.Ticket ticket = (cacheable && near != null && howFresh == ReadConsistency.SEQUENTIAL)
 				? near.expect(near.identify(key)) : null;
 		CompletableFuture<Result.Entries> answer = fetch(encoded.forms(), howFresh);
@@ -320,11 +321,11 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 						: containsAlike(expect(value), null)));
 	}
 
-	private CompletableFuture<Boolean> containsAlike(ExpectedValue value, byte @Nullable [] after) {
-		return page(after, this.consistency).thenCompose((page) -> {
+	private CompletableFuture<Boolean> containsAlike(ExpectedValue value, @Nullable KeyValue after) {
+		return page(after).thenCompose((page) -> {
 			boolean found = page.stream().anyMatch((entry) -> value.matches(entry.value(), entry.version()));
 			return (found || page.isEmpty()) ? CompletableFuture.completedFuture(found)
-					: containsAlike(value, page.get(page.size() - 1).key());
+					: containsAlike(value, page.get(page.size() - 1));
 		});
 	}
 
@@ -344,12 +345,13 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	/**
 	 * Reads a page.
-	 * @param after the last key of the page before, or null for the first page
-	 * @param howFresh how fresh it must be
+	 * @param after the last entry of the page before, or null for the first page
 	 * @return the encoded entries; none after the last page
 	 */
-	final CompletableFuture<List<KeyValue>> page(byte @Nullable [] after, ReadConsistency howFresh) {
-		return reading().entries(new MapMessages.Page(this.operations.id(), after, PAGE_ENTRIES), howFresh);
+	final CompletableFuture<List<KeyValue>> page(@Nullable KeyValue after) {
+		return reading().entries(
+				new MapMessages.Page(this.operations.id(), (after != null) ? after.key() : null, PAGE_ENTRIES),
+				this.consistency);
 	}
 
 	@Override
@@ -517,31 +519,21 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	private CompletableFuture<Void> putAll(Map<? extends K, ? extends V> entries, long timeToLive) {
-		List<Part> parts = new ArrayList<>();
-		int bytes = PART_BYTES;
-		// All are encoded before the first is sent: a value that cannot be spoils none.
-		for (Map.Entry<? extends K, ? extends V> entry : entries.entrySet()) {
-			EncodedKey key = encodeKey(entry.getKey());
-			byte[] value = encodeValue(entry.getValue());
-			int size = (key.size() + value.length) * key.forms().size() + ENTRY_OVERHEAD;
-			bytes += size;
-			if (bytes > PART_BYTES) {
-				parts.add(new Part(new ArrayList<>(), new ArrayList<>()));
-				bytes = size;
-			}
-			parts.get(parts.size() - 1).add(key, value);
-		}
-		return this.operations
-			.expose(allOf(
-					parts.stream()
-						.map((part) -> this.operations.withLocated(
-								locateToWrite(part.keys()), (
-										located) -> this.operations.submit(
-												KeyedCommand.of(this.operations.id(), located,
-														(keyBytes) -> new MapMessages.PutAll(this.operations.id(),
-																part.entries(keyBytes), timeToLive)),
-												Result.Done.class)))
-						.toList()));
+		List<List<EncodedEntry>> parts = Chunks.split(entries.entrySet(),
+				(entry) -> new EncodedEntry(encodeKey(entry.getKey()), encodeValue(entry.getValue())),
+				EncodedEntry::size);
+		return this.operations.expose(allOf(parts.stream().map((part) -> putPart(part, timeToLive)).toList()));
+	}
+
+	private CompletableFuture<Result.Done> putPart(List<EncodedEntry> part, long timeToLive) {
+		Function<List<byte[]>, Command> command = (keyBytes) -> new MapMessages.PutAll(this.operations.id(),
+				IntStream.range(0, part.size())
+					.mapToObj((i) -> new KeyValue(keyBytes.get(i), part.get(i).value(), 0))
+					.toList(),
+				timeToLive);
+		return this.operations.withLocated(locateToWrite(part.stream().map(EncodedEntry::key).toList()),
+				(located) -> this.operations.submit(KeyedCommand.of(this.operations.id(), located, command),
+						Result.Done.class));
 	}
 
 	/**
@@ -623,10 +615,25 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	/**
+	 * Tells the listeners of a change. Called in the mailbox.
+	 */
+	final void publish(Event event) {
+		if (event instanceof Event.EntryChanged changed) {
+			// Decoded by the listener's own executor: codecs are code of users.
+			this.feed.publish(changed, (listener) -> listener.concerns(changed),
+					(listener) -> listener.listener().onEvent(toEvent(changed)));
+		}
+	}
+
+	static <K, V> void resync(String map, KeyedListener<MapListener<K, V>> listener) {
+		listener.listener().onEvent(new MapEvent<>(map, MapEvent.Type.RESYNC, null, null, null, 0));
+	}
+
+	/**
 	 * Returns what listeners get of a change.
 	 * @param changed the event of the cluster
 	 */
-	final MapEvent<K, V> toEvent(Event.EntryChanged changed) {
+	private MapEvent<K, V> toEvent(Event.EntryChanged changed) {
 		MapEvent.Type type = switch (changed.kind()) {
 			case Event.EntryChanged.WRITTEN -> (changed.old() != null) ? MapEvent.Type.UPDATED : MapEvent.Type.ADDED;
 			case Event.EntryChanged.EXPIRED -> MapEvent.Type.EXPIRED;
@@ -638,21 +645,12 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	/**
-	 * Entries that are written together.
-	 *
-	 * @param values their values
+	 * An entry as it is sent.
 	 */
-	private record Part(List<EncodedKey> keys, List<byte[]> values) {
+	private record EncodedEntry(EncodedKey key, byte[] value) {
 
-		void add(EncodedKey key, byte[] value) {
-			this.keys.add(key);
-			this.values.add(value);
-		}
-
-		List<KeyValue> entries(List<byte[]> bytes) {
-			return IntStream.range(0, bytes.size())
-				.mapToObj((i) -> new KeyValue(bytes.get(i), this.values.get(i), 0))
-				.toList();
+		int size() {
+			return (this.key.size() + this.value.length) * this.key.forms().size();
 		}
 
 	}

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -31,7 +30,6 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
-import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.Result.Updated;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Durations;
@@ -58,13 +56,14 @@ import org.jspecify.annotations.Nullable;
  */
 class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 
-	private final EventFeed<KeyedListener<MapListener<K, V>>> feed = newFeed(this::resync);
+	private final EventFeed<KeyedListener<MapListener<K, V>>> feed = newFeed(
+			(listener) -> MapCalls.resync(name(), listener));
 
 	private final Encoding<K> keys;
 
 	private final Encoding<V> values;
 
-	private final @Nullable NearCaching<K> caching;
+	private final @Nullable CacheLoader<K> loader;
 
 	private final MapCalls<K, V> calls;
 
@@ -81,35 +80,24 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 		super(session, type, name, Durations.timeToLiveSettings(options.timeToLive()), onClose);
 		this.keys = new Encoding<>(options.keyCodec(), "a key of the map '" + name + "'", session);
 		this.values = new Encoding<>(options.valueCodec(), "a value of the map '" + name + "'", session);
-		this.caching = (options.nearCacheEntries() > 0) ? newCaching(options) : null;
-		this.calls = new MapCalls<>(operations().blocking(), this.feed, this.keys, this.values, this.caching, options);
+		this.loader = (options.nearCacheEntries() > 0) ? newLoader(options) : null;
+		this.calls = new MapCalls<>(operations().blocking(), this.feed, this.keys, this.values, this.loader, options);
 		this.async = new MapCalls<>(this.calls, operations().forUsers());
 		this.views = new MapViews<>(this, this.calls);
 	}
 
-	private NearCaching<K> newCaching(MapOptions<K, V> options) {
+	private CacheLoader<K> newLoader(MapOptions<K, V> options) {
 		NearCache<K> cache = new NearCache<>(this.keys, Codecs.isExact(options.keyCodec()), options.nearCacheEntries(),
 				session()::isCaughtUp);
-		return new NearCaching<>(cache,
-				new CacheLoader(cache, (after) -> operations()
-					.entries(new MapMessages.Page(id(), after, MapCalls.PAGE_ENTRIES), ReadConsistency.LINEARIZABLE),
-						session(), mailbox()),
-				this::keep);
+		return new CacheLoader<>(cache, operations(), mailbox(), this.feed);
 	}
 
 	@Override
 	protected void open() {
 		super.open();
-		if (this.caching != null) {
-			this.caching.start();
+		if (this.loader != null) {
+			this.loader.start();
 		}
-	}
-
-	private CompletableFuture<Void> keep(Runnable keeper) {
-		return operations().pass(() -> {
-			mailbox().execute(() -> this.feed.keep(keeper));
-			return CompletableFuture.completedFuture(null);
-		});
 	}
 
 	/**
@@ -304,7 +292,7 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 	@Override
 	public void replaceAll(BiFunction<? super K, ? super V, ? extends V> function) {
 		Objects.requireNonNull(function, "'function' must not be null");
-		replaceAll(this.views.iterator(), function);
+		replaceAll(this.views.iterator(Function.identity()), function);
 	}
 
 	/**
@@ -369,52 +357,43 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 	}
 
 	@Override
-	protected void observe(Event event) {
-		if (this.caching != null) {
-			this.caching.observe(event);
+	protected void observe(Event.EntryChanged changed) {
+		if (this.loader != null) {
+			this.loader.cache().changed(changed);
 		}
 	}
 
 	@Override
-	protected void observe(SessionState state) {
-		if (this.caching != null) {
-			this.caching.observe(state);
+	protected void gapBegan() {
+		if (this.loader != null) {
+			this.loader.cache().drop();
+		}
+	}
+
+	@Override
+	protected void gapReached() {
+		if (this.loader != null) {
+			this.loader.cache().settle();
 		}
 	}
 
 	@Override
 	protected void handle(Event event) {
-		if (this.caching != null) {
-			this.caching.handle(event);
-		}
-		if (event instanceof Event.EntryChanged changed) {
-			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish(changed, (listener) -> listener.concerns(changed),
-					(listener) -> listener.listener().onEvent(this.calls.toEvent(changed)));
-		}
-	}
-
-	private void resync(KeyedListener<MapListener<K, V>> listener) {
-		listener.listener().onEvent(new MapEvent<>(name(), MapEvent.Type.RESYNC, null, null, null, 0));
+		this.calls.publish(event);
 	}
 
 	@Override
 	protected void handle(long id, SessionState state) {
-		if (this.caching != null) {
-			this.caching.handle(state);
+		if (this.loader != null && state == SessionState.CONNECTED) {
+			this.loader.start();
 		}
 	}
 
 	@Override
 	protected void onClosed(PrimitiveClosedException reason) {
-		if (this.caching != null) {
-			this.caching.close();
+		if (this.loader != null) {
+			this.loader.cache().close();
 		}
-	}
-
-	@SuppressWarnings("unchecked")
-	private static <T> T cast(Object object) {
-		return (T) object;
 	}
 
 }

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.internal.protocol.Condition;
@@ -54,7 +55,7 @@ final class MapViews<K, V> {
 
 	Map<K, V> copy() {
 		Map<K, V> copy = new LinkedHashMap<>();
-		iterator().forEachRemaining((entry) -> copy.put(key(entry), value(entry)));
+		iterator(Function.identity()).forEachRemaining((entry) -> copy.put(key(entry), value(entry)));
 		return copy;
 	}
 
@@ -71,13 +72,11 @@ final class MapViews<K, V> {
 	}
 
 	/**
-	 * Returns the encoded entries. What is removed by it is the key as it is stored,
-	 * which this node might write otherwise.
+	 * Iterates over the entries. What is removed by it is the key as it is stored, which
+	 * this node might write otherwise.
 	 */
-	PageIterator<KeyValue> iterator() {
-		return new PageIterator<>(
-				(last) -> this.map.await(this.calls.page((last != null) ? last.key() : null, this.calls.consistency())),
-				this::remove);
+	<T> Iterator<T> iterator(Function<KeyValue, T> decoding) {
+		return new PageIterator<>((last) -> this.map.await(this.calls.page(last)), this::remove, decoding);
 	}
 
 	void remove(KeyValue entry) {
@@ -117,7 +116,7 @@ final class MapViews<K, V> {
 	 */
 	private boolean removeIf(BiPredicate<K, V> filter) {
 		boolean removed = false;
-		PageIterator<KeyValue> entries = iterator();
+		Iterator<KeyValue> entries = iterator(Function.identity());
 		while (entries.hasNext()) {
 			KeyValue entry = entries.next();
 			if (filter.test(key(entry), value(entry))) {
@@ -140,7 +139,7 @@ final class MapViews<K, V> {
 
 		@Override
 		public Iterator<Map.Entry<K, V>> iterator() {
-			return MapViews.this.iterator().map(MapViews.this::liveEntry);
+			return MapViews.this.iterator(MapViews.this::liveEntry);
 		}
 
 		@Override
@@ -186,7 +185,7 @@ final class MapViews<K, V> {
 
 		@Override
 		public Iterator<K> iterator() {
-			return MapViews.this.iterator().map(MapViews.this::key);
+			return MapViews.this.iterator(MapViews.this::key);
 		}
 
 		@Override
@@ -226,7 +225,7 @@ final class MapViews<K, V> {
 
 		@Override
 		public Iterator<V> iterator() {
-			return MapViews.this.iterator().map(MapViews.this::value);
+			return MapViews.this.iterator(MapViews.this::value);
 		}
 
 		@Override

@@ -19,11 +19,9 @@ package io.github.atomixspring.map;
 import java.util.AbstractSet;
 import java.util.Comparator;
 import java.util.Iterator;
-import java.util.Map;
 import java.util.NavigableSet;
 import java.util.SortedSet;
 import java.util.Spliterator;
-import java.util.concurrent.ConcurrentNavigableMap;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +32,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class NavigableKeys<K> extends AbstractSet<K> implements NavigableSet<K> {
 
-	private final ConcurrentNavigableMap<K, ?> map;
+	private final RangeView<K, ?> map;
 
 	/**
 	 * Creates the set.
 	 */
-	NavigableKeys(ConcurrentNavigableMap<K, ?> map) {
+	NavigableKeys(RangeView<K, ?> map) {
 		this.map = map;
 	}
 
@@ -75,25 +73,7 @@ final class NavigableKeys<K> extends AbstractSet<K> implements NavigableSet<K> {
 
 	@Override
 	public Iterator<K> iterator() {
-		Iterator<? extends Map.Entry<K, ?>> entries = this.map.entrySet().iterator();
-		return new Iterator<>() {
-
-			@Override
-			public boolean hasNext() {
-				return entries.hasNext();
-			}
-
-			@Override
-			public K next() {
-				return entries.next().getKey();
-			}
-
-			@Override
-			public void remove() {
-				entries.remove();
-			}
-
-		};
+		return this.map.keyIterator();
 	}
 
 	@Override
@@ -143,14 +123,12 @@ final class NavigableKeys<K> extends AbstractSet<K> implements NavigableSet<K> {
 
 	@Override
 	public @Nullable K pollFirst() {
-		Map.Entry<K, ?> entry = this.map.pollFirstEntry();
-		return (entry != null) ? entry.getKey() : null;
+		return Navigation.keyOrNull(this.map.pollFirstEntry());
 	}
 
 	@Override
 	public @Nullable K pollLast() {
-		Map.Entry<K, ?> entry = this.map.pollLastEntry();
-		return (entry != null) ? entry.getKey() : null;
+		return Navigation.keyOrNull(this.map.pollLastEntry());
 	}
 
 	@Override

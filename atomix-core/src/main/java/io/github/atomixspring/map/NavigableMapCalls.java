@@ -108,19 +108,24 @@ final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistr
 	 */
 	CompletableFuture<Map.@Nullable Entry<K, V>> near(Range range, K key, boolean inclusive, boolean downwards) {
 		byte[] bound = encodeKey(key).bytes();
-		return edge(downwards ? endingAt(range, bound, inclusive) : startingAt(range, bound, inclusive), downwards);
+		// The key only narrows the range. A bound that is left out also narrows it where
+		// the range has the same one.
+		if (downwards) {
+			return edge(isBeforeEnd(range, bound, !inclusive) ? range.endingAt(bound, inclusive) : range, true);
+		}
+		return edge(isAfterStart(range, bound, !inclusive) ? range.startingAt(bound, inclusive) : range, false);
 	}
 
-	private static Range startingAt(Range range, byte[] bound, boolean inclusive) {
+	static boolean isAfterStart(Range range, byte[] key, boolean inclusive) {
 		byte[] from = range.from();
-		int order = (from != null) ? Arrays.compareUnsigned(bound, from) : 1;
-		return (order > 0 || (order == 0 && !inclusive)) ? range.startingAt(bound, inclusive) : range;
+		int order = (from != null) ? Arrays.compareUnsigned(key, from) : 1;
+		return order > 0 || (order == 0 && inclusive);
 	}
 
-	private static Range endingAt(Range range, byte[] bound, boolean inclusive) {
+	static boolean isBeforeEnd(Range range, byte[] key, boolean inclusive) {
 		byte[] to = range.to();
-		int order = (to != null) ? Arrays.compareUnsigned(bound, to) : -1;
-		return (order < 0 || (order == 0 && !inclusive)) ? range.endingAt(bound, inclusive) : range;
+		int order = (to != null) ? Arrays.compareUnsigned(key, to) : -1;
+		return order < 0 || (order == 0 && inclusive);
 	}
 
 	/**

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param <K> the type of the keys
  * @param <V> the type of the values
  */
-final class NavigableMapProxy<K, V> extends MapProxy<K, V> implements DistributedNavigableMap<K, V> {
+final class NavigableMapProxy<K, V> extends MapProxy<K, V> implements DistributedNavigableMap<K, V>, Navigation<K, V> {
 
 	private final Comparator<K> order;
 
@@ -53,13 +53,6 @@ final class NavigableMapProxy<K, V> extends MapProxy<K, V> implements Distribute
 		this.order = keyCodec.comparator();
 		this.all = new RangeView<>(this, new NavigableMapCalls<>(calls(), operations().blocking()), Range.ALL, false);
 		this.async = new NavigableMapCalls<>(calls(), operations().forUsers());
-	}
-
-	/**
-	 * Returns the order of the keys.
-	 */
-	Comparator<K> order() {
-		return this.order;
 	}
 
 	@Override
@@ -98,53 +91,8 @@ final class NavigableMapProxy<K, V> extends MapProxy<K, V> implements Distribute
 	}
 
 	@Override
-	public Map.@Nullable Entry<K, V> lowerEntry(K key) {
-		return this.all.lowerEntry(key);
-	}
-
-	@Override
-	public @Nullable K lowerKey(K key) {
-		return this.all.lowerKey(key);
-	}
-
-	@Override
-	public Map.@Nullable Entry<K, V> floorEntry(K key) {
-		return this.all.floorEntry(key);
-	}
-
-	@Override
-	public @Nullable K floorKey(K key) {
-		return this.all.floorKey(key);
-	}
-
-	@Override
-	public Map.@Nullable Entry<K, V> ceilingEntry(K key) {
-		return this.all.ceilingEntry(key);
-	}
-
-	@Override
-	public @Nullable K ceilingKey(K key) {
-		return this.all.ceilingKey(key);
-	}
-
-	@Override
-	public Map.@Nullable Entry<K, V> higherEntry(K key) {
-		return this.all.higherEntry(key);
-	}
-
-	@Override
-	public @Nullable K higherKey(K key) {
-		return this.all.higherKey(key);
-	}
-
-	@Override
-	public K firstKey() {
-		return this.all.firstKey();
-	}
-
-	@Override
-	public K lastKey() {
-		return this.all.lastKey();
+	public Map.@Nullable Entry<K, V> near(K key, boolean inclusive, boolean back) {
+		return this.all.near(key, inclusive, back);
 	}
 
 	@Override
@@ -155,11 +103,6 @@ final class NavigableMapProxy<K, V> extends MapProxy<K, V> implements Distribute
 	@Override
 	public NavigableSet<K> navigableKeySet() {
 		return this.all.navigableKeySet();
-	}
-
-	@Override
-	public NavigableSet<K> descendingKeySet() {
-		return this.all.descendingKeySet();
 	}
 
 	@Override
@@ -175,21 +118,6 @@ final class NavigableMapProxy<K, V> extends MapProxy<K, V> implements Distribute
 	@Override
 	public ConcurrentNavigableMap<K, V> tailMap(K fromKey, boolean inclusive) {
 		return this.all.tailMap(fromKey, inclusive);
-	}
-
-	@Override
-	public ConcurrentNavigableMap<K, V> subMap(K fromKey, K toKey) {
-		return this.all.subMap(fromKey, toKey);
-	}
-
-	@Override
-	public ConcurrentNavigableMap<K, V> headMap(K toKey) {
-		return this.all.headMap(toKey);
-	}
-
-	@Override
-	public ConcurrentNavigableMap<K, V> tailMap(K fromKey) {
-		return this.all.tailMap(fromKey);
 	}
 
 }

@@ -23,7 +23,6 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.Spliterator;
@@ -42,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param <K> the type of the keys
  * @param <V> the type of the values
  */
-final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavigableMap<K, V> {
+final class RangeView<K, V> extends AbstractMap<K, V> implements Navigation<K, V> {
 
 	private final NavigableMapProxy<K, V> map;
 
@@ -66,26 +65,15 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 
 	@Override
 	public Comparator<? super K> comparator() {
-		Comparator<? super K> order = this.map.order();
+		Comparator<? super K> order = this.map.comparator();
 		return this.descending ? order.reversed() : order;
 	}
 
 	// Single entries
 
 	private boolean isInside(byte[] key) {
-		return isAfterStart(key, this.range.fromInclusive()) && isBeforeEnd(key, this.range.toInclusive());
-	}
-
-	private boolean isAfterStart(byte[] key, boolean inclusive) {
-		byte[] from = this.range.from();
-		int order = (from != null) ? Arrays.compareUnsigned(key, from) : 1;
-		return order > 0 || (order == 0 && inclusive);
-	}
-
-	private boolean isBeforeEnd(byte[] key, boolean inclusive) {
-		byte[] to = this.range.to();
-		int order = (to != null) ? Arrays.compareUnsigned(key, to) : -1;
-		return order < 0 || (order == 0 && inclusive);
+		return NavigableMapCalls.isAfterStart(this.range, key, this.range.fromInclusive())
+				&& NavigableMapCalls.isBeforeEnd(this.range, key, this.range.toInclusive());
 	}
 
 	@SuppressWarnings("unchecked")
@@ -149,20 +137,19 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 
 	@Override
 	public @Nullable V compute(K key, BiFunction<? super K, ? super @Nullable V, ? extends @Nullable V> function) {
-		return (inside(key) != null) ? this.map.compute(key, function)
-				: ConcurrentNavigableMap.super.compute(key, function);
+		return (inside(key) != null) ? this.map.compute(key, function) : Navigation.super.compute(key, function);
 	}
 
 	@Override
 	public @Nullable V computeIfAbsent(K key, Function<? super K, ? extends @Nullable V> function) {
 		return (inside(key) != null) ? this.map.computeIfAbsent(key, function)
-				: ConcurrentNavigableMap.super.computeIfAbsent(key, function);
+				: Navigation.super.computeIfAbsent(key, function);
 	}
 
 	@Override
 	public @Nullable V computeIfPresent(K key, BiFunction<? super K, ? super V, ? extends @Nullable V> function) {
 		return (inside(key) != null) ? this.map.computeIfPresent(key, function)
-				: ConcurrentNavigableMap.super.computeIfPresent(key, function);
+				: Navigation.super.computeIfPresent(key, function);
 	}
 
 	@Override
@@ -173,7 +160,7 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 	@Override
 	public void replaceAll(BiFunction<? super K, ? super V, ? extends V> function) {
 		Objects.requireNonNull(function, "'function' must not be null");
-		this.map.replaceAll(pages(), function);
+		this.map.replaceAll(iterator(Function.identity()), function);
 	}
 
 	// All entries
@@ -208,14 +195,10 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 		return new NavigableKeys<>(this);
 	}
 
-	@Override
-	public NavigableSet<K> descendingKeySet() {
-		return descendingMap().navigableKeySet();
-	}
-
 	// Neighbors
 
-	private Map.@Nullable Entry<K, V> near(K key, boolean inclusive, boolean back) {
+	@Override
+	public Map.@Nullable Entry<K, V> near(K key, boolean inclusive, boolean back) {
 		return this.map.await(this.ranges.near(this.range, key, inclusive, back != this.descending));
 	}
 
@@ -239,67 +222,6 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 		return this.map.await(this.ranges.poll(this.range, !this.descending));
 	}
 
-	@Override
-	public Map.@Nullable Entry<K, V> lowerEntry(K key) {
-		return near(key, false, true);
-	}
-
-	@Override
-	public Map.@Nullable Entry<K, V> floorEntry(K key) {
-		return near(key, true, true);
-	}
-
-	@Override
-	public Map.@Nullable Entry<K, V> ceilingEntry(K key) {
-		return near(key, true, false);
-	}
-
-	@Override
-	public Map.@Nullable Entry<K, V> higherEntry(K key) {
-		return near(key, false, false);
-	}
-
-	@Override
-	public @Nullable K lowerKey(K key) {
-		return keyOrNull(lowerEntry(key));
-	}
-
-	@Override
-	public @Nullable K floorKey(K key) {
-		return keyOrNull(floorEntry(key));
-	}
-
-	@Override
-	public @Nullable K ceilingKey(K key) {
-		return keyOrNull(ceilingEntry(key));
-	}
-
-	@Override
-	public @Nullable K higherKey(K key) {
-		return keyOrNull(higherEntry(key));
-	}
-
-	@Override
-	public K firstKey() {
-		return keyOf(firstEntry());
-	}
-
-	@Override
-	public K lastKey() {
-		return keyOf(lastEntry());
-	}
-
-	private @Nullable K keyOrNull(Map.@Nullable Entry<K, V> entry) {
-		return (entry != null) ? entry.getKey() : null;
-	}
-
-	private K keyOf(Map.@Nullable Entry<K, V> entry) {
-		if (entry == null) {
-			throw new NoSuchElementException("There is no key");
-		}
-		return entry.getKey();
-	}
-
 	// Views of this view
 
 	@Override
@@ -309,8 +231,8 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 
 	@Override
 	public ConcurrentNavigableMap<K, V> subMap(K fromKey, boolean fromInclusive, K toKey, boolean toInclusive) {
-		byte[] from = this.map.calls().encodeKey(Objects.requireNonNull(fromKey, "'fromKey' must not be null")).bytes();
-		byte[] to = this.map.calls().encodeKey(Objects.requireNonNull(toKey, "'toKey' must not be null")).bytes();
+		byte[] from = encode(fromKey, "fromKey");
+		byte[] to = encode(toKey, "toKey");
 		int order = Arrays.compareUnsigned(from, to);
 		if (this.descending ? order < 0 : order > 0) {
 			throw new IllegalArgumentException("'fromKey' must not come after 'toKey'");
@@ -320,15 +242,12 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 
 	@Override
 	public ConcurrentNavigableMap<K, V> headMap(K toKey, boolean inclusive) {
-		return view(null, false,
-				this.map.calls().encodeKey(Objects.requireNonNull(toKey, "'toKey' must not be null")).bytes(),
-				inclusive);
+		return view(null, false, encode(toKey, "toKey"), inclusive);
 	}
 
 	@Override
 	public ConcurrentNavigableMap<K, V> tailMap(K fromKey, boolean inclusive) {
-		return view(this.map.calls().encodeKey(Objects.requireNonNull(fromKey, "'fromKey' must not be null")).bytes(),
-				inclusive, null, false);
+		return view(encode(fromKey, "fromKey"), inclusive, null, false);
 	}
 
 	/**
@@ -358,26 +277,15 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 
 	private byte[] bound(byte[] key, boolean inclusive) {
 		// A bound that does not belong to the part may be one that is not in this view.
-		if (!isAfterStart(key, this.range.fromInclusive() || !inclusive)
-				|| !isBeforeEnd(key, this.range.toInclusive() || !inclusive)) {
+		if (!NavigableMapCalls.isAfterStart(this.range, key, this.range.fromInclusive() || !inclusive)
+				|| !NavigableMapCalls.isBeforeEnd(this.range, key, this.range.toInclusive() || !inclusive)) {
 			throw new IllegalArgumentException("The bound is outside of the range of this view");
 		}
 		return key;
 	}
 
-	@Override
-	public ConcurrentNavigableMap<K, V> subMap(K fromKey, K toKey) {
-		return subMap(fromKey, true, toKey, false);
-	}
-
-	@Override
-	public ConcurrentNavigableMap<K, V> headMap(K toKey) {
-		return headMap(toKey, false);
-	}
-
-	@Override
-	public ConcurrentNavigableMap<K, V> tailMap(K fromKey) {
-		return tailMap(fromKey, true);
+	private byte[] encode(K key, String parameter) {
+		return this.ranges.encodeKey(Objects.requireNonNull(key, () -> "'" + parameter + "' must not be null")).bytes();
 	}
 
 	/**
@@ -390,9 +298,13 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 		return "a range of " + this.map;
 	}
 
-	private PageIterator<KeyValue> pages() {
+	private <T> Iterator<T> iterator(Function<KeyValue, T> decoding) {
 		return new PageIterator<>((last) -> this.map.await(this.ranges.page(after(last), this.descending)),
-				this.map.views()::remove);
+				this.map.views()::remove, decoding);
+	}
+
+	Iterator<K> keyIterator() {
+		return iterator((entry) -> this.map.views().liveEntry(entry).getKey());
 	}
 
 	private Range after(@Nullable KeyValue last) {
@@ -419,7 +331,7 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 
 		@Override
 		public Iterator<Map.Entry<K, V>> iterator() {
-			return pages().map(RangeView.this.map.views()::liveEntry);
+			return RangeView.this.iterator(RangeView.this.map.views()::liveEntry);
 		}
 
 		@Override

@@ -129,32 +129,17 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 	}
 
 	@Override
-	protected void observe(Event event) {
-		if (isGap(event)) {
-			this.leased.gapBegan();
-		}
+	protected void gapBegan() {
+		this.leased.gapBegan();
 	}
 
 	@Override
-	protected void observe(SessionState state) {
-		if (isGap(state)) {
-			this.leased.gapBegan();
-		}
-	}
-
-	private static boolean isGap(Event event) {
-		return event instanceof Event.Resync || event instanceof Event.Destroyed;
-	}
-
-	private static boolean isGap(SessionState state) {
-		return state == SessionState.EXPIRED || state == SessionState.CLOSED;
+	protected void gapReached() {
+		this.leased.gapReached();
 	}
 
 	@Override
 	protected void handle(Event event) {
-		if (isGap(event)) {
-			this.leased.gapReached();
-		}
 		if (event instanceof TopicMessages.Published published) {
 			// Decoded by the listener's own executor: codecs are code of users.
 			Supplier<T> message = () -> this.encoding.decode(published.message());
@@ -180,8 +165,7 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 
 	@Override
 	protected void handle(long id, SessionState state) {
-		if (isGap(state)) {
-			this.leased.gapReached();
+		if (state == SessionState.EXPIRED || state == SessionState.CLOSED) {
 			this.acknowledgements.reset();
 		}
 		this.requests.waits().onState(state);

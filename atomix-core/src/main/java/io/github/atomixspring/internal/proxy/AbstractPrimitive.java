@@ -183,23 +183,41 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	}
 
 	/**
-	 * Called for each event before the mailbox is, and before anything completes that the
-	 * event could belong to. By one thread at a time, in order; must be short.
+	 * Called for each changed entry before the mailbox is, and before anything completes
+	 * that the change could belong to. By one thread at a time, in order; must be short.
 	 */
-	protected void observe(Event event) {
+	protected void observe(Event.EntryChanged changed) {
 	}
 
 	/**
-	 * Called for each state of the session before the mailbox is, in order with the
-	 * events.
+	 * Called like {@link #observe}, and in order with it, when events may be missed from
+	 * now on: some were dropped, the primitive was destroyed, or the session has ended.
 	 */
-	protected void observe(SessionState state) {
+	protected void gapBegan() {
+	}
+
+	/**
+	 * Called in the mailbox once for each {@link #gapBegan()}, before it handles the
+	 * event or the state that caused it.
+	 */
+	protected void gapReached() {
+	}
+
+	private static boolean isGap(Event event) {
+		return event instanceof Event.Destroyed || event instanceof Event.Resync;
+	}
+
+	private static boolean isGap(SessionState state) {
+		return state == SessionState.EXPIRED || state == SessionState.CLOSED;
 	}
 
 	private void receive(Event event) {
-		if (this.feed != null && (event instanceof Event.Destroyed || event instanceof Event.Resync)) {
-			recreate();
-			this.feed.resubscribe();
+		if (isGap(event)) {
+			if (this.feed != null) {
+				recreate();
+				this.feed.resubscribe();
+			}
+			gapReached();
 		}
 		handle(event);
 	}
@@ -216,6 +234,9 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 		if (this.gate != null && state == SessionState.CONNECTED) {
 			this.gate.connected(id);
 			announceCapacity();
+		}
+		if (isGap(state)) {
+			gapReached();
 		}
 		handle(id, state);
 	}
@@ -283,6 +304,15 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 		if (Thread.interrupted()) {
 			throw new InterruptedException();
 		}
+	}
+
+	/**
+	 * Takes an argument that the collections of the JDK declare as an object for a key, a
+	 * value or an element. The codec refuses one of another type.
+	 */
+	@SuppressWarnings("unchecked")
+	protected static <T> T cast(Object object) {
+		return (T) object;
 	}
 
 	/**
@@ -439,7 +469,12 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 		public void onEvent(Event event) {
 			AbstractPrimitive target = this.primitive.get();
 			if (target != null) {
-				target.observe(event);
+				if (event instanceof Event.EntryChanged changed) {
+					target.observe(changed);
+				}
+				else if (isGap(event)) {
+					target.gapBegan();
+				}
 				if (!(event instanceof Event.EntryChanged changed) || changed.kind() != Event.EntryChanged.MOVED) {
 					target.mailbox.execute(() -> target.receive(event));
 				}
@@ -450,7 +485,9 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 		public void onState(long id, SessionState state) {
 			AbstractPrimitive target = this.primitive.get();
 			if (target != null) {
-				target.observe(state);
+				if (isGap(state)) {
+					target.gapBegan();
+				}
 				target.mailbox.execute(() -> target.receive(id, state));
 			}
 		}

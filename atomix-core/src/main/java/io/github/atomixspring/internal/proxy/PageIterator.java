@@ -22,34 +22,39 @@ import java.util.NoSuchElementException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.protocol.KeyValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over what is read in pages, weakly consistent.
+ * Iterates over entries that are read in pages, weakly consistent.
  *
- * @param <T> the type of what is in the pages
+ * @param <T> the type of what the entries stand for
  */
 public final class PageIterator<T> implements Iterator<T> {
 
-	private final Function<@Nullable T, List<T>> pages;
+	private final Function<@Nullable KeyValue, List<KeyValue>> pages;
 
-	private final Consumer<T> removal;
+	private final Consumer<KeyValue> removal;
 
-	private Iterator<T> page;
+	private final Function<KeyValue, T> decoding;
 
-	private @Nullable T last;
+	private Iterator<KeyValue> page;
+
+	private @Nullable KeyValue last;
 
 	private boolean removable;
 
 	/**
 	 * Creates an iterator and reads the first page.
-	 * @param pages returns the page after an item, or the first one for null; an empty
+	 * @param pages returns the page after an entry, or the first one for null; an empty
 	 * page is the end
-	 * @param removal removes an item
+	 * @param removal removes an entry
 	 */
-	public PageIterator(Function<@Nullable T, List<T>> pages, Consumer<T> removal) {
+	public PageIterator(Function<@Nullable KeyValue, List<KeyValue>> pages, Consumer<KeyValue> removal,
+			Function<KeyValue, T> decoding) {
 		this.pages = pages;
 		this.removal = removal;
+		this.decoding = decoding;
 		this.page = pages.apply(null).iterator();
 	}
 
@@ -66,46 +71,20 @@ public final class PageIterator<T> implements Iterator<T> {
 		if (!hasNext()) {
 			throw new NoSuchElementException();
 		}
-		T item = this.page.next();
-		this.last = item;
+		KeyValue entry = this.page.next();
+		this.last = entry;
 		this.removable = true;
-		return item;
+		return this.decoding.apply(entry);
 	}
 
 	@Override
 	public void remove() {
-		T item = this.last;
-		if (!this.removable || item == null) {
+		KeyValue entry = this.last;
+		if (!this.removable || entry == null) {
 			throw new IllegalStateException("There is nothing to remove");
 		}
 		this.removable = false;
-		this.removal.accept(item);
-	}
-
-	/**
-	 * Returns an iterator over what the items stand for.
-	 * @param <R> the type
-	 * @param mapping maps an item
-	 */
-	public <R> Iterator<R> map(Function<T, R> mapping) {
-		return new Iterator<>() {
-
-			@Override
-			public boolean hasNext() {
-				return PageIterator.this.hasNext();
-			}
-
-			@Override
-			public R next() {
-				return mapping.apply(PageIterator.this.next());
-			}
-
-			@Override
-			public void remove() {
-				PageIterator.this.remove();
-			}
-
-		};
+		this.removal.accept(entry);
 	}
 
 }

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.collection;
+package io.github.atomixspring.internal.proxy;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,18 +23,15 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
-import io.github.atomixspring.internal.proxy.EncodedKey;
-import io.github.atomixspring.internal.proxy.Encoding;
-
 /**
  * Splits encoded elements where they do not fit into one message.
  */
-final class Chunks {
+public final class Chunks {
 
 	/**
 	 * The largest size of a chunk.
 	 */
-	static final int BYTES = 512 * 1024;
+	public static final int BYTES = 512 * 1024;
 
 	private static final int OVERHEAD = 16;
 
@@ -48,7 +45,7 @@ final class Chunks {
 	 * @param encoding encodes one
 	 * @return the chunks, empty if there is no element
 	 */
-	static <E> List<List<byte[]>> of(Collection<? extends E> elements, Encoding<E> encoding) {
+	public static <E> List<List<byte[]>> of(Collection<? extends E> elements, Encoding<E> encoding) {
 		return split(elements, encoding::encode, (element) -> element.length);
 	}
 
@@ -58,11 +55,15 @@ final class Chunks {
 	 * @param encoding encodes one
 	 * @return the chunks, empty if there is no element
 	 */
-	static <E> List<List<EncodedKey>> ofKeys(Collection<? extends E> elements, Encoding<E> encoding) {
+	public static <E> List<List<EncodedKey>> ofKeys(Collection<? extends E> elements, Encoding<E> encoding) {
 		return split(elements, encoding::encodeKey, EncodedKey::size);
 	}
 
-	private static <E, T> List<List<T>> split(Collection<? extends E> elements, Function<E, T> encoding,
+	/**
+	 * Encodes elements of any kind, likewise.
+	 * @param size returns the bytes of an encoded element
+	 */
+	public static <E, T> List<List<T>> split(Collection<? extends E> elements, Function<E, T> encoding,
 			ToIntFunction<T> size) {
 		Objects.requireNonNull(elements, "'elements' must not be null");
 		List<List<T>> chunks = new ArrayList<>();
