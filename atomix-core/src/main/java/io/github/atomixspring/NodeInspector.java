@@ -32,6 +32,8 @@ import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.proxy.Futures;
+import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.primitive.PrimitiveSummary;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -72,10 +74,7 @@ final class NodeInspector implements Inspector {
 			throw new IllegalArgumentException("'filter' must have at most " + PrimitiveId.MAX_NAME_LENGTH
 					+ " characters, not " + filter.length());
 		}
-		if (limit < 1 || limit > Query.Inspect.MAX_LIMIT) {
-			throw new IllegalArgumentException(
-					"'limit' must be from 1 to " + Query.Inspect.MAX_LIMIT + ", not " + limit);
-		}
+		Arguments.between("limit", limit, 1, Query.Inspect.MAX_LIMIT);
 		Query.Inspect query = new Query.Inspect(filter, limit, overview);
 		return this.sessions.of(0)
 			.expose(askAll(query).thenCombine(askAll(new Query.ListSessions()),
@@ -83,11 +82,8 @@ final class NodeInspector implements Inspector {
 	}
 
 	private CompletableFuture<List<Result>> askAll(Query query) {
-		List<CompletableFuture<Result>> answers = IntStream.range(0, this.sessions.partitions())
-			.mapToObj((partition) -> ask(partition, query))
-			.toList();
-		return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
-			.thenApply((done) -> answers.stream().map(CompletableFuture::join).toList());
+		return Futures.all(
+				IntStream.range(0, this.sessions.partitions()).mapToObj((partition) -> ask(partition, query)).toList());
 	}
 
 	private CompletableFuture<Result> ask(int partition, Query query) {

@@ -41,6 +41,7 @@ import io.github.atomixspring.group.Groups;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Names;
+import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.runtime.Texts;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.Locks;
@@ -156,27 +157,21 @@ final class PrimitiveRegistry {
 	}
 
 	DistributedSemaphore semaphore(String name, int permits) {
-		requireAtLeast(0, permits, "permits");
+		Arguments.atLeast("permits", permits, 0);
 		return get(PrimitiveType.SEMAPHORE, name, permits + " permits", (session, semaphore, same,
 				onClose) -> Synchronisers.createSemaphore(session, semaphore, permits, onClose));
 	}
 
 	DistributedCountDownLatch countDownLatch(String name, long count) {
-		requireAtLeast(0, count, "count");
+		Arguments.atLeast("count", count, 0);
 		return get(PrimitiveType.COUNT_DOWN_LATCH, name, "the count " + count,
 				(session, latch, same, onClose) -> Synchronisers.createCountDownLatch(session, latch, count, onClose));
 	}
 
 	DistributedCyclicBarrier cyclicBarrier(String name, int parties) {
-		requireAtLeast(1, parties, "parties");
+		Arguments.atLeast("parties", parties, 1);
 		return get(PrimitiveType.CYCLIC_BARRIER, name, parties + " parties", (session, barrier, same,
 				onClose) -> Synchronisers.createCyclicBarrier(session, barrier, parties, onClose));
-	}
-
-	private static void requireAtLeast(long least, long number, String parameter) {
-		if (number < least) {
-			throw new IllegalArgumentException("'" + parameter + "' must be at least " + least + ", not " + number);
-		}
 	}
 
 	<T> DistributedTopic<T> topic(String name, Codec<T> codec) {

@@ -128,10 +128,6 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 				(located) -> question.apply(located.key())));
 	}
 
-	private static long millis(Duration timeToLive) {
-		return Durations.positiveMillis(timeToLive, "timeToLive");
-	}
-
 	@Override
 	public CompletableFuture<Boolean> put(K key, V value) {
 		return put(key, value, 0);
@@ -139,7 +135,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<Boolean> put(K key, V value, Duration timeToLive) {
-		return put(key, value, millis(timeToLive));
+		return put(key, value, Durations.timeToLive(timeToLive));
 	}
 
 	private CompletableFuture<Boolean> put(K key, V value, long timeToLive) {
@@ -153,7 +149,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<Boolean> putAll(K key, Collection<? extends V> values, Duration timeToLive) {
-		return putAll(key, values, millis(timeToLive));
+		return putAll(key, values, Durations.timeToLive(timeToLive));
 	}
 
 	private CompletableFuture<Boolean> putAll(K key, Collection<? extends V> added, long timeToLive) {
@@ -220,7 +216,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<List<V>> replaceValues(K key, Collection<? extends V> values, Duration timeToLive) {
-		return replace(key, values, millis(timeToLive));
+		return replace(key, values, Durations.timeToLive(timeToLive));
 	}
 
 	private CompletableFuture<List<V>> replace(K key, Collection<? extends V> added, long timeToLive) {

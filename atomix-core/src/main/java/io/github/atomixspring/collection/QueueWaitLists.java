@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
@@ -80,8 +79,9 @@ final class QueueWaitLists {
 		this.mailbox = mailbox;
 		this.gate = gate;
 		this.settings = settings;
-		this.takes = new WaitList<>(session, id, mailbox, new TakeProtocol());
-		this.puts = new WaitList<>(session, id, mailbox, new PutProtocol());
+		this.takes = new WaitList<>(session, id, mailbox,
+				new Protocol<>(true, (reply) -> Optional.ofNullable(reply.element())));
+		this.puts = new WaitList<>(session, id, mailbox, new Protocol<>(false, (reply) -> Optional.of(true)));
 	}
 
 	/**
@@ -231,28 +231,32 @@ final class QueueWaitLists {
 		this.puts.close(reason);
 	}
 
-	private Throwable lost(String what) {
-		return new UnknownOutcomeException(this.sessionId + "/0",
-				"The session of this node ended while it waited for the queue '" + this.id.name() + "': " + what, null);
-	}
-
-	private static <T> WaitList.Answer<T> answer(Result result, Supplier<Optional<T>> grant) {
-		return switch (((QueueMessages.Reply) result).status()) {
-			case QueueMessages.Reply.GRANTED -> new WaitList.Answer<>(false, false, grant.get());
-			case QueueMessages.Reply.QUEUED -> WaitList.Answer.queued();
-			case QueueMessages.Reply.COLLECTS -> WaitList.Answer.collecting();
-			default -> WaitList.Answer.refused();
-		};
-	}
-
 	/**
-	 * Waits for an element.
+	 * The requests of one kind. An element that is taken is perishable, and one that is
+	 * put is final.
+	 *
+	 * @param <T> the type of what is granted
 	 */
-	private final class TakeProtocol implements WaitList.Protocol<byte[]> {
+	private final class Protocol<T> implements WaitList.Protocol<T> {
+
+		private final boolean takes;
+
+		private final Function<QueueMessages.Reply, Optional<T>> grant;
+
+		Protocol(boolean takes, Function<QueueMessages.Reply, Optional<T>> grant) {
+			this.takes = takes;
+			this.grant = grant;
+		}
 
 		@Override
-		public WaitList.Answer<byte[]> answer(Result result) {
-			return QueueWaitLists.answer(result, () -> Optional.ofNullable(((QueueMessages.Reply) result).element()));
+		public WaitList.Answer<T> answer(Result result) {
+			QueueMessages.Reply reply = (QueueMessages.Reply) result;
+			return switch (reply.status()) {
+				case QueueMessages.Reply.GRANTED -> new WaitList.Answer<>(false, false, this.grant.apply(reply));
+				case QueueMessages.Reply.QUEUED -> WaitList.Answer.queued();
+				case QueueMessages.Reply.COLLECTS -> WaitList.Answer.collecting();
+				default -> WaitList.Answer.refused();
+			};
 		}
 
 		@Override
@@ -262,39 +266,22 @@ final class QueueWaitLists {
 
 		@Override
 		public Throwable lost() {
-			return QueueWaitLists.this.lost("an element that was being delivered is lost");
+			String what = this.takes ? "an element that was being delivered is lost"
+					: "the element may have been added";
+			return new UnknownOutcomeException(QueueWaitLists.this.sessionId + "/0",
+					"The session of this node ended while it waited for the queue '" + QueueWaitLists.this.id.name()
+							+ "': " + what,
+					null);
 		}
 
 		@Override
 		public boolean isPerishable() {
-			return true;
-		}
-
-	}
-
-	/**
-	 * Waits for room.
-	 */
-	private final class PutProtocol implements WaitList.Protocol<Boolean> {
-
-		@Override
-		public WaitList.Answer<Boolean> answer(Result result) {
-			return QueueWaitLists.answer(result, () -> Optional.of(true));
-		}
-
-		@Override
-		public Command withdrawal(long number) {
-			return new QueueMessages.Withdraw(QueueWaitLists.this.id, number);
-		}
-
-		@Override
-		public Throwable lost() {
-			return QueueWaitLists.this.lost("the element may have been added");
+			return this.takes;
 		}
 
 		@Override
 		public boolean isFinal() {
-			return true;
+			return !this.takes;
 		}
 
 	}

@@ -97,8 +97,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	@Override
 	public CompletableFuture<Boolean> add(E element, Duration timeToLive) {
-		return this.operations
-			.expose(addPart(List.of(encode(element)), Durations.positiveMillis(timeToLive, "timeToLive")));
+		return this.operations.expose(addPart(List.of(encode(element)), Durations.timeToLive(timeToLive)));
 	}
 
 	@Override
@@ -108,7 +107,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	@Override
 	public CompletableFuture<Boolean> addAll(Collection<? extends E> elements, Duration timeToLive) {
-		return addAll(elements, Durations.positiveMillis(timeToLive, "timeToLive"));
+		return addAll(elements, Durations.timeToLive(timeToLive));
 	}
 
 	private CompletableFuture<Boolean> addAll(Collection<? extends E> elements, long timeToLive) {

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.proxy.OperationChannel;
+import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 
 /**
@@ -69,7 +70,11 @@ final class ElectionCalls implements AsyncDistributedLeaderElection {
 
 	@Override
 	public CompletableFuture<Leadership> leadership() {
-		return this.operations.expose(this.election.read());
+		return this.operations.expose(
+				this.operations
+					.query(new ElectionMessages.Info(this.operations.id()), ReadConsistency.LINEARIZABLE,
+							ElectionMessages.Leadership.class)
+					.thenApply(Leaderships::of));
 	}
 
 	@Override

@@ -153,13 +153,11 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	 */
 	CompletableFuture<Registration> register(LeadershipObserver observer) {
 		Objects.requireNonNull(observer, "'observer' must not be null");
-		if (isClosed()) {
-			return CompletableFuture.failedFuture(closedException());
-		}
-		return this.feed.add(new ObserverState(observer), this::closedException).thenApply((registration) -> {
-			mailbox().execute(this::readIfNeeded);
-			return registration;
-		});
+		return ifOpen(
+				() -> this.feed.add(new ObserverState(observer), this::closedException).thenApply((registration) -> {
+					mailbox().execute(this::readIfNeeded);
+					return registration;
+				}));
 	}
 
 	@Override
@@ -188,15 +186,6 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 			forgetUnlessWanted();
 			return resignation.thenApply((result) -> null);
 		});
-	}
-
-	/**
-	 * Reads the leadership.
-	 */
-	CompletableFuture<Leadership> read() {
-		return operations()
-			.query(new ElectionMessages.Info(id()), ReadConsistency.LINEARIZABLE, ElectionMessages.Leadership.class)
-			.thenApply(Leaderships::of);
 	}
 
 	/**

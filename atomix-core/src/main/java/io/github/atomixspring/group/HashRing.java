@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.session.StableHash;
 
 /**
@@ -80,9 +81,7 @@ public final class HashRing {
 	 */
 	public static HashRing of(Collection<String> members, int points) {
 		Objects.requireNonNull(members, "'members' must not be null");
-		if (points < 1 || points > MAX_POINTS) {
-			throw new IllegalArgumentException("'points' must be from 1 to " + MAX_POINTS + ", not " + points);
-		}
+		Arguments.between("points", points, 1, MAX_POINTS);
 		return new HashRing(new TreeSet<>(members), points);
 	}
 

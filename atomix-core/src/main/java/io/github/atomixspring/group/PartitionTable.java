@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 
+import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.session.StableHash;
 
 /**
@@ -83,13 +84,8 @@ public final class PartitionTable {
 	 * @param replicas the number of members in charge of each
 	 */
 	static void check(int partitions, int replicas) {
-		if (partitions < 1 || partitions > MAX_PARTITIONS) {
-			throw new IllegalArgumentException(
-					"'partitions' must be from 1 to " + MAX_PARTITIONS + ", not " + partitions);
-		}
-		if (replicas < 1) {
-			throw new IllegalArgumentException("'replicas' must be positive, not " + replicas);
-		}
+		Arguments.between("partitions", partitions, 1, MAX_PARTITIONS);
+		Arguments.positive("replicas", replicas);
 	}
 
 	/**

@@ -205,11 +205,6 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	@Override
-	public @Nullable Throwable lost() {
-		return null;
-	}
-
-	@Override
 	public void granted(long number, Grant grant) {
 		grant.granted(number, this.sessionId);
 		this.held.put(number, grant);

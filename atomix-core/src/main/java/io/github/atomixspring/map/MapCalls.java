@@ -55,6 +55,7 @@ import io.github.atomixspring.internal.proxy.KeyLocator;
 import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.KeyedListener;
 import io.github.atomixspring.internal.proxy.OperationChannel;
+import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.map.MapFunction.Decision;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -420,9 +421,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 * Returns the condition that an entry has a version.
 	 */
 	static Condition existing(long version) {
-		if (version <= 0) {
-			throw new IllegalArgumentException("'version' must be positive, not " + version);
-		}
+		Arguments.positive("version", version);
 		return Condition.version(version);
 	}
 
@@ -442,7 +441,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 */
 	final CompletableFuture<Updated> write(K key, V value, Duration timeToLive, Condition condition) {
 		EncodedKey encodedKey = encodeKey(key);
-		return update(encodedKey, encodeValue(value), Durations.positiveMillis(timeToLive, "timeToLive"), condition);
+		return update(encodedKey, encodeValue(value), Durations.timeToLive(timeToLive), condition);
 	}
 
 	/**
@@ -472,7 +471,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	@Override
 	public CompletableFuture<Boolean> replace(K key, V oldValue, V newValue, Duration timeToLive) {
-		return replace(key, oldValue, newValue, Durations.positiveMillis(timeToLive, "timeToLive"));
+		return replace(key, oldValue, newValue, Durations.timeToLive(timeToLive));
 	}
 
 	private CompletableFuture<Boolean> replace(K key, V oldValue, V newValue, long timeToLive) {
@@ -515,7 +514,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	@Override
 	public CompletableFuture<Void> putAll(Map<? extends K, ? extends V> entries, Duration timeToLive) {
-		return putAll(entries, Durations.positiveMillis(timeToLive, "timeToLive"));
+		return putAll(entries, Durations.timeToLive(timeToLive));
 	}
 
 	private CompletableFuture<Void> putAll(Map<? extends K, ? extends V> entries, long timeToLive) {

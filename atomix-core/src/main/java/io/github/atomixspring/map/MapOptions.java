@@ -21,6 +21,7 @@ import java.util.Objects;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
 
@@ -112,9 +113,7 @@ public record MapOptions<K, V>(Codec<K> keyCodec, Codec<V> valueCodec, @Nullable
 	 * @return the options
 	 */
 	public MapOptions<K, V> withNearCache(int maxEntries) {
-		if (maxEntries <= 0) {
-			throw new IllegalArgumentException("'maxEntries' must be positive, not " + maxEntries);
-		}
+		Arguments.positive("maxEntries", maxEntries);
 		return new MapOptions<>(this.keyCodec, this.valueCodec, this.timeToLive, ReadConsistency.SEQUENTIAL,
 				maxEntries);
 	}

@@ -150,7 +150,7 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 
 	@Override
 	public CompletableFuture<Boolean> create(String path, @Nullable V value, Duration timeToLive) {
-		return isDone(update(path, value, millis(timeToLive), Condition.absent(), false));
+		return isDone(update(path, value, Durations.timeToLive(timeToLive), Condition.absent(), false));
 	}
 
 	@Override
@@ -160,7 +160,7 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 
 	@Override
 	public CompletableFuture<Boolean> createRecursive(String path, @Nullable V value, Duration timeToLive) {
-		return isDone(update(path, value, millis(timeToLive), Condition.absent(), true));
+		return isDone(update(path, value, Durations.timeToLive(timeToLive), Condition.absent(), true));
 	}
 
 	@Override
@@ -170,7 +170,7 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 
 	@Override
 	public CompletableFuture<Optional<TreeNode<V>>> set(String path, @Nullable V value, Duration timeToLive) {
-		return old(path, update(path, value, millis(timeToLive), Condition.always(), false));
+		return old(path, update(path, value, Durations.timeToLive(timeToLive), Condition.always(), false));
 	}
 
 	@Override
@@ -181,7 +181,7 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 	@Override
 	public CompletableFuture<Boolean> replace(String path, @Nullable V oldValue, @Nullable V newValue,
 			Duration timeToLive) {
-		return replace(path, oldValue, newValue, millis(timeToLive));
+		return replace(path, oldValue, newValue, Durations.timeToLive(timeToLive));
 	}
 
 	private CompletableFuture<Boolean> replace(String path, @Nullable V oldValue, @Nullable V newValue,
@@ -201,11 +201,7 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 	@Override
 	public CompletableFuture<Boolean> replaceIfVersion(String path, long version, @Nullable V newValue,
 			Duration timeToLive) {
-		return isDone(update(path, newValue, millis(timeToLive), MapCalls.existing(version), false));
-	}
-
-	private static long millis(Duration timeToLive) {
-		return Durations.positiveMillis(timeToLive, "timeToLive");
+		return isDone(update(path, newValue, Durations.timeToLive(timeToLive), MapCalls.existing(version), false));
 	}
 
 	private CompletableFuture<Outcome> update(String path, @Nullable V value, long timeToLive, Condition condition,

@@ -19,6 +19,7 @@ package io.github.atomixspring.messaging;
 import java.util.Objects;
 
 import io.github.atomixspring.internal.protocol.TaskMessages;
+import io.github.atomixspring.internal.runtime.Arguments;
 
 /**
  * How a consumer takes tasks.
@@ -32,10 +33,7 @@ public record ConsumerOptions(int parallelism, Acknowledgement acknowledgement) 
 
 	public ConsumerOptions {
 		Objects.requireNonNull(acknowledgement, "'acknowledgement' must not be null");
-		if (parallelism < 1 || parallelism > TaskMessages.MAX_PARALLELISM) {
-			throw new IllegalArgumentException(
-					"'parallelism' must be from 1 to " + TaskMessages.MAX_PARALLELISM + ", not " + parallelism);
-		}
+		Arguments.between("parallelism", parallelism, 1, TaskMessages.MAX_PARALLELISM);
 	}
 
 	/**

@@ -202,15 +202,7 @@ final class LocalConsumer {
 		});
 	}
 
-	/**
-	 * Called in the mailbox for an event that hands something to this consumer.
-	 * @param assigned the event
-	 */
-	void onAssigned(DeliveryMessages.Assigned assigned) {
-		deliver(assigned.assignment(), assigned.content());
-	}
-
-	private void deliver(Assignment assignment, byte[] content) {
+	void deliver(Assignment assignment, byte[] content) {
 		if (!this.deliveries.containsKey(assignment.token())) {
 			Delivery delivery = new Delivery(this, assignment, content, this.sessionId);
 			this.deliveries.put(assignment.token(), delivery);

@@ -27,6 +27,7 @@ import java.util.function.LongFunction;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
+import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Futures;
@@ -105,28 +106,22 @@ final class LocalConsumers {
 	}
 
 	/**
-	 * Called in the mailbox for an event that hands something to a consumer.
-	 * @param assigned the event
+	 * Called in the mailbox for each event of the primitive.
 	 */
-	void onAssigned(DeliveryMessages.Assigned assigned) {
-		LocalConsumer localConsumer = this.localConsumers.get(assigned.consumer());
-		if (localConsumer != null) {
-			localConsumer.onAssigned(assigned);
+	void onEvent(Event event) {
+		if (event instanceof DeliveryMessages.Assigned assigned) {
+			LocalConsumer localConsumer = this.localConsumers.get(assigned.consumer());
+			if (localConsumer != null) {
+				localConsumer.deliver(assigned.assignment(), assigned.content());
+			}
 		}
-	}
-
-	/**
-	 * Called in the mailbox when events were missed.
-	 */
-	void resync() {
-		List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::open);
-	}
-
-	/**
-	 * Called in the mailbox when the primitive was destroyed.
-	 */
-	void restart() {
-		List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::restart);
+		else if (event instanceof Event.Destroyed) {
+			List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::restart);
+		}
+		else if (event instanceof Event.Resync) {
+			// Events were missed. The answer to a registration tells what is assigned.
+			List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::open);
+		}
 	}
 
 	/**

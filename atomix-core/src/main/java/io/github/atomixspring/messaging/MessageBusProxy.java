@@ -91,12 +91,9 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 		checkName(consumer);
 		Objects.requireNonNull(messageCodec, "'messageCodec' must not be null");
 		Objects.requireNonNull(handler, "'handler' must not be null");
-		if (isClosed()) {
-			return CompletableFuture.failedFuture(closedException());
-		}
 		Encoding<M> encoding = new Encoding<>(messageCodec, describe(consumer, "a message"), session());
-		return this.localConsumers.add((number) -> new DeliveryMessages.Consume(id(), number, consumer, 1),
-				session().newSerialExecutor(), (delivery) -> handle(consumer, delivery, encoding, encoder, handler));
+		return ifOpen(() -> this.localConsumers.add((number) -> new DeliveryMessages.Consume(id(), number, consumer, 1),
+				session().newSerialExecutor(), (delivery) -> handle(consumer, delivery, encoding, encoder, handler)));
 	}
 
 	private <M, R> void handle(String consumer, Delivery delivery, Encoding<M> encoding, Function<R, byte[]> encoder,
@@ -196,17 +193,11 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 
 	@Override
 	protected void handle(Event event) {
-		if (event instanceof DeliveryMessages.Assigned assigned) {
-			this.localConsumers.onAssigned(assigned);
-		}
-		else if (event instanceof Replied replied) {
+		this.localConsumers.onEvent(event);
+		if (event instanceof Replied replied) {
 			this.requests.waits().granted(replied.request(), new Reply(replied.status(), replied.content()));
 		}
-		else if (event instanceof Event.Destroyed) {
-			this.localConsumers.restart();
-		}
 		else if (event instanceof Event.Resync) {
-			this.localConsumers.resync();
 			this.requests.waits().resync();
 		}
 	}

@@ -32,7 +32,9 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.ValueFormat;
+import io.github.atomixspring.internal.proxy.Futures;
 import io.github.atomixspring.internal.proxy.Names;
+import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -52,20 +54,15 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin {
 	@Override
 	public CompletableFuture<List<TaskQueueSummary>> queues() {
 		Query list = new Query.ListPrimitives(PrimitiveType.TASK_QUEUE.code());
-		CompletableFuture<List<Result>> partitions = all(IntStream.range(0, this.sessions.partitions())
+		CompletableFuture<List<Result>> partitions = Futures.all(IntStream.range(0, this.sessions.partitions())
 			.mapToObj((partition) -> this.sessions.of(partition).query(list, ReadConsistency.LINEARIZABLE))
 			.toList());
 		return this.sessions.of(0)
-			.expose(partitions.thenCompose((results) -> all(results.stream()
+			.expose(partitions.thenCompose((results) -> Futures.all(results.stream()
 				.flatMap((result) -> ((Result.Primitives) result).ids().stream())
 				.sorted(Comparator.comparing(PrimitiveId::name))
 				.map(this::count)
 				.toList())));
-	}
-
-	private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> answers) {
-		return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
-			.thenApply((done) -> answers.stream().map(CompletableFuture::join).toList());
 	}
 
 	@Override
@@ -88,10 +85,7 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin {
 		if (offset < 0) {
 			throw new IllegalArgumentException("'offset' must not be negative, but is " + offset);
 		}
-		if (limit < 1 || limit > TaskMessages.MAX_PAGE_SIZE) {
-			throw new IllegalArgumentException(
-					"'limit' must be from 1 to " + TaskMessages.MAX_PAGE_SIZE + ", not " + limit);
-		}
+		Arguments.between("limit", limit, 1, TaskMessages.MAX_PAGE_SIZE);
 		Query page = new TaskMessages.Page(idOf(queue), state.name(), offset, limit);
 		PrimitiveSession session = this.sessions.of(queue);
 		return session.expose(TaskFeatureLevel.explained(queue, session.query(page, ReadConsistency.LINEARIZABLE))
@@ -123,12 +117,12 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin {
 
 	@Override
 	public CompletableFuture<Boolean> retry(String queue, long id) {
-		return submit(new TaskMessages.Retry(idOf(queue), checkId(id)), (count) -> count > 0);
+		return submit(new TaskMessages.Retry(idOf(queue), Arguments.positive("id", id)), (count) -> count > 0);
 	}
 
 	@Override
 	public CompletableFuture<Boolean> delete(String queue, long id) {
-		return submit(new TaskMessages.Delete(idOf(queue), checkId(id)), (count) -> count > 0);
+		return submit(new TaskMessages.Delete(idOf(queue), Arguments.positive("id", id)), (count) -> count > 0);
 	}
 
 	@Override
@@ -160,13 +154,6 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin {
 		PrimitiveSession session = this.sessions.of(queue);
 		return session.expose(TaskFeatureLevel.explained(queue, session.submit(command))
 			.thenApply((count) -> outcome.apply(((Result.Number) count).value())));
-	}
-
-	private static long checkId(long id) {
-		if (id < 1) {
-			throw new IllegalArgumentException("'id' must be positive, not " + id);
-		}
-		return id;
 	}
 
 	private static PrimitiveId idOf(String queue) {

@@ -280,19 +280,14 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	@Override
 	protected void handle(Event event) {
-		if (event instanceof DeliveryMessages.Assigned assigned) {
-			this.localConsumers.onAssigned(assigned);
+		if (event instanceof Event.Destroyed || event instanceof Event.Resync) {
+			recreate();
 		}
-		else if (event instanceof ReceiptMessages.Ended ended) {
+		this.localConsumers.onEvent(event);
+		if (event instanceof ReceiptMessages.Ended ended) {
 			this.requests.waits().granted(ended.request(), ended.status());
 		}
-		else if (event instanceof Event.Destroyed) {
-			recreate();
-			this.localConsumers.restart();
-		}
 		else if (event instanceof Event.Resync) {
-			recreate();
-			this.localConsumers.resync();
 			this.requests.waits().resync();
 		}
 	}

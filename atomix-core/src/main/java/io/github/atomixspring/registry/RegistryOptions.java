@@ -19,6 +19,7 @@ package io.github.atomixspring.registry;
 import java.time.Duration;
 import java.util.Objects;
 
+import io.github.atomixspring.internal.runtime.Arguments;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +44,7 @@ public record RegistryOptions(@Nullable String host, int port, int voters, Durat
 	public RegistryOptions {
 		Objects.requireNonNull(lease, "'lease' must not be null");
 		Objects.requireNonNull(onOutage, "'onOutage' must not be null");
-		if (port < 0 || port > 65535) {
-			throw new IllegalArgumentException("'port' must be from 0 to 65535, not " + port);
-		}
+		Arguments.between("port", port, 0, 65535);
 		if (voters != 3 && voters != 5) {
 			throw new IllegalArgumentException("'voters' must be 3 or 5, not " + voters);
 		}

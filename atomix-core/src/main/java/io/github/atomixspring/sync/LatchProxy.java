@@ -31,7 +31,6 @@ import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link DistributedCountDownLatch} over the session of its node.
@@ -94,11 +93,6 @@ final class LatchProxy extends AbstractPrimitive implements DistributedCountDown
 	@Override
 	public Command withdrawal(long number) {
 		return new LatchMessages.Leave(id(), number);
-	}
-
-	@Override
-	public @Nullable Throwable lost() {
-		return null;
 	}
 
 	@Override

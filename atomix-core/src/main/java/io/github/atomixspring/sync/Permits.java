@@ -219,11 +219,6 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 	}
 
 	@Override
-	public @Nullable Throwable lost() {
-		return null;
-	}
-
-	@Override
 	public void granted(long number, PermitGrant grant) {
 		grant.granted(number, this.sessionId);
 		this.held.put(number, grant);

@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.SemaphoreMessages;
 import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.proxy.Wait;
+import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.primitive.ReadConsistency;
 
 /**
@@ -57,10 +58,8 @@ final class SemaphoreCalls implements AsyncDistributedSemaphore {
 	 * @param name the name of the parameter
 	 * @return the number
 	 */
-	static int check(int count, int least, String name) {
-		if (count < least) {
-			throw new IllegalArgumentException("'" + name + "' must be at least " + least + ", not " + count);
-		}
+	private static int check(int count, int least, String name) {
+		Arguments.atLeast(name, count, least);
 		return count;
 	}
 

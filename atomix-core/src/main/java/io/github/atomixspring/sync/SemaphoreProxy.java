@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.ListenerSet;
 import io.github.atomixspring.internal.proxy.Wait;
+import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
@@ -117,7 +118,7 @@ final class SemaphoreProxy extends AbstractPrimitive implements DistributedSemap
 	}
 
 	private int check(int permits) {
-		SemaphoreCalls.check(permits, 0, "permits");
+		Arguments.atLeast("permits", permits, 0);
 		checkOpen();
 		return permits;
 	}

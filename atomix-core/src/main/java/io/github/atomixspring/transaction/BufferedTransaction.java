@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.protocol.OutboxMessages.Call;
 import io.github.atomixspring.internal.protocol.OutboxMessages.Forward;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.KeyedCommand;
+import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.runtime.OutboxCall;
 import io.github.atomixspring.internal.runtime.OutboxTransaction;
 import io.github.atomixspring.lock.DistributedLock;
@@ -150,9 +151,7 @@ final class BufferedTransaction implements Transaction, OutboxTransaction {
 	}
 
 	private void require(DistributedPrimitive guard, long number, String parameter) {
-		if (number <= 0) {
-			throw new IllegalArgumentException("'" + parameter + "' must be positive, not " + number);
-		}
+		Arguments.positive(parameter, number);
 		PrimitiveId id = PrimitiveId.of(guard.type(), guard.name());
 		this.router.include(id);
 		this.buffer.require(id, number);

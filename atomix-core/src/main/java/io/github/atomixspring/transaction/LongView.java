@@ -84,7 +84,7 @@ final class LongView implements TransactionalLong {
 
 	@Override
 	public void set(long value, Duration timeToLive) {
-		set(value, Durations.positiveMillis(timeToLive, "timeToLive"));
+		set(value, Durations.timeToLive(timeToLive));
 	}
 
 	private void set(long value, long newTimeToLive) {

@@ -68,7 +68,7 @@ final class MapView<K, V> implements TransactionalMap<K, V> {
 	@Override
 	public void put(K key, V value, Duration timeToLive) {
 		Objects.requireNonNull(value, "'value' must not be null");
-		this.cells.put(key, value, Durations.positiveMillis(timeToLive, "timeToLive"));
+		this.cells.put(key, value, Durations.timeToLive(timeToLive));
 	}
 
 	@Override

@@ -24,6 +24,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Outcome;
 import io.github.atomixspring.internal.proxy.KeyedCommand;
+import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -74,9 +75,7 @@ final class SessionTransactions implements TransactionService {
 
 	private static void check(int attempts, Function<?, ?> function) {
 		Objects.requireNonNull(function, "'function' must not be null");
-		if (attempts < 1) {
-			throw new IllegalArgumentException("'attempts' must be positive, not " + attempts);
-		}
+		Arguments.positive("attempts", attempts);
 	}
 
 	private <T> TransactionResult<T> attempt(Function<? super Transaction, ? extends @Nullable T> function) {

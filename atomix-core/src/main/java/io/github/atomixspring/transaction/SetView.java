@@ -51,7 +51,7 @@ final class SetView<E> implements TransactionalSet<E> {
 
 	@Override
 	public void add(E element, Duration timeToLive) {
-		this.cells.put(element, true, Durations.positiveMillis(timeToLive, "timeToLive"));
+		this.cells.put(element, true, Durations.timeToLive(timeToLive));
 	}
 
 	@Override

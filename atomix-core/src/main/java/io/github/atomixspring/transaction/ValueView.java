@@ -54,7 +54,7 @@ final class ValueView<V> implements TransactionalValue<V> {
 	@Override
 	public void set(V value, Duration timeToLive) {
 		Objects.requireNonNull(value, "'value' must not be null");
-		this.cell.put(KEY, value, Durations.positiveMillis(timeToLive, "timeToLive"));
+		this.cell.put(KEY, value, Durations.timeToLive(timeToLive));
 	}
 
 }

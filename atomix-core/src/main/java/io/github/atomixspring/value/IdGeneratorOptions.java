@@ -17,6 +17,7 @@
 package io.github.atomixspring.value;
 
 import io.github.atomixspring.internal.protocol.IdMessages;
+import io.github.atomixspring.internal.runtime.Arguments;
 
 /**
  * The options of an id generator on this node.
@@ -30,10 +31,7 @@ public record IdGeneratorOptions(int rangeSize) {
 	private static final int DEFAULT_RANGE_SIZE = 1_000;
 
 	public IdGeneratorOptions {
-		if (rangeSize < 1 || rangeSize > IdMessages.Reserve.MAX_COUNT) {
-			throw new IllegalArgumentException(
-					"'rangeSize' must be from 1 to " + IdMessages.Reserve.MAX_COUNT + ", not " + rangeSize);
-		}
+		Arguments.between("rangeSize", rangeSize, 1, IdMessages.Reserve.MAX_COUNT);
 	}
 
 	/**

@@ -78,7 +78,7 @@ final class LongCalls implements AsyncDistributedLong {
 
 	@Override
 	public CompletableFuture<Void> set(long value, Duration timeToLive) {
-		return set(value, Durations.positiveMillis(timeToLive, "timeToLive"), (outcome) -> null);
+		return set(value, Durations.timeToLive(timeToLive), (outcome) -> null);
 	}
 
 	@Override

@@ -104,7 +104,7 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 	@Override
 	public CompletableFuture<Void> set(V value, Duration timeToLive) {
 		Objects.requireNonNull(value, "'value' must not be null");
-		return write(value, millis(timeToLive), Condition.always(), (outcome) -> null);
+		return write(value, Durations.timeToLive(timeToLive), Condition.always(), (outcome) -> null);
 	}
 
 	@Override
@@ -120,7 +120,7 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 	@Override
 	public CompletableFuture<Boolean> compareAndSet(@Nullable V expected, V value, Duration timeToLive) {
 		Objects.requireNonNull(value, "'value' must not be null");
-		return replace(expected, value, millis(timeToLive));
+		return replace(expected, value, Durations.timeToLive(timeToLive));
 	}
 
 	private CompletableFuture<Boolean> replace(@Nullable V expected, @Nullable V value, long timeToLive) {
@@ -204,10 +204,6 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 	@Override
 	public CompletableFuture<Registration> addListener(ValueListener<V> listener) {
 		return this.operations.expose(this.operations.listen(this.feed, listener));
-	}
-
-	private static long millis(Duration timeToLive) {
-		return Durations.positiveMillis(timeToLive, "timeToLive");
 	}
 
 	/**

@@ -58,6 +58,13 @@ public final class Durations {
 	}
 
 	/**
+	 * Returns the milliseconds of a time to live that an operation was given.
+	 */
+	public static long timeToLive(Duration timeToLive) {
+		return positiveMillis(timeToLive, "timeToLive");
+	}
+
+	/**
 	 * Returns the settings with which a primitive gets a default time to live, if any.
 	 */
 	public static List<Setting> timeToLiveSettings(@Nullable Duration timeToLive) {

@@ -16,13 +16,14 @@
 
 package io.github.atomixspring.internal.proxy;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the outcome of an operation on, with its exception as it is.
+ * Combines the outcomes of operations.
  */
 public final class Futures {
 
@@ -45,6 +46,14 @@ public final class Futures {
 			}
 		});
 		return added;
+	}
+
+	/**
+	 * Returns the results of several operations in their order, once all have ended.
+	 */
+	public static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> answers) {
+		return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
+			.thenApply((done) -> answers.stream().map(CompletableFuture::join).toList());
 	}
 
 	static <T extends @Nullable Object> void relay(CompletableFuture<T> from, CompletableFuture<T> to) {

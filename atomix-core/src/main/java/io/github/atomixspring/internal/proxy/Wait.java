@@ -37,15 +37,23 @@ public final class Wait<T> {
 
 	private long number;
 
-	private boolean sent;
+	boolean sent;
 
-	private boolean queued;
+	boolean queued;
 
-	private boolean collecting;
+	/**
+	 * Whether it waits for something that it will have to collect: until then the cluster
+	 * takes it back by itself when the session ends, so nothing can be lost while no
+	 * command is under way.
+	 */
+	boolean collecting;
 
-	private boolean withdrawing;
+	boolean withdrawing;
 
-	private boolean overdue;
+	/**
+	 * Whether its time has run out, and it only waits for the first answer.
+	 */
+	boolean overdue;
 
 	/**
 	 * How many commands with the present number are not answered.
@@ -92,10 +100,6 @@ public final class Wait<T> {
 		return this.asked > 0;
 	}
 
-	void sent() {
-		this.sent = true;
-	}
-
 	/**
 	 * Returns whether the cluster may have a command that is not answered.
 	 * @return whether an answer is to be expected
@@ -110,46 +114,6 @@ public final class Wait<T> {
 		this.queued = false;
 		this.collecting = false;
 		this.asked = 0;
-	}
-
-	boolean isWithdrawing() {
-		return this.withdrawing;
-	}
-
-	void markWithdrawing() {
-		this.withdrawing = true;
-	}
-
-	/**
-	 * Returns whether its time has run out, and it only waits for the first answer.
-	 */
-	boolean isOverdue() {
-		return this.overdue;
-	}
-
-	void markOverdue() {
-		this.overdue = true;
-	}
-
-	boolean isQueued() {
-		return this.queued;
-	}
-
-	void queued() {
-		this.queued = true;
-	}
-
-	/**
-	 * Returns whether it waits for something that it will have to collect: until then the
-	 * cluster takes it back by itself when the session ends.
-	 * @return whether nothing can be lost while no command is under way
-	 */
-	boolean isCollecting() {
-		return this.collecting;
-	}
-
-	void collecting() {
-		this.collecting = true;
 	}
 
 }

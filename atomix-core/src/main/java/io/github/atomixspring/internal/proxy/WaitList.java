@@ -161,8 +161,8 @@ public final class WaitList<T> {
 			.addOutageListener((reason) -> this.mailbox.execute(() -> endInOutage(wait, reason)));
 		wait.outcome().whenComplete((grant, ex) -> outages.close());
 		after(timeout, wait, () -> {
-			wait.markOverdue();
-			if (wait.isQueued() || timeout.compareTo(ANSWER_TIME) >= 0) {
+			wait.overdue = true;
+			if (wait.queued || timeout.compareTo(ANSWER_TIME) >= 0) {
 				timeOut(wait, timeout);
 			}
 			else {
@@ -188,7 +188,7 @@ public final class WaitList<T> {
 	}
 
 	private void timeOut(Wait<T> wait, Duration waited) {
-		if (wait.isQueued() && !this.suspended) {
+		if (wait.queued && !this.suspended) {
 			giveUp(wait);
 		}
 		else {
@@ -235,7 +235,7 @@ public final class WaitList<T> {
 		}
 		else if (waits && this.protocol.isPerishable() && wait.isUnderWay()) {
 			// The answer ends it: nobody else knows whether something was granted.
-			wait.markWithdrawing();
+			wait.withdrawing = true;
 		}
 		else {
 			giveUp(wait);
@@ -257,10 +257,10 @@ public final class WaitList<T> {
 	 * Lets the cluster decide whether a final grant or the withdrawal came first.
 	 */
 	private void decide(Wait<T> wait) {
-		if (wait.isWithdrawing()) {
+		if (wait.withdrawing) {
 			return;
 		}
-		wait.markWithdrawing();
+		wait.withdrawing = true;
 		long number = wait.number();
 		giveBack(number).whenComplete((result, ex) -> this.mailbox.execute(() -> {
 			if (this.waiting.get(number) != wait) {
@@ -295,7 +295,7 @@ public final class WaitList<T> {
 	 */
 	public boolean isWanted(long number) {
 		Wait<T> wait = this.waiting.get(number);
-		return wait != null && (!wait.isWithdrawing() || this.protocol.isPerishable());
+		return wait != null && (!wait.withdrawing || this.protocol.isPerishable());
 	}
 
 	private boolean isLeaving(long number) {
@@ -303,7 +303,7 @@ public final class WaitList<T> {
 		if (wait == null || !isWanted(number)) {
 			return false;
 		}
-		wait.sent();
+		wait.sent = true;
 		return true;
 	}
 
@@ -411,7 +411,7 @@ public final class WaitList<T> {
 		}
 		if (this.suspended && this.protocol.lost() == null) {
 			// The owner must not start to work while this node cannot vouch for it.
-			wait.queued();
+			wait.queued = true;
 			this.unconfirmed.put(number, grant);
 			return;
 		}
@@ -452,7 +452,7 @@ public final class WaitList<T> {
 	 */
 	public void restart(long number) {
 		Wait<T> wait = this.waiting.get(number);
-		if (wait != null && !wait.isWithdrawing()) {
+		if (wait != null && !wait.withdrawing) {
 			giveBackIfAsked(wait);
 			forget(wait);
 			start(wait);
@@ -517,14 +517,14 @@ public final class WaitList<T> {
 
 	private void sessionLost(Wait<T> wait) {
 		Throwable lost = this.protocol.lost();
-		if (lost != null && (!wait.isQueued() || (wait.isCollecting() && wait.isAsked()))) {
+		if (lost != null && (!wait.queued || (wait.collecting && wait.isAsked()))) {
 			// A command that was not sent yet goes out in the next session, and only its
 			// own future tells whether the last one had it.
 			return;
 		}
 		giveBackIfAsked(wait);
 		forget(wait);
-		if (lost != null && !wait.isCollecting()) {
+		if (lost != null && !wait.collecting) {
 			wait.outcome().completeExceptionally(lost);
 		}
 		else {
@@ -564,7 +564,7 @@ public final class WaitList<T> {
 
 	private void ask(Wait<T> wait) {
 		long number = wait.number();
-		boolean again = wait.isQueued() || wait.isAsked();
+		boolean again = wait.queued || wait.isAsked();
 		wait.ask().whenComplete((result, ex) -> this.mailbox.execute(() -> {
 			Throwable failure = (ex != null) ? AtomixException.unwrap(ex) : null;
 			wait.answered(number);
@@ -586,11 +586,11 @@ public final class WaitList<T> {
 
 	private void answered(Wait<T> wait, Answer<T> answer) {
 		if (answer.waits()) {
-			wait.queued();
+			wait.queued = true;
 			if (answer.collects()) {
-				wait.collecting();
+				wait.collecting = true;
 			}
-			if (hasEnded(wait) || wait.isOverdue()) {
+			if (hasEnded(wait) || wait.overdue) {
 				giveUp(wait);
 			}
 		}
@@ -610,7 +610,7 @@ public final class WaitList<T> {
 			giveUp(wait);
 			return;
 		}
-		if (wait.isQueued() && !(unknown && this.protocol.isPerishable())) {
+		if (wait.queued && !(unknown && this.protocol.isPerishable())) {
 			long number = wait.number();
 			this.mailbox.schedule(PAUSE, () -> ask(number));
 			return;
@@ -627,7 +627,7 @@ public final class WaitList<T> {
 	 * @return whether there is nothing more to wait for
 	 */
 	private boolean hasEnded(Wait<T> wait) {
-		return wait.isWithdrawing() && this.protocol.isPerishable() && !wait.isAsked();
+		return wait.withdrawing && this.protocol.isPerishable() && !wait.isAsked();
 	}
 
 	private void abandon(Wait<T> wait) {
@@ -684,7 +684,9 @@ public final class WaitList<T> {
 		 * @return the exception, or null if the wait is put to the cluster again in the
 		 * next session. That is right where all that was granted ends with the session
 		 */
-		@Nullable Throwable lost();
+		default @Nullable Throwable lost() {
+			return null;
+		}
 
 		/**
 		 * Called in the mailbox when a request is granted, before its owner is told.

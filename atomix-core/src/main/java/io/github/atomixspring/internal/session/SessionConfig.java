@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -77,10 +78,10 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 		requireBetween("timeout", timeout, MIN_TIMEOUT);
 		requireBetween("operationTimeout", operationTimeout, Duration.ofMillis(1));
 		requireBetween("closeTimeout", closeTimeout, Duration.ZERO);
-		requirePositive("maxBatchesInFlight", maxBatchesInFlight);
-		requirePositive("maxBytesInFlight", maxBytesInFlight);
-		requirePositive("maxCommandBytes", maxCommandBytes);
-		requirePositive("partitions", partitions);
+		Arguments.positive("maxBatchesInFlight", maxBatchesInFlight);
+		Arguments.positive("maxBytesInFlight", maxBytesInFlight);
+		Arguments.positive("maxCommandBytes", maxCommandBytes);
+		Arguments.positive("partitions", partitions);
 	}
 
 	/**
@@ -144,12 +145,6 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 		if (value.compareTo(min) < 0 || value.compareTo(MAX_DURATION) > 0) {
 			throw new IllegalArgumentException(
 					"'" + name + "' must be from " + min.toMillis() + " ms to 365 days, not " + value);
-		}
-	}
-
-	private static void requirePositive(String name, int value) {
-		if (value < 1) {
-			throw new IllegalArgumentException("'" + name + "' must be positive, not " + value);
 		}
 	}
 
