@@ -189,11 +189,8 @@ final class MultimapProxy<K, V> extends AbstractPrimitive implements Distributed
 	}
 
 	private MultimapEvent<K, V> toEvent(Event.EntryChanged changed) {
-		MultimapEvent.Type type = switch (changed.kind()) {
-			case Event.EntryChanged.WRITTEN -> MultimapEvent.Type.ADDED;
-			case Event.EntryChanged.EXPIRED -> MultimapEvent.Type.EXPIRED;
-			default -> MultimapEvent.Type.REMOVED;
-		};
+		MultimapEvent.Type type = EventFeed.typeOf(changed, MultimapEvent.Type.ADDED, MultimapEvent.Type.EXPIRED,
+				MultimapEvent.Type.REMOVED);
 		byte[] value = (type == MultimapEvent.Type.ADDED) ? changed.value() : changed.old();
 		return new MultimapEvent<>(name(), type, this.keys.decodeKey(changed.key()),
 				(value != null) ? this.values.decodeKey(value) : null);

@@ -297,11 +297,8 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	}
 
 	private QueueEvent<E> toEvent(Event.EntryChanged changed) {
-		QueueEvent.Type type = switch (changed.kind()) {
-			case Event.EntryChanged.WRITTEN -> QueueEvent.Type.ADDED;
-			case Event.EntryChanged.EXPIRED -> QueueEvent.Type.EXPIRED;
-			default -> QueueEvent.Type.REMOVED;
-		};
+		QueueEvent.Type type = EventFeed.typeOf(changed, QueueEvent.Type.ADDED, QueueEvent.Type.EXPIRED,
+				QueueEvent.Type.REMOVED);
 		byte[] element = Objects.requireNonNull((type == QueueEvent.Type.ADDED) ? changed.value() : changed.old());
 		return new QueueEvent<>(name(), type, this.encoding.decode(element));
 	}

@@ -184,11 +184,8 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 	}
 
 	private SetEvent<E> toEvent(Event.EntryChanged changed) {
-		SetEvent.Type type = switch (changed.kind()) {
-			case Event.EntryChanged.WRITTEN -> SetEvent.Type.ADDED;
-			case Event.EntryChanged.EXPIRED -> SetEvent.Type.EXPIRED;
-			default -> SetEvent.Type.REMOVED;
-		};
+		SetEvent.Type type = EventFeed.typeOf(changed, SetEvent.Type.ADDED, SetEvent.Type.EXPIRED,
+				SetEvent.Type.REMOVED);
 		return new SetEvent<>(name(), type, this.encoding.decodeKey(changed.key()));
 	}
 

@@ -27,8 +27,6 @@ final class ObserverState {
 
 	private final LeadershipObserver observer;
 
-	private boolean told;
-
 	private boolean current;
 
 	private @Nullable Leadership last;
@@ -50,7 +48,6 @@ final class ObserverState {
 	LeadershipEvent.Type known() {
 		LeadershipEvent.Type type = this.current ? LeadershipEvent.Type.CHANGED : LeadershipEvent.Type.RESYNC;
 		this.current = true;
-		this.told = true;
 		return type;
 	}
 
@@ -59,7 +56,7 @@ final class ObserverState {
 	 * @return whether it must be told so
 	 */
 	boolean doubt() {
-		boolean mustBeTold = this.told && this.current;
+		boolean mustBeTold = this.current;
 		this.current = false;
 		return mustBeTold;
 	}

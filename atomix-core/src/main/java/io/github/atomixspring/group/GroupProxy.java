@@ -25,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.GroupMessages;
-import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Durations;
@@ -60,6 +59,7 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 	 */
 	GroupProxy(PrimitiveSession session, String name, GroupOptions options, Runnable onClose) {
 		super(session, PrimitiveType.GROUP, name, configuration(options), onClose);
+		recreateAhead();
 		this.watch = new GroupWatch(session, id(), mailbox(), this, this::closedException);
 		this.members = new LocalMembers(session, id(), mailbox(), operations(), this.watch, this::leadershipChanged);
 		this.sender = new GroupSender(session, id(), mailbox());
@@ -187,13 +187,6 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 	}
 
 	@Override
-	protected CompletableFuture<Result.Flag> destroyAsync() {
-		CompletableFuture<Result.Flag> destroyed = super.destroyAsync();
-		recreate();
-		return destroyed;
-	}
-
-	@Override
 	protected void handle(Event event) {
 		if (event instanceof GroupMessages.Changed changed) {
 			if (changed.kind() == GroupMessages.Changed.LEFT) {
@@ -208,12 +201,10 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 			this.sender.completed(completed);
 		}
 		else if (event instanceof Event.Destroyed) {
-			recreate();
 			this.members.destroyed();
 			this.watch.destroyed();
 		}
 		else if (event instanceof Event.Resync) {
-			recreate();
 			this.watch.resync();
 			this.members.resync();
 			this.sender.waits().resync();

@@ -633,11 +633,9 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 * @param changed the event of the cluster
 	 */
 	private MapEvent<K, V> toEvent(Event.EntryChanged changed) {
-		MapEvent.Type type = switch (changed.kind()) {
-			case Event.EntryChanged.WRITTEN -> (changed.old() != null) ? MapEvent.Type.UPDATED : MapEvent.Type.ADDED;
-			case Event.EntryChanged.EXPIRED -> MapEvent.Type.EXPIRED;
-			default -> MapEvent.Type.REMOVED;
-		};
+		MapEvent.Type type = EventFeed.typeOf(changed,
+				(changed.old() != null) ? MapEvent.Type.UPDATED : MapEvent.Type.ADDED, MapEvent.Type.EXPIRED,
+				MapEvent.Type.REMOVED);
 		return new MapEvent<>(this.operations.id().name(), type, this.keys.decodeKey(changed.key()),
 				this.values.decodeNullable(changed.old()), this.values.decodeNullable(changed.value()),
 				changed.version());

@@ -18,7 +18,6 @@ package io.github.atomixspring.map;
 
 import java.util.AbstractCollection;
 import java.util.AbstractMap.SimpleEntry;
-import java.util.AbstractSet;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -130,21 +129,15 @@ final class MapViews<K, V> {
 	/**
 	 * The entries.
 	 */
-	private final class EntrySet extends AbstractSet<Map.Entry<K, V>> {
+	private final class EntrySet extends MapSet<Map.Entry<K, V>> {
 
-		@Override
-		public int size() {
-			return MapViews.this.map.size();
+		EntrySet() {
+			super(MapViews.this.map, 0);
 		}
 
 		@Override
 		public Iterator<Map.Entry<K, V>> iterator() {
 			return MapViews.this.iterator(MapViews.this::liveEntry);
-		}
-
-		@Override
-		public Spliterator<Map.Entry<K, V>> spliterator() {
-			return MapViews.spliterator(iterator(), Spliterator.DISTINCT);
 		}
 
 		@Override
@@ -166,31 +159,20 @@ final class MapViews<K, V> {
 			return MapViews.this.removeIf((key, value) -> filter.test(Map.entry(key, value)));
 		}
 
-		@Override
-		public void clear() {
-			MapViews.this.map.clear();
-		}
-
 	}
 
 	/**
 	 * The keys.
 	 */
-	private final class KeySet extends AbstractSet<K> {
+	private final class KeySet extends MapSet<K> {
 
-		@Override
-		public int size() {
-			return MapViews.this.map.size();
+		KeySet() {
+			super(MapViews.this.map, 0);
 		}
 
 		@Override
 		public Iterator<K> iterator() {
 			return MapViews.this.iterator(MapViews.this::key);
-		}
-
-		@Override
-		public Spliterator<K> spliterator() {
-			return MapViews.spliterator(iterator(), Spliterator.DISTINCT);
 		}
 
 		@Override
@@ -204,11 +186,6 @@ final class MapViews<K, V> {
 			return MapViews.this.map
 				.await(MapViews.this.calls.removeEntry(MapViews.this.calls.encodeKey((K) key), Condition.present()))
 				.updated();
-		}
-
-		@Override
-		public void clear() {
-			MapViews.this.map.clear();
 		}
 
 	}

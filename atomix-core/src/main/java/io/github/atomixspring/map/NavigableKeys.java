@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.map;
 
-import java.util.AbstractSet;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.NavigableSet;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <K> the type of the keys
  */
-final class NavigableKeys<K> extends AbstractSet<K> implements NavigableSet<K> {
+final class NavigableKeys<K> extends MapSet<K> implements NavigableSet<K> {
 
 	private final RangeView<K, ?> map;
 
@@ -38,22 +37,13 @@ final class NavigableKeys<K> extends AbstractSet<K> implements NavigableSet<K> {
 	 * Creates the set.
 	 */
 	NavigableKeys(RangeView<K, ?> map) {
+		super(map, Spliterator.ORDERED);
 		this.map = map;
 	}
 
 	@Override
 	public Comparator<? super K> comparator() {
 		return this.map.comparator();
-	}
-
-	@Override
-	public int size() {
-		return this.map.size();
-	}
-
-	@Override
-	public boolean isEmpty() {
-		return this.map.isEmpty();
 	}
 
 	@Override
@@ -67,18 +57,8 @@ final class NavigableKeys<K> extends AbstractSet<K> implements NavigableSet<K> {
 	}
 
 	@Override
-	public void clear() {
-		this.map.clear();
-	}
-
-	@Override
 	public Iterator<K> iterator() {
 		return this.map.keyIterator();
-	}
-
-	@Override
-	public Spliterator<K> spliterator() {
-		return MapViews.spliterator(iterator(), Spliterator.DISTINCT | Spliterator.ORDERED);
 	}
 
 	@Override

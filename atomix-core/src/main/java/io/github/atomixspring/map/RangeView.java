@@ -17,7 +17,6 @@
 package io.github.atomixspring.map;
 
 import java.util.AbstractMap;
-import java.util.AbstractSet;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -317,26 +316,15 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements Navigation<K, V
 	/**
 	 * The entries.
 	 */
-	private final class Entries extends AbstractSet<Map.Entry<K, V>> {
+	private final class Entries extends MapSet<Map.Entry<K, V>> {
 
-		@Override
-		public int size() {
-			return RangeView.this.size();
-		}
-
-		@Override
-		public boolean isEmpty() {
-			return RangeView.this.isEmpty();
+		Entries() {
+			super(RangeView.this, Spliterator.ORDERED);
 		}
 
 		@Override
 		public Iterator<Map.Entry<K, V>> iterator() {
 			return RangeView.this.iterator(RangeView.this.map.views()::liveEntry);
-		}
-
-		@Override
-		public Spliterator<Map.Entry<K, V>> spliterator() {
-			return MapViews.spliterator(iterator(), Spliterator.DISTINCT | Spliterator.ORDERED);
 		}
 
 		@Override
@@ -349,11 +337,6 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements Navigation<K, V
 		public boolean remove(Object object) {
 			return object instanceof Map.Entry<?, ?> entry && entry.getKey() != null && entry.getValue() != null
 					&& RangeView.this.remove(entry.getKey(), entry.getValue());
-		}
-
-		@Override
-		public void clear() {
-			RangeView.this.clear();
 		}
 
 	}

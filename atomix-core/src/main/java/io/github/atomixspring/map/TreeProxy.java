@@ -163,11 +163,9 @@ final class TreeProxy<V> extends AbstractPrimitive implements DistributedTree<V>
 	}
 
 	private TreeEvent<V> toEvent(String path, Event.EntryChanged changed) {
-		TreeEvent.Type type = switch (changed.kind()) {
-			case Event.EntryChanged.WRITTEN -> (changed.old() != null) ? TreeEvent.Type.UPDATED : TreeEvent.Type.ADDED;
-			case Event.EntryChanged.EXPIRED -> TreeEvent.Type.EXPIRED;
-			default -> TreeEvent.Type.REMOVED;
-		};
+		TreeEvent.Type type = EventFeed.typeOf(changed,
+				(changed.old() != null) ? TreeEvent.Type.UPDATED : TreeEvent.Type.ADDED, TreeEvent.Type.EXPIRED,
+				TreeEvent.Type.REMOVED);
 		return new TreeEvent<>(name(), type, path, this.values.decode(changed.old()),
 				this.values.decode(changed.value()), changed.version());
 	}

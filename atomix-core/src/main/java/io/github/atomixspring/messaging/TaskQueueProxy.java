@@ -77,6 +77,7 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	TaskQueueProxy(PrimitiveSession session, String name, TaskQueueOptions<T> options, Runnable onClose) {
 		super(session, PrimitiveType.TASK_QUEUE, name,
 				List.of(new Setting(TaskMessages.CAPACITY, Long.toString(options.capacity()))), onClose);
+		recreateAhead();
 		options.configuredCapacity().ifPresent(this::chooseCapacity);
 		this.encoding = new Encoding<>(options.codec(), "a task of the queue '" + name + "'", session);
 		this.submissions = new TaskSubmissions(operations(), this::isClosed);
@@ -272,17 +273,7 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	}
 
 	@Override
-	protected CompletableFuture<Result.Flag> destroyAsync() {
-		CompletableFuture<Result.Flag> destroyed = super.destroyAsync();
-		recreate();
-		return destroyed;
-	}
-
-	@Override
 	protected void handle(Event event) {
-		if (event instanceof Event.Destroyed || event instanceof Event.Resync) {
-			recreate();
-		}
 		this.localConsumers.onEvent(event);
 		if (event instanceof ReceiptMessages.Ended ended) {
 			this.requests.waits().granted(ended.request(), ended.status());

@@ -186,11 +186,8 @@ final class ValueProxy<V> extends AbstractPrimitive implements DistributedValue<
 	}
 
 	private ValueEvent<V> toEvent(Event.EntryChanged changed) {
-		ValueEvent.Type type = switch (changed.kind()) {
-			case Event.EntryChanged.WRITTEN -> ValueEvent.Type.UPDATED;
-			case Event.EntryChanged.EXPIRED -> ValueEvent.Type.EXPIRED;
-			default -> ValueEvent.Type.REMOVED;
-		};
+		ValueEvent.Type type = EventFeed.typeOf(changed, ValueEvent.Type.UPDATED, ValueEvent.Type.EXPIRED,
+				ValueEvent.Type.REMOVED);
 		return new ValueEvent<>(name(), type, this.encoding.decodeNullable(changed.old()),
 				this.encoding.decodeNullable(changed.value()), changed.version());
 	}

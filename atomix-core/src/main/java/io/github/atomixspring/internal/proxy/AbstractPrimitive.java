@@ -74,6 +74,8 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	private boolean announcesCapacity;
 
+	private boolean recreatesAhead;
+
 	/**
 	 * Creates an instance that is not open yet, of a primitive that need not be created.
 	 * @param session the session of the node
@@ -161,6 +163,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	protected final <L> EventFeed<L> newFeed(Consumer<L> resync, Runnable onGap) {
 		EventFeed<L> created = new EventFeed<>(this.session, this.id, this.mailbox, resync, onGap);
 		this.feed = created;
+		recreateAhead();
 		return created;
 	}
 
@@ -213,8 +216,8 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	private void receive(Event event) {
 		if (isGap(event)) {
+			recreate();
 			if (this.feed != null) {
-				recreate();
 				this.feed.resubscribe();
 			}
 			gapReached();
@@ -335,7 +338,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	 * Deletes this primitive on the cluster.
 	 * @return completes when it is deleted
 	 */
-	protected CompletableFuture<Result.Flag> destroyAsync() {
+	private CompletableFuture<Result.Flag> destroyAsync() {
 		CompletableFuture<Result.Flag> destroyed = isClosed() ? CompletableFuture.failedFuture(closedException())
 				: this.operations
 					.withLocated(CompletableFuture.completedFuture(this.id),
@@ -344,18 +347,25 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 		if (!isClosed()) {
 			this.operations.locator().forget();
 		}
-		if (this.feed != null) {
-			recreate();
-		}
+		recreate();
 		return destroyed;
 	}
 
 	/**
-	 * Has the primitive created before the next operation: it was destroyed, or may have
-	 * been.
+	 * Says in the constructor that the primitive is created again before the next
+	 * operation whenever it may have been destroyed, as one with a feed is. Others wait
+	 * until the cluster refuses an operation.
+	 */
+	protected final void recreateAhead() {
+		this.recreatesAhead = true;
+	}
+
+	/**
+	 * Has a primitive that is {@linkplain #recreateAhead() recreated ahead} created
+	 * before the next operation: it was destroyed, or may have been.
 	 */
 	protected final void recreate() {
-		if (this.gate != null) {
+		if (this.gate != null && this.recreatesAhead) {
 			this.gate.reset();
 		}
 	}

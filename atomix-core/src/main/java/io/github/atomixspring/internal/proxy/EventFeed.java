@@ -163,6 +163,17 @@ public final class EventFeed<L> {
 	}
 
 	/**
+	 * Returns what listeners are told of the kind of a change.
+	 */
+	public static <T> T typeOf(Event.EntryChanged changed, T written, T expired, T removed) {
+		return switch (changed.kind()) {
+			case Event.EntryChanged.WRITTEN -> written;
+			case Event.EntryChanged.EXPIRED -> expired;
+			default -> removed;
+		};
+	}
+
+	/**
 	 * Announces that events may have been missed, if so. Called in the mailbox before an
 	 * event is taken in: the first one can come before the answer to the request to
 	 * listen.

@@ -163,10 +163,7 @@ final class CommandQueue {
 			this.sent.remove();
 			this.bytes -= size(head);
 			this.acknowledged = head.sequence;
-			if (!head.settled) {
-				head.settled = true;
-				answered.add(head);
-			}
+			settle(head, answered);
 		}
 		while (!this.batches.isEmpty() && this.batches.element() <= this.acknowledged) {
 			this.batches.remove();
@@ -185,10 +182,7 @@ final class CommandQueue {
 			if (now - command.deadline < 0) {
 				break;
 			}
-			if (!command.settled) {
-				command.settled = true;
-				timedOut.add(command);
-			}
+			settle(command, timedOut);
 		}
 		PendingCommand head;
 		while ((head = this.queued.peek()) != null && now - head.deadline >= 0) {
@@ -238,10 +232,7 @@ final class CommandQueue {
 		List<PendingCommand> lost = new ArrayList<>();
 		for (PendingCommand command : this.sent) {
 			this.bytes -= size(command);
-			if (!command.settled) {
-				command.settled = true;
-				lost.add(command);
-			}
+			settle(command, lost);
 		}
 		this.sent.clear();
 		this.resend.clear();
@@ -264,8 +255,14 @@ final class CommandQueue {
 
 	private void settleQueued(PendingCommand command, List<PendingCommand> settled) {
 		this.bytes -= size(command);
-		command.settled = true;
-		settled.add(command);
+		settle(command, settled);
+	}
+
+	private static void settle(PendingCommand command, List<PendingCommand> settled) {
+		if (!command.settled) {
+			command.settled = true;
+			settled.add(command);
+		}
 	}
 
 	/**

@@ -91,13 +91,7 @@ final class CriticalSection {
 	 * Runs a task under the lock, then does what it put into the queues.
 	 */
 	void run(Runnable task) {
-		this.lock.lock();
-		try {
-			task.run();
-		}
-		finally {
-			this.lock.unlock();
-		}
+		update(task);
 		flush();
 	}
 
@@ -121,7 +115,7 @@ final class CriticalSection {
 	}
 
 	/**
-	 * Runs a task under the lock that puts nothing into the queues.
+	 * Runs a task under the lock, and leaves the queues as they are.
 	 */
 	void update(Runnable task) {
 		this.lock.lock();

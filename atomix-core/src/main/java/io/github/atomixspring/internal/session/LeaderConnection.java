@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * The connection of a session to the leader: opens a link, gives it up when it does not
  * serve, and opens another. Guarded by the lock of the session.
  */
-final class LeaderConnection implements SessionLink.Owner {
+final class LeaderConnection {
 
 	private static final Logger logger = LoggerFactory.getLogger(LeaderConnection.class);
 
@@ -282,8 +282,10 @@ final class LeaderConnection implements SessionLink.Owner {
 		}
 	}
 
-	@Override
-	public void received(SessionLink source, ServerFrame frame) {
+	/**
+	 * Called when a frame has arrived.
+	 */
+	void received(SessionLink source, ServerFrame frame) {
 		this.section.run(() -> {
 			if (this.link == source && this.receiver != null) {
 				source.frameReceived();
@@ -292,8 +294,10 @@ final class LeaderConnection implements SessionLink.Owner {
 		});
 	}
 
-	@Override
-	public void lost(SessionLink source, @Nullable Throwable cause) {
+	/**
+	 * Called when a link has ended, or could not be opened or written.
+	 */
+	void lost(SessionLink source, @Nullable Throwable cause) {
 		this.section.run(() -> {
 			if (this.link == source) {
 				logger.debug("Link of node '{}' was lost", this.config.node(), cause);

@@ -122,13 +122,12 @@ final class QueryQueue {
 		if (query == null) {
 			return null;
 		}
+		setOnLink(query, false);
 		if (query.after != null && !query.after.isSeenAt(answer.index())) {
 			query.early = true;
-			setOnLink(query, false);
 			this.unsent.addFirst(query);
 			return null;
 		}
-		setOnLink(query, false);
 		return query;
 	}
 

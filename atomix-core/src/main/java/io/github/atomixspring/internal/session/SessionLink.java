@@ -32,7 +32,7 @@ final class SessionLink implements LinkHandler {
 
 	private final Connector connector;
 
-	private final Owner owner;
+	private final LeaderConnection owner;
 
 	/**
 	 * How far the link has come.
@@ -53,7 +53,7 @@ final class SessionLink implements LinkHandler {
 
 	private @Nullable Link link;
 
-	SessionLink(Connector connector, Owner owner) {
+	SessionLink(Connector connector, LeaderConnection owner) {
 		this.connector = connector;
 		this.owner = owner;
 	}
@@ -170,24 +170,6 @@ final class SessionLink implements LinkHandler {
 		 * The session is on the link.
 		 */
 		READY
-
-	}
-
-	/**
-	 * The session of a link.
-	 */
-	interface Owner {
-
-		/**
-		 * A frame has arrived.
-		 */
-		void received(SessionLink source, ServerFrame frame);
-
-		/**
-		 * The link was closed or could not be opened.
-		 * @param cause the cause, or null if it was closed in order
-		 */
-		void lost(SessionLink source, @Nullable Throwable cause);
 
 	}
 
