@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The fields and methods of Ratis that are not public, and that the repairs in this
- * package need. There is no other reflection on Ratis. Needed up to Ratis 3.3.0.
+ * package need. There is no other reflection on Ratis.
  */
 public enum RatisInternals {
 
