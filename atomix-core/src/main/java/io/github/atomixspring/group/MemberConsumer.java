@@ -70,7 +70,6 @@ final class MemberConsumer<T, R> {
 	 * Creates a consumer.
 	 * @param member the id of the member
 	 * @param mailbox the mailbox of the group
-	 * @param cleanup submits what must arrive
 	 * @param session the session of the node
 	 */
 	MemberConsumer(PrimitiveId group, String member, GroupChannel<T, R> channel, GroupMessageHandler<T, R> handler,

@@ -100,7 +100,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 * Creates the operations.
 	 * @param operations the way to the cluster
 	 * @param feed the listeners
-	 * @param caching the near cache, or null if there is none
+	 * @param loader the near cache, or null if there is none
 	 */
 	MapCalls(OperationChannel operations, EventFeed<KeyedListener<MapListener<K, V>>> feed, Encoding<K> keys,
 			Encoding<V> values, @Nullable CacheLoader<K> loader, MapOptions<K, V> options) {
