@@ -32,8 +32,8 @@ import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.Futures;
 import io.github.atomixspring.internal.runtime.Arguments;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.primitive.PrimitiveSummary;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -82,7 +82,7 @@ final class NodeInspector implements Inspector {
 	}
 
 	private CompletableFuture<List<Result>> askAll(Query query) {
-		return Futures.all(
+		return Waits.all(
 				IntStream.range(0, this.sessions.partitions()).mapToObj((partition) -> ask(partition, query)).toList());
 	}
 

@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.proxy;
 
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.primitive.Registration;
@@ -46,14 +45,6 @@ public final class Futures {
 			}
 		});
 		return added;
-	}
-
-	/**
-	 * Returns the results of several operations in their order, once all have ended.
-	 */
-	public static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> answers) {
-		return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
-			.thenApply((done) -> answers.stream().map(CompletableFuture::join).toList());
 	}
 
 	static <T extends @Nullable Object> void relay(CompletableFuture<T> from, CompletableFuture<T> to) {
