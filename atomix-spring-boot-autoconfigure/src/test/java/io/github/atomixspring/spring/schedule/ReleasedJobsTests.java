@@ -20,6 +20,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import io.github.atomixspring.session.Session;
+import io.github.atomixspring.session.SessionState;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -37,7 +39,12 @@ class ReleasedJobsTests {
 		try (ReleasedJobs application = new ReleasedJobs()) {
 			// Unlike a restore, a query waits until the member leads.
 			assertThat(application.cluster.node().primitives()).isEmpty();
+			Session session = application.cluster.node().session();
+			long before = session.id();
 			application.cluster.node().restore(release.resolve(ReleasedJobs.BACKUP)).join();
+			// A restore ends all sessions, and with them the operations that they have
+			// sent.
+			await().until(() -> session.id() != before && session.state() == SessionState.CONNECTED);
 			assertThat(application.answers()).isEqualTo(Files.readAllLines(release.resolve(ReleasedJobs.ANSWERS)));
 			ClusterJobs jobs = application.jobs;
 			JobStore store = new JobStore(application.cluster.node(), 1, (job, handler, entry) -> {
