@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -96,8 +97,8 @@ record StoreOutages(Duration lease, Play play, Cluster cluster, Pods pods, Figur
 			judgeSlowness(strike, before, during.sentAfter(begin));
 		}
 		else {
-			judgeRefusals(strike, during.sentAfter(begin + NOTICED.toNanos()));
 			for (Visits visits : ofInstances) {
+				judgeRefusals(strike, visits.sentAfter(begin + NOTICED.toNanos()));
 				this.figures.count("requests that waited at once on an instance, after the fifth second",
 						visits.mostAtOnce(begin + DRAINED.toNanos()), MAX_WAITING);
 			}
@@ -148,7 +149,12 @@ record StoreOutages(Duration lease, Play play, Cluster cluster, Pods pods, Figur
 		Visits writes = noticed.where((visit) -> visit.page().needsArchive());
 		this.figures.time("slowest refusal of a write", writes.percentile(100), REFUSAL);
 		Visits answered = writes.where((visit) -> visit.status() != Visit.OPEN);
-		none(strike, answered, (visit) -> !visit.refused(), "were not refused before they were applied");
+		// The outcome of a write that is in flight when the lease ends cannot be known.
+		Optional<Long> paused = noticed.where((visit) -> visit.text().contains("is paused")).firstAnswer();
+		Predicate<Visit> inFlight = (visit) -> paused.filter((time) -> visit.begin() <= time && time <= visit.end())
+			.isPresent();
+		none(strike, answered.where(inFlight.negate()), (visit) -> !visit.refused(),
+				"were not refused before they were applied");
 		none(strike, answered, (visit) -> !visit.text().startsWith("The database"), "did not name the database first");
 	}
 

@@ -18,6 +18,7 @@ package io.github.atomixspring.faults;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
@@ -41,6 +42,10 @@ record Visits(List<Visit> all) {
 
 	Visits of(Page page) {
 		return where((visit) -> visit.page() == page);
+	}
+
+	Optional<Long> firstAnswer() {
+		return this.all.stream().map(Visit::end).min(Long::compare);
 	}
 
 	Visits sentAfter(long time) {
