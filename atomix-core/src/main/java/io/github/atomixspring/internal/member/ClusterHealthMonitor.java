@@ -95,9 +95,7 @@ final class ClusterHealthMonitor {
 		this.splitDetector = splitDetector;
 		this.removalCheck = removalCheck;
 		this.reporter = reporter;
-		String node = "Node '" + this.config.self().id() + "': ";
-		this.longAbsences = new Problem(logger, (text) -> node + text,
-				(last) -> node + "resolved: " + last.substring(0, last.indexOf('.')));
+		this.longAbsences = Problem.ofNode(logger, this.config.self().id());
 		this.rollCallTimer = context.interval(ROLL_CALL_INTERVAL);
 		this.splitLogTimer = context.interval(TimeUnit.MINUTES.toNanos(1));
 	}

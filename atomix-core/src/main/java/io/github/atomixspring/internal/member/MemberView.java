@@ -39,13 +39,11 @@ import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.registry.RegistryNodeStatus;
-import io.github.atomixspring.internal.runtime.Problem;
 import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * The status of a running member, and its present Raft server. Thread-safe.
@@ -66,7 +64,7 @@ final class MemberView {
 
 	private final Headroom headroom;
 
-	private final Problem stall;
+	private volatile @Nullable String stall;
 
 	private volatile Condition condition = new Condition(NodeState.STOPPED, null, null, false);
 
@@ -82,9 +80,6 @@ final class MemberView {
 		this.memberList = memberList;
 		this.client = client;
 		this.headroom = headroom;
-		String node = "Node '" + config.self().id() + "': ";
-		this.stall = new Problem(LoggerFactory.getLogger(StallMonitor.class), (text) -> node + text,
-				(last) -> node + "resolved: " + last);
 	}
 
 	void set(NodeState state, @Nullable String problem) {
@@ -101,10 +96,10 @@ final class MemberView {
 	}
 
 	/**
-	 * Returns the problem of something that makes no progress although the server runs.
+	 * Sets what makes no progress although the server runs, or null.
 	 */
-	Problem stall() {
-		return this.stall;
+	void setStall(@Nullable String problem) {
+		this.stall = problem;
 	}
 
 	/**
@@ -163,7 +158,7 @@ final class MemberView {
 	NodeStatus status() {
 		Condition current = this.condition;
 		NodeMetadata metadata = this.storage.metadata();
-		Problems problems = new Problems().add(current.problem()).add(this.headroom.problem()).add(this.stall.text());
+		Problems problems = new Problems().add(current.problem()).add(this.headroom.problem()).add(this.stall);
 		List<PartitionStatus> partitions = new ArrayList<>();
 		for (int partition = 0; partition < this.engines.size(); partition++) {
 			EngineStatus engineStatus = this.engines.get(partition).status();

@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Poller;
+import io.github.atomixspring.internal.runtime.Problem;
 import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,8 @@ final class StallMonitor implements AutoCloseable {
 	private final String self;
 
 	private final MemberView view;
+
+	private final Problem problem;
 
 	private final BiConsumer<Consensus, String> failed;
 
@@ -87,6 +90,7 @@ final class StallMonitor implements AutoCloseable {
 	StallMonitor(ServerConfig config, MemberView view, List<Engine> engines, BiConsumer<Consensus, String> failed) {
 		this.self = config.self().id();
 		this.view = view;
+		this.problem = Problem.ofNode(logger, this.self);
 		this.engines = engines;
 		this.failed = failed;
 		Duration timeout = config.effectiveElectionTimeout();
@@ -124,7 +128,8 @@ final class StallMonitor implements AutoCloseable {
 		Consensus server = this.view.server();
 		try {
 			resetIfReplaced(server);
-			this.view.stall().replace((server != null) ? check(server, elapsed) : null);
+			this.problem.replace((server != null) ? check(server, elapsed) : null);
+			this.view.setStall(this.problem.text());
 		}
 		catch (RuntimeException ex) {
 			// The server is being closed, and the next check sees its successor.

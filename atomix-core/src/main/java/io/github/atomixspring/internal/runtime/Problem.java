@@ -52,6 +52,15 @@ public final class Problem {
 	}
 
 	/**
+	 * Creates a problem that is logged with the name of its node. The message for its end
+	 * repeats only the first sentence, and not the advice that follows.
+	 */
+	public static Problem ofNode(Logger logger, String node) {
+		String prefix = "Node '" + node + "': ";
+		return new Problem(logger, (text) -> prefix + text, (last) -> prefix + "resolved: " + last.split("\\. ", 2)[0]);
+	}
+
+	/**
 	 * Sets the text, and logs it unless the problem lasts already.
 	 * @return whether the problem is new
 	 */
