@@ -16,13 +16,17 @@
 
 package io.github.atomixspring.docs;
 
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.actuate.AtomixEndpoint;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Otherwise;
@@ -115,6 +119,9 @@ class FencingApplicationTests {
 				context.getBean(ForeignTokens.class).checkAgain();
 				String problem = (String) health.health().getDetails().get("problem");
 				assertThat(problem).contains("lock 'account-1'", "Another cluster named 'atomix'");
+				AtomixEndpoint endpoint = new AtomixEndpoint(context.getBean(Atomix.class), null, null,
+						Path.of("target"), Duration.ofMinutes(1));
+				assertThat(endpoint.cluster().problems()).contains(problem);
 				assertThat(this.first.update(problem.substring(problem.indexOf("DELETE FROM")))).isOne();
 				context.getBean(ForeignTokens.class).checkAgain();
 				assertThat(health.health().getDetails()).isEmpty();

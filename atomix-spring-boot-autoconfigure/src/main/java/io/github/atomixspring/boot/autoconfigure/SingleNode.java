@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.internal.spring.ProblemRegister;
+import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.metrics.OperationOutcome;
@@ -75,6 +77,7 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 		this.replica = replica;
 		this.meant = meant;
 		this.platform = (platform != CloudPlatform.NONE) ? platform : null;
+		ProblemRegister.of(replica).add(Topic.CLUSTER, ProblemRegister.Source.weak(this, SingleNode::problem));
 	}
 
 	/**

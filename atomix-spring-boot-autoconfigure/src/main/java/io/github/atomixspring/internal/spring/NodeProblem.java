@@ -17,45 +17,25 @@
 package io.github.atomixspring.internal.spring;
 
 import java.time.Duration;
-import java.util.Collections;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.cluster.NodeStatus;
-import io.github.atomixspring.internal.runtime.Interval;
-import io.github.atomixspring.internal.runtime.Problems;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.registry.PersistenceStatus;
-import io.github.atomixspring.registry.RegistryStatus;
+import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Something that goes wrong on a node without keeping it from working, such as a full
- * cache. While it lasts, the health and the endpoint of that node show it, and it is
+ * cache. While it lasts, it is in the {@link ProblemRegister} of that node, and it is
  * logged every ten minutes at most. Safe for use by several threads.
  */
-public final class NodeProblem {
-
-	private static final int MAX_SHOWN = 100;
+public final class NodeProblem implements ProblemRegister.Source {
 
 	private static final long LOG_INTERVAL = TimeUnit.MINUTES.toNanos(10);
 
-	/**
-	 * By node and not as a bean, since applications also create caches and limits by
-	 * hand.
-	 */
-	private static final Map<Atomix, Set<NodeProblem>> SHOWN = Collections.synchronizedMap(new WeakHashMap<>());
-
-	/**
-	 * The problems of the node, which also guard the fields of each.
-	 */
-	private final Set<NodeProblem> shown;
+	private final ProblemRegister register;
 
 	private final Scheduler scheduler;
 
@@ -63,47 +43,22 @@ public final class NodeProblem {
 
 	private final long lifetime;
 
-	private final Interval logInterval;
+	private final LogThrottle logThrottle;
 
-	private String text = "";
+	private volatile @Nullable String text;
 
-	private long reported;
+	private volatile long reported;
 
 	/**
 	 * Creates a problem that has not occurred yet.
 	 * @param lifetime how long it is shown after it has occurred for the last time
 	 */
 	public NodeProblem(Atomix node, Log logger, Duration lifetime) {
-		this.shown = shown(node);
+		this.register = ProblemRegister.of(node);
 		this.scheduler = Schedulers.of(node);
 		this.logger = logger;
 		this.lifetime = TimeUnit.NANOSECONDS.convert(lifetime);
-		this.logInterval = new Interval(LOG_INTERVAL, this.scheduler::nanoTime);
-	}
-
-	private static Set<NodeProblem> shown(Atomix node) {
-		return SHOWN.computeIfAbsent(node, (absent) -> new LinkedHashSet<>());
-	}
-
-	/**
-	 * Returns the descriptions of the problems that a node has now.
-	 */
-	public static List<String> describeAll(Atomix node) {
-		Set<NodeProblem> problems = shown(node);
-		synchronized (problems) {
-			problems.removeIf(NodeProblem::isOver);
-			return problems.stream().map((problem) -> problem.text).distinct().toList();
-		}
-	}
-
-	/**
-	 * Returns the problems that a node has with its member, its registry and its archive.
-	 */
-	public static Problems ofCluster(@Nullable NodeStatus member, @Nullable RegistryStatus registry,
-			@Nullable PersistenceStatus persistence) {
-		return new Problems().add((member != null) ? member.problem() : null)
-			.add((registry != null) ? registry.problem() : null)
-			.add((persistence != null) ? NodePersistence.describeProblem(persistence) : null);
+		this.logThrottle = new LogThrottle(LOG_INTERVAL, this.scheduler::nanoTime);
 	}
 
 	/**
@@ -111,16 +66,10 @@ public final class NodeProblem {
 	 * @param description what happens, and what to do about it
 	 */
 	public void report(String description) {
-		boolean due;
-		synchronized (this.shown) {
-			this.text = description;
-			this.reported = this.scheduler.nanoTime();
-			if (this.shown.size() < MAX_SHOWN || this.shown.removeIf(NodeProblem::isOver)) {
-				this.shown.add(this);
-			}
-			due = this.logInterval.isDue();
-		}
-		if (due) {
+		this.reported = this.scheduler.nanoTime();
+		this.text = description;
+		this.register.add(Topic.WARNINGS, this);
+		if (this.logThrottle.isDue()) {
 			this.logger.warn(description);
 		}
 	}
@@ -129,13 +78,12 @@ public final class NodeProblem {
 	 * Notes that the problem is over.
 	 */
 	public void resolve() {
-		synchronized (this.shown) {
-			this.shown.remove(this);
-		}
+		this.register.remove(Topic.WARNINGS, this);
 	}
 
-	private boolean isOver() {
-		return this.scheduler.nanoTime() - this.reported > this.lifetime;
+	@Override
+	public @Nullable String problem() {
+		return (this.scheduler.nanoTime() - this.reported <= this.lifetime) ? this.text : null;
 	}
 
 }

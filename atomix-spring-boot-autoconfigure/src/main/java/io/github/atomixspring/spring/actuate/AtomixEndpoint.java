@@ -27,13 +27,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.SessionInfo;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.NodePersistence;
-import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.session.Session;
@@ -99,16 +98,7 @@ public class AtomixEndpoint {
 	public AtomixDescriptor cluster() {
 		Session session = this.atomix.session();
 		NodeStatus status = (this.status != null) ? this.status.get() : null;
-		List<String> problems = new ArrayList<>(NodeProblem
-			.ofCluster(status, this.atomix.registryStatus().orElse(null),
-					NodePersistence.statusOf(this.atomix).orElse(null))
-			.list());
-		if (this.atomix instanceof AtomixReplica replica) {
-			replica.lastAutomaticBackup()
-				.ifPresent((file) -> problems.add("The cluster may have lost data that is only in the backup " + file
-						+ " of this node. Restore it if data is missing, and then move the file away"));
-		}
-		problems.addAll(NodeProblem.describeAll(this.atomix));
+		List<String> problems = new ArrayList<>(ProblemRegister.all(this.atomix, status).list());
 		CompletableFuture<ClusterReport> report = (this.report != null) ? ask(this.report) : null;
 		CompletableFuture<List<SessionInfo>> sessions = null;
 		CompletableFuture<List<PrimitiveInfo>> primitives = null;

@@ -27,6 +27,8 @@ import java.util.stream.LongStream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Waits;
+import io.github.atomixspring.internal.spring.ProblemRegister;
+import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.lock.LockHandle;
 import org.apache.commons.logging.Log;
@@ -51,6 +53,8 @@ public final class ForeignTokens {
 	private final Map<Row, Sighting> rows = new ConcurrentHashMap<>();
 
 	private final Supplier<Atomix> atomix;
+
+	private final ProblemRegister.Source source = ProblemRegister.Source.weak(this, ForeignTokens::problem);
 
 	/**
 	 * Creates an instance.
@@ -119,6 +123,7 @@ public final class ForeignTokens {
 			this.rows.put(row, new Sighting(table, fence, token));
 		}
 		if (first) {
+			ProblemRegister.of(this.atomix.get()).add(Topic.FENCING, this.source);
 			logger.error(problem());
 		}
 		return "the database has seen the token " + token + ", which this cluster has never issued. "

@@ -20,7 +20,8 @@ import java.time.Duration;
 import java.util.List;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.ProblemRegister;
+import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
 import org.junit.jupiter.api.Test;
@@ -69,7 +70,7 @@ class SharedClusterDetectorTests {
 	}
 
 	private static List<String> problems(ApplicationContext context) {
-		return NodeProblem.describeAll(context.getBean(Atomix.class));
+		return ProblemRegister.of(context.getBean(Atomix.class)).list(Topic.WARNINGS);
 	}
 
 }

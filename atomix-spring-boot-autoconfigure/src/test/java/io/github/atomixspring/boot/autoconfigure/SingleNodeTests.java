@@ -17,9 +17,11 @@
 package io.github.atomixspring.boot.autoconfigure;
 
 import java.nio.file.Path;
+import java.time.Duration;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
+import io.github.atomixspring.spring.actuate.AtomixEndpoint;
 import io.github.atomixspring.spring.election.LeaderElections;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +77,11 @@ class SingleNodeTests {
 					.contains(PROBLEM, "atomix.cluster.members", "atomix.cluster.registry", "Kubernetes");
 			});
 			Atomix atomix = context.getBean(Atomix.class);
+			assertThat(
+					new AtomixEndpoint(atomix, null, null, this.directory, Duration.ofMinutes(1)).cluster().problems())
+				.singleElement()
+				.asString()
+				.contains(PROBLEM);
 			atomix.map("prices", String.class, String.class).put("tea", "3");
 			assertThat(output).doesNotContain("takes a lock");
 			atomix.lock("a").lock();

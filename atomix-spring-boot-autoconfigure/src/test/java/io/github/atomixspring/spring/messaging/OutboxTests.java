@@ -37,7 +37,8 @@ import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfigurat
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.runtime.OutboxTransaction;
-import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.ProblemRegister;
+import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -368,7 +369,8 @@ class OutboxTests {
 					(status) -> List.of("1", "2", "3", "4", "5").forEach((task) -> small.submit(task, AFTER_COMMIT)));
 			OutboxLifecycle outbox = context.getBean(OutboxLifecycle.class);
 			await()
-				.untilAsserted(() -> assertThat(NodeProblem.describeAll(context.getBean(Atomix.class))).singleElement()
+				.untilAsserted(() -> assertThat(ProblemRegister.of(context.getBean(Atomix.class)).list(Topic.WARNINGS))
+					.singleElement()
 					.asString()
 					.contains("'small'"));
 			app.transaction((status) -> {
@@ -384,8 +386,8 @@ class OutboxTests {
 			List<String> received = new CopyOnWriteArrayList<>();
 			small.consume((task) -> received.add(task.value()));
 			await().untilAsserted(() -> assertThat(received).containsExactly("1", "2", "3", "4", "5"));
-			await().until(
-					() -> outbox.oldest().isZero() && NodeProblem.describeAll(context.getBean(Atomix.class)).isEmpty());
+			await().until(() -> outbox.oldest().isZero()
+					&& ProblemRegister.of(context.getBean(Atomix.class)).list(Topic.WARNINGS).isEmpty());
 		});
 	}
 
@@ -481,7 +483,8 @@ class OutboxTests {
 		runner().withPropertyValues("atomix.outbox.initialize-schema=never", "atomix.outbox.submit-after-commit=true")
 			.run((context) -> {
 				await().untilAsserted(
-						() -> assertThat(NodeProblem.describeAll(context.getBean(Atomix.class))).singleElement()
+						() -> assertThat(ProblemRegister.of(context.getBean(Atomix.class)).list(Topic.WARNINGS))
+							.singleElement()
 							.asString()
 							.contains("ATOMIX_OUTBOX"));
 				Instance app = new Instance(context);

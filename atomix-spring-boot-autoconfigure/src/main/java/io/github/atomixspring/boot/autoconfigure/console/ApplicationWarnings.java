@@ -42,9 +42,8 @@ final class ApplicationWarnings {
 	/**
 	 * Returns the warnings. What is not known is one too, or else a slow answer would
 	 * turn the banner green.
-	 * @param ofNode what else this instance has noticed, such as a full cache
 	 */
-	static List<String> of(Part<JobPage> jobs, Part<Inventory> inventory, List<String> ofNode) {
+	static List<String> of(Part<JobPage> jobs, Part<Inventory> inventory) {
 		List<String> warnings = new ArrayList<>();
 		if (jobs.value() != null) {
 			addFailingJobs(jobs.value(), warnings);
@@ -59,7 +58,6 @@ final class ApplicationWarnings {
 		else {
 			warnings.add("The state of tasks and locks is not known: " + inventory.problem());
 		}
-		warnings.addAll(ofNode);
 		return warnings;
 	}
 

@@ -30,7 +30,6 @@ import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.spring.DatabaseProblem;
 import io.github.atomixspring.internal.spring.NodePersistence;
-import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -58,11 +57,13 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 	 * @param session the state of the session of this node
 	 * @param registry what is known of the registry, or null
 	 * @param persistence what is known of the archive, or null
+	 * @param found the problems of this node, to which those of the others are added
 	 * @param warnings what goes wrong in the application, such as a job that keeps
 	 * failing
 	 */
 	static ClusterVerdict of(@Nullable NodeStatus own, ClusterReport report, SessionState session,
-			@Nullable RegistryStatus registry, @Nullable PersistenceStatus persistence, List<String> warnings) {
+			@Nullable RegistryStatus registry, @Nullable PersistenceStatus persistence, Problems found,
+			List<String> warnings) {
 		NodeStatus witness = (own != null && own.role() != Role.NONE) ? own : latest(report).orElse(own);
 		List<MemberReport> voters = report.members().stream().filter((member) -> !member.member().listener()).toList();
 		int answering = (int) voters.stream().filter(ClusterVerdict::runs).count();
@@ -72,8 +73,7 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 				? new Verdict(Severity.WARNING, "Waiting for answers",
 						"This instance is connected, but no other instance has reported its status in time.")
 				: outage(witness, report, reserve, registry, (persistence != null) ? persistence.state() : State.OFF);
-		Problems found = NodeProblem.ofCluster(own, registry, persistence)
-			.add((persistence != null) ? NodePersistence.describeLag(persistence) : null)
+		found
 			.add((session != SessionState.CONNECTED)
 					? "This instance is not connected to the cluster, and cannot rely on its locks" : null)
 			.add((outage != null) ? null : describeOnlyCopy(report, registry, persistence));

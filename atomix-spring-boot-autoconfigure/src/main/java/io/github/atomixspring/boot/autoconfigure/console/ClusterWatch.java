@@ -32,7 +32,7 @@ import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.NodePersistence;
-import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -125,9 +125,9 @@ final class ClusterWatch implements SmartLifecycle {
 		Session session = this.atomix.session();
 		RegistryStatus registry = this.atomix.registryStatus().orElse(null);
 		PersistenceStatus persistence = NodePersistence.statusOf(this.atomix).orElse(null);
-		List<String> warnings = ApplicationWarnings.of(allJobs.join(), wholeInventory.join(),
-				NodeProblem.describeAll(this.atomix));
-		ClusterVerdict consensus = ClusterVerdict.of(own, report, session.state(), registry, persistence, warnings);
+		List<String> warnings = ApplicationWarnings.of(allJobs.join(), wholeInventory.join());
+		ClusterVerdict consensus = ClusterVerdict.of(own, report, session.state(), registry, persistence,
+				ProblemRegister.all(this.atomix, own), warnings);
 		if (own == null) {
 			this.events.observe("leader", began, Facts.ofLeader(consensus.leader(), consensus.term()));
 		}

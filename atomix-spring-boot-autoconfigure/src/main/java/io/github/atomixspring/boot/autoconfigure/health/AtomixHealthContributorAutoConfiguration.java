@@ -23,8 +23,8 @@ import java.util.Optional;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.SingleNode;
-import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.ProblemRegister;
+import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
 import io.github.atomixspring.spring.fencing.ForeignTokens;
 import io.github.atomixspring.spring.health.AtomixClusterHealthIndicator;
@@ -74,15 +74,14 @@ public final class AtomixHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = { "atomixHealthIndicator", "atomixHealthContributor" })
-	@SuppressWarnings("deprecation")
-	CompositeHealthContributor atomixHealthContributor(Atomix atomix, ObjectProvider<SingleNode> singleNode,
-			ObjectProvider<ForeignTokens> foreignTokens, ObjectProvider<ClusterJobs> clusterJobs,
-			ObjectProvider<TaskQueueMonitor> taskQueues, ObjectProvider<OutboxLifecycle> outboxes) {
+	CompositeHealthContributor atomixHealthContributor(Atomix atomix, ObjectProvider<ForeignTokens> foreignTokens,
+			ObjectProvider<ClusterJobs> clusterJobs, ObjectProvider<TaskQueueMonitor> taskQueues,
+			ObjectProvider<OutboxLifecycle> outboxes) {
+		ProblemRegister problems = ProblemRegister.of(atomix);
 		Map<String, HealthIndicator> contributors = new LinkedHashMap<>();
 		if (atomix instanceof AtomixReplica replica) {
-			SingleNode single = singleNode.getIfAvailable();
 			contributors.put("cluster",
-					new AtomixClusterHealthIndicator(replica::status, (single != null) ? single::problem : () -> null));
+					new AtomixClusterHealthIndicator(replica::status, () -> problems.text(Topic.CLUSTER)));
 		}
 		if (atomix.registryStatus().isPresent()) {
 			contributors.put("registry",
@@ -100,12 +99,12 @@ public final class AtomixHealthContributorAutoConfiguration {
 			contributors.replaceAll((name, indicator) -> tolerance.applyTo(indicator,
 					(indicator instanceof PersistenceHealthIndicator) ? Status.DOWN : Status.OUT_OF_SERVICE));
 		}
-		foreignTokens.ifAvailable((tokens) -> contributors.put("fencing", new FencingHealthIndicator(tokens)));
+		foreignTokens.ifAvailable((tokens) -> contributors.put("fencing", new FencingHealthIndicator(problems)));
 		// It stays up, or callers could take all instances out of service by filling a
 		// budget.
-		HealthIndicator warnings = () -> Health.up().withDetail("problems", NodeProblem.describeAll(atomix)).build();
+		HealthIndicator warnings = () -> Health.up().withDetail("problems", problems.list(Topic.WARNINGS)).build();
 		CompositeHealthContributor node = new HealthWithOptionalPart(CompositeHealthContributor.fromMap(contributors),
-				"warnings", warnings, () -> !NodeProblem.describeAll(atomix).isEmpty());
+				"warnings", warnings, () -> !problems.list(Topic.WARNINGS).isEmpty());
 		TaskQueueMonitor tasks = taskQueues.getIfAvailable();
 		if (tasks != null) {
 			node = new HealthWithOptionalPart(node, "tasks", new TasksHealthIndicator(tasks),

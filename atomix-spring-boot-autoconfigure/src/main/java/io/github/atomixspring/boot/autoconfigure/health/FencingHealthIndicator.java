@@ -16,7 +16,8 @@
 
 package io.github.atomixspring.boot.autoconfigure.health;
 
-import io.github.atomixspring.spring.fencing.ForeignTokens;
+import io.github.atomixspring.internal.spring.ProblemRegister;
+import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -25,11 +26,11 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  * Shows the tokens of another cluster that reject fenced transactions. It stays up: all
  * nodes meet the same rows, and none would get requests any more.
  */
-record FencingHealthIndicator(ForeignTokens foreignTokens) implements HealthIndicator {
+record FencingHealthIndicator(ProblemRegister problems) implements HealthIndicator {
 
 	@Override
 	public Health health() {
-		String problem = this.foreignTokens.problem();
+		String problem = this.problems.text(Topic.FENCING);
 		return ((problem != null) ? Health.up().withDetail("problem", problem) : Health.up()).build();
 	}
 

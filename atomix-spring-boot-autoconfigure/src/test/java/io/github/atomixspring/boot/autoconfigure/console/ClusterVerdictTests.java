@@ -18,14 +18,18 @@ package io.github.atomixspring.boot.autoconfigure.console;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 
+import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.internal.runtime.Problems;
+import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -35,6 +39,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link ClusterVerdict}.
@@ -48,10 +54,12 @@ class ClusterVerdictTests {
 	void clientThatIsConnectedDoesNotTakeLateAnswersForALostMajority() {
 		ClusterReport late = new ClusterReport(
 				List.of(new MemberReport(new Member("a", "127.0.0.1", 1), null, "too late")));
-		assertThat(ClusterVerdict.of(null, late, SessionState.CONNECTED, null, null, List.of()).verdict().title())
-			.isEqualTo("Waiting for answers");
-		assertThat(ClusterVerdict.of(null, late, SessionState.SUSPENDED, null, null, List.of()).verdict().title())
-			.isEqualTo("Too few instances");
+		assertThat(ClusterVerdict.of(null, late, SessionState.CONNECTED, null, null, new Problems(), List.of())
+			.verdict()
+			.title()).isEqualTo("Waiting for answers");
+		assertThat(ClusterVerdict.of(null, late, SessionState.SUSPENDED, null, null, new Problems(), List.of())
+			.verdict()
+			.title()).isEqualTo("Too few instances");
 	}
 
 	@Test
@@ -102,7 +110,8 @@ class ClusterVerdictTests {
 	void instanceThatDoesNotAnswerIsNamed() {
 		ClusterReport report = new ClusterReport(List.of(running("a"), running("b"),
 				new MemberReport(new Member("c", "127.0.0.1", 1), null, "UNAVAILABLE: io exception")));
-		assertWarning(ClusterVerdict.of(null, report, SessionState.CONNECTED, null, null, List.of()), "'c'");
+		assertWarning(ClusterVerdict.of(null, report, SessionState.CONNECTED, null, null, new Problems(), List.of()),
+				"'c'");
 	}
 
 	private static void assertWarning(ClusterVerdict consensus, String problem) {
@@ -112,7 +121,7 @@ class ClusterVerdictTests {
 
 	private static ClusterVerdict alone(RegistryStatus registry, PersistenceStatus persistence) {
 		return ClusterVerdict.of(null, new ClusterReport(List.of(running("a"))), SessionState.CONNECTED, registry,
-				persistence, List.of());
+				persistence, problems(persistence), List.of());
 	}
 
 	private static PersistenceStatus archive(State state, int lagSeconds) {
@@ -125,8 +134,16 @@ class ClusterVerdictTests {
 	}
 
 	private static ClusterVerdict withArchive(State state) {
-		return ClusterVerdict.of(null, new ClusterReport(List.of()), SessionState.SUSPENDED, null,
-				new PersistenceStatus("table", state, "No table", "Create it", Duration.ZERO, 0, 1, 1), List.of());
+		PersistenceStatus persistence = new PersistenceStatus("table", state, "No table", "Create it", Duration.ZERO, 0,
+				1, 1);
+		return ClusterVerdict.of(null, new ClusterReport(List.of()), SessionState.SUSPENDED, null, persistence,
+				problems(persistence), List.of());
+	}
+
+	private static Problems problems(PersistenceStatus persistence) {
+		AtomixReplica node = mock();
+		given(node.persistenceStatus()).willReturn(Optional.ofNullable(persistence));
+		return ProblemRegister.all(node, null);
 	}
 
 }

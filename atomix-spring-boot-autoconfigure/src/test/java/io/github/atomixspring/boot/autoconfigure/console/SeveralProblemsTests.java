@@ -18,8 +18,10 @@ package io.github.atomixspring.boot.autoconfigure.console;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MemberReport;
@@ -27,12 +29,15 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.runtime.Problems;
+import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.health.AtomixClusterHealthIndicator;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests that health and the console show each problem of a node once.
@@ -65,7 +70,12 @@ class SeveralProblemsTests {
 		ClusterReport report = new ClusterReport(Stream.of(members)
 			.map((status) -> new MemberReport(new Member(status.node(), "127.0.0.1", 1), status, null))
 			.toList());
-		return ClusterVerdict.of(members[0], report, SessionState.CONNECTED, registry, null, List.of()).problems();
+		Atomix node = mock();
+		given(node.registryStatus()).willReturn(Optional.ofNullable(registry));
+		return ClusterVerdict
+			.of(members[0], report, SessionState.CONNECTED, registry, null, ProblemRegister.all(node, members[0]),
+					List.of())
+			.problems();
 	}
 
 	private static NodeStatus status(String id, String problem) {
