@@ -94,7 +94,7 @@ class ArchitectureTests {
 			.consideringOnlyDependenciesInAnyPackage(BASE + "..")
 			.layer("basics")
 			.definedBy(BASE + ".primitive", BASE + ".cluster", BASE + ".metrics", BASE + ".registry",
-					INTERNAL + ".runtime")
+					INTERNAL + ".runtime", INTERNAL + ".settings")
 			.layer("messages")
 			.definedBy(BASE + ".codec", INTERNAL + ".protocol", INTERNAL + ".net", INTERNAL + ".keyform")
 			.layer("engine")

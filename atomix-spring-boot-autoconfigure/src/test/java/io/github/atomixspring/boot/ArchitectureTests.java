@@ -305,11 +305,11 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void onlyTheApiTheSchedulerAndTheKeyFormsOfTheCoreAreUsed() {
+	void onlyTheApiAndTheSharedInternalsOfTheCoreAreUsed() {
 		noClasses().should()
 			.dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(INTERNAL + "..", "org.apache.ratis..")
 				.and(JavaClass.Predicates.resideOutsideOfPackages(INTERNAL + ".spring..", INTERNAL + ".runtime",
-						INTERNAL + ".keyform")))
+						INTERNAL + ".keyform", INTERNAL + ".settings")))
 			.check(CLASSES);
 	}
 

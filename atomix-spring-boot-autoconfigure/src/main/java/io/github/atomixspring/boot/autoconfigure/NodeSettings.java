@@ -24,7 +24,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.runtime.SettingRules;
+import io.github.atomixspring.internal.settings.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;

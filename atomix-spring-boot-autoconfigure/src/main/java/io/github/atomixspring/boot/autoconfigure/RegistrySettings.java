@@ -22,7 +22,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 
-import io.github.atomixspring.internal.runtime.SettingRules;
+import io.github.atomixspring.internal.settings.SettingRules;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.KubernetesClusterRegistry;
 import io.github.atomixspring.registry.RegistryOptions;

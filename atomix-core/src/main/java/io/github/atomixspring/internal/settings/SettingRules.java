@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.runtime;
+package io.github.atomixspring.internal.settings;
 
 import java.time.Duration;
 import java.util.Map;
