@@ -39,6 +39,7 @@ import io.github.atomixspring.internal.runtime.AsyncStore;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
+import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
@@ -221,7 +222,7 @@ public final class AtomixClient extends AbstractNode {
 			String node = (this.nodeId != null) ? this.nodeId : "client-" + Scheduler.system("client").randomUuid();
 			ClusterRegistry found = this.registry;
 			if (found != null) {
-				checkRegistry(!this.preferredMembers.isEmpty());
+				checkRegistry(false, this.preferredMembers);
 				Scheduler scheduler = Scheduler.system(node);
 				ClientTransport transport = new ClientTransport(found, clusterName(), node, tlsForAnyHost(),
 						(tls) -> Transports.links(node, 0, tls), scheduler);
@@ -230,26 +231,10 @@ public final class AtomixClient extends AbstractNode {
 								clusterName(), node, transport, scheduler),
 						transport);
 			}
-			if (members().isEmpty()) {
-				throw new ClusterConfigurationException(
-						"A client needs the members of the cluster '" + clusterName() + "': set at least one");
-			}
+			List<Member> preferred = MemberRules.BUILDER.checkClient(members(), this.preferredMembers);
 			ServerConfig.checkPartitions(partitions());
-			ServerConfig.checkHosts(members());
-			return new AtomixClient(session(node, Scheduler.system(node)), members(), preferred(), tls());
-		}
-
-		private List<Member> preferred() {
-			return this.preferredMembers.stream().distinct().map(this::member).toList();
-		}
-
-		private Member member(String id) {
-			return members().stream()
-				.filter((member) -> member.id().equals(id))
-				.findFirst()
-				.orElseThrow(() -> new ClusterConfigurationException("The preferred member '" + id
-						+ "' is not among the members " + members().stream().map(Member::id).toList()
-						+ " of the cluster '" + clusterName() + "'"));
+			MemberRules.BUILDER.checkHosts(MemberRules.MEMBERS, members());
+			return new AtomixClient(session(node, Scheduler.system(node)), members(), preferred, tls());
 		}
 
 	}

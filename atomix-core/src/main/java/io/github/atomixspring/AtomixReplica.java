@@ -47,6 +47,7 @@ import io.github.atomixspring.internal.registry.Subnet;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
+import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.metrics.ReplicaStatistics;
 import io.github.atomixspring.registry.ClusterArchive;
@@ -807,7 +808,7 @@ public final class AtomixReplica extends AbstractNode {
 			RegistryNodeConfig registryConfig = (this.registry != null) ? new RegistryNodeConfig(this.registry,
 					this.options, this.leaveTimeout, this.backupDirectory, this.archive, this.persistence) : null;
 			List<Member> all = knownMembers();
-			Member self = thisMember(all);
+			Member self = MemberRules.BUILDER.self(this.nodeId, all);
 			Scheduler scheduler = Scheduler.system(self.id());
 			Path directory = (registryConfig != null)
 					? RegistryNodeConfig.directoryIn(this.storageDirectory, scheduler.randomUuid())
@@ -835,26 +836,15 @@ public final class AtomixReplica extends AbstractNode {
 				}
 				return (members().isEmpty()) ? List.of(alone()) : members();
 			}
-			checkRegistry(this.single);
+			checkRegistry(this.single, List.of());
 			List<Member> own = List.of(OwnAddress.of(this.nodeId, this.options, this.subnet, this.announcedPort,
 					Scheduler.system("builder")));
-			ServerConfig.checkHosts(own);
+			MemberRules.BUILDER.checkHosts("atomix.registry.host", own);
 			return own;
 		}
 
 		private Member alone() {
 			return (this.nodeId != null) ? new Member(this.nodeId, ALONE.host(), ALONE.port()) : ALONE;
-		}
-
-		private Member thisMember(List<Member> all) {
-			if (this.nodeId != null) {
-				return ServerConfig.find(this.nodeId, all);
-			}
-			if (all.size() > 1) {
-				throw new ClusterConfigurationException("It is not clear which of the members " + all
-						+ " this node is: set the node id to one of them");
-			}
-			return all.get(0);
 		}
 
 	}

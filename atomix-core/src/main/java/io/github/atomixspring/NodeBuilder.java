@@ -21,13 +21,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 
-import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.UntestedRatisException;
-import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionConfig;
+import io.github.atomixspring.internal.settings.MemberRules;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,18 +161,9 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 		return self();
 	}
 
-	/**
-	 * Checks that the settings go with a registry.
-	 * @param listed whether a setting of the subclass is about fixed members
-	 */
-	void checkRegistry(boolean listed) {
-		if (listed || !this.members.isEmpty()) {
-			throw new ClusterConfigurationException(
-					"An instance with a registry (atomix.cluster.registry) discovers the members through it: "
-							+ "remove either the settings for fixed members (atomix.cluster.members, "
-							+ "atomix.cluster.single, atomix.client.preferred-members) or the registry");
-		}
-		RegistryNodeConfig.checkPartitions(this.partitions);
+	void checkRegistry(boolean single, List<String> preferredMembers) {
+		MemberRules.BUILDER.checkRegistry("the registry (atomix.cluster.registry)", this.members, single,
+				this.partitions, preferredMembers);
 	}
 
 	int partitions() {

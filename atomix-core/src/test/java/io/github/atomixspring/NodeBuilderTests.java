@@ -85,7 +85,7 @@ class NodeBuilderTests {
 		AtomixReplica.Builder builder = AtomixReplica.builder().members(THREE);
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(builder::build)
 			.withMessageContaining("n2")
-			.withMessageContaining("node id");
+			.withMessageContaining("atomix.node.id");
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> builder.nodeId("n4").build())
 			.withMessageContaining("'n4'")
 			.withMessageContaining("n1");
@@ -131,8 +131,7 @@ class NodeBuilderTests {
 	@Test
 	void clientNeedsAMember() {
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> AtomixClient.builder().build())
-			.withMessageContaining("members")
-			.withMessageContaining("'atomix'");
+			.withMessageContaining("atomix.cluster.members");
 	}
 
 	@Test

@@ -24,11 +24,9 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
@@ -38,6 +36,7 @@ import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.ratis.StartFailures;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.internal.settings.SettingRules;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
@@ -96,8 +95,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 
 	private static final Logger logger = LoggerFactory.getLogger(ServerConfig.class);
 
-	private static final SettingRules RULES = new SettingRules((property, value, reason,
-			action) -> invalid("'" + property + "' is '" + value + "': " + reason + ". " + action));
+	private static final SettingRules RULES = SettingRules.BUILDER;
 
 	private static final int MAX_NAME = 128;
 
@@ -126,11 +124,12 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		Objects.requireNonNull(sessionTimeout, "'sessionTimeout' must not be null");
 		members = List.copyOf(members);
 		raftProperties = withoutUnsoundSwitches(raftProperties);
-		check(!cluster.isBlank() && cluster.length() <= MAX_NAME && cluster.chars().noneMatch(Character::isISOControl),
-				"the name of the cluster must have 1 to 128 printable characters");
-		checkMembers(self, members);
-		check(!single || members.size() == 1,
-				"a single-node cluster (atomix.cluster.single) cannot have the members " + ids(members));
+		RULES.checkClusterName(cluster);
+		check(cluster.length() <= MAX_NAME, "the name of the cluster must have 1 to 128 printable characters");
+		MemberRules.BUILDER.checkVoters(members);
+		MemberRules.BUILDER.checkEntries(members);
+		MemberRules.BUILDER.checkSingle(single, members);
+		check(members.contains(self), "member " + self + " differs from its entry in " + members);
 		RULES.checkTimeouts(sessionTimeout, electionTimeout);
 		check(electionTimeout == null || electionTimeout.compareTo(MIN_ELECTION_TIMEOUT) >= 0,
 				"the election timeout must be at least 50 ms, not " + electionTimeout);
@@ -164,11 +163,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	 * @throws ClusterConfigurationException if it is not among them
 	 */
 	public static Member find(String id, List<Member> members) {
-		return members.stream()
-			.filter((member) -> member.id().equals(id))
-			.findFirst()
-			.orElseThrow(() -> new ClusterConfigurationException("The node id '" + id + "' is not among the members "
-					+ ids(members) + ": add it to the members or correct the id"));
+		return MemberRules.BUILDER.self(id, members);
 	}
 
 	/**
@@ -229,21 +224,8 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	 * unprotected server to the network without having been asked to
 	 */
 	void checkBindHost() {
-		InetAddress address;
-		try {
-			address = InetAddress.getByName(this.bindHost);
-		}
-		catch (UnknownHostException ex) {
-			throw new ClusterConfigurationException("The host '" + this.bindHost + "' to which member '"
-					+ this.self.id() + "' binds cannot be resolved: correct the host of the member or its bind host",
-					ex);
-		}
-		if (!address.isLoopbackAddress() && !this.insecure && this.tls == null) {
-			throw new ClusterConfigurationException("Member '" + this.self.id() + "' would bind to '" + this.bindHost
-					+ "', which other hosts can reach, without TLS: anyone who can reach the port "
-					+ "could change the data. Configure TLS, bind to a loopback address, or set insecure=true if "
-					+ "the network is protected in another way");
-		}
+		RULES.checkExposure("node '" + this.self.id() + "'", "atomix.node.bind-host", this.bindHost,
+				this.insecure || this.tls != null, "");
 	}
 
 	/**
@@ -277,43 +259,6 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		}
 	}
 
-	private static void checkMembers(Member self, List<Member> members) {
-		check(!members.isEmpty(), "there must be at least one member");
-		check(!members.stream().allMatch(Member::listener),
-				"all members " + ids(members) + " are listeners: there must be at least one with a vote");
-		Set<String> ids = new HashSet<>();
-		for (int i = 0; i < members.size(); i++) {
-			Member member = members.get(i);
-			check(ids.add(member.id()), "member " + (i + 1) + " has the id '" + member.id() + "' of another member");
-			for (Member other : members.subList(0, i)) {
-				check(!other.hasAddressOf(member), "members '" + other.id() + "' and '" + member.id()
-						+ "' have the same address " + member.address());
-			}
-		}
-		if (members.size() > 1) {
-			checkHosts(members);
-		}
-		check(find(self.id(), members).address().equals(self.address()), "the address " + self.address()
-				+ " of member '" + self.id() + "' differs from its address in the " + "list of members");
-		check(find(self.id(), members).equals(self), "member '" + self.id()
-				+ "' is a listener in only one of its own configuration and the list of " + "members");
-	}
-
-	/**
-	 * Checks that the hosts of members are legal names, since the fallback transport
-	 * cannot connect to others.
-	 * @throws ClusterConfigurationException if one is not
-	 */
-	public static void checkHosts(List<Member> members) {
-		for (Member member : members) {
-			if (!member.hasLegalHost()) {
-				throw new ClusterConfigurationException("No node can connect to member " + member + ": '"
-						+ member.host() + "' is not a valid host name. Host names contain letters, digits, '-' and "
-						+ "'.', but no '_'");
-			}
-		}
-	}
-
 	/**
 	 * Checks a number of partitions.
 	 * @param partitions the number
@@ -326,18 +271,10 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		}
 	}
 
-	private static List<String> ids(List<Member> members) {
-		return members.stream().map(Member::id).toList();
-	}
-
 	private static void check(boolean valid, String message) {
 		if (!valid) {
-			throw invalid(message);
+			throw new ClusterConfigurationException("The configuration of the member is invalid: " + message);
 		}
-	}
-
-	private static ClusterConfigurationException invalid(String message) {
-		return new ClusterConfigurationException("The configuration of the member is invalid: " + message);
 	}
 
 }

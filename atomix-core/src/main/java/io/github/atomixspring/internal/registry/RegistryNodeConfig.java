@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
-import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
@@ -43,19 +42,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record RegistryNodeConfig(ClusterRegistry registry, RegistryOptions options, @Nullable Duration leaveTimeout,
 		@Nullable Path backupDirectory, @Nullable ClusterArchive archive, PersistenceOptions persistence) {
-
-	/**
-	 * Checks that a number of partitions goes with a registry. With several, each
-	 * survivor could have the best log of another one.
-	 * @param partitions the number
-	 * @throws ClusterConfigurationException if it does not
-	 */
-	public static void checkPartitions(int partitions) {
-		if (partitions != 1) {
-			throw new ClusterConfigurationException("A cluster with a registry (atomix.cluster.registry) has one"
-					+ " partition, not " + partitions + " (atomix.partitions): leave that out, or use fixed members");
-		}
-	}
 
 	/**
 	 * Returns a directory for a node that does not exist yet.

@@ -16,18 +16,78 @@
 
 package io.github.atomixspring.internal.settings;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Map;
 
+import io.github.atomixspring.cluster.ClusterConfigurationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for the timeouts and limits of a node. The builder and the Spring module both
- * apply them, and each throws its own type of exception.
+ * The rules for the name, the address, the timeouts and the limits of a node. The builder
+ * and the Spring module both apply them, and each throws its own type of exception.
  *
  * @param violation creates the exception for a setting that breaks a rule
  */
 public record SettingRules(Violation violation) {
+
+	/**
+	 * The rules as the builders apply them.
+	 */
+	public static final SettingRules BUILDER = new SettingRules(
+			(property, value, reason, action) -> new ClusterConfigurationException("'" + property + "' is "
+					+ ((value != null) ? "'" + value + "'" : "not set") + ": " + reason + ". " + action));
+
+	public void checkText(String property, String value) {
+		if (value.isBlank()) {
+			throw this.violation.of(property, value, "it must not be blank", "Set " + property + " or leave it out");
+		}
+	}
+
+	public void checkClusterName(String name) {
+		checkText("atomix.cluster.name", name);
+		if (name.chars().anyMatch(Character::isISOControl)) {
+			throw this.violation.of("atomix.cluster.name", name,
+					"it has characters that are not printable. Spring Boot reads .properties files as ISO-8859-1, "
+							+ "which garbles other characters",
+					"Use ASCII characters, write the others as \\uXXXX, or set the name in application.yml");
+		}
+	}
+
+	/**
+	 * Checks that a node can listen on a host, and is not open to the network by
+	 * accident.
+	 * @param node how messages refer to the node
+	 * @param property the property that names the host
+	 * @param host the host, or null for the address of the machine
+	 * @param mayBeReached whether the node has TLS, or is allowed to run without it
+	 * @param hint a further remedy, which is appended to the others
+	 */
+	public void checkExposure(String node, String property, @Nullable String host, boolean mayBeReached, String hint) {
+		boolean loopback = host != null && resolve(node, property, host).isLoopbackAddress();
+		if (!loopback && !mayBeReached) {
+			throw this.violation.of("atomix.security.insecure", false, node + " would listen on "
+					+ ((host != null) ? "'" + host + "'" : "the address of its machine")
+					+ ", which other hosts can reach, without encryption and authentication: anyone who can reach "
+					+ "the port could change the data",
+					"Protect it with atomix.ssl.bundle, use a loopback address"
+							+ ((host != null) ? "" : " (" + property + "=127.0.0.1)")
+							+ ", or set atomix.security.insecure=true if the network is protected in another way"
+							+ hint);
+		}
+	}
+
+	private InetAddress resolve(String node, String property, String host) {
+		try {
+			return InetAddress.getByName(host);
+		}
+		catch (UnknownHostException ex) {
+			throw this.violation.of(property, host,
+					"this machine cannot resolve the host name on which " + node + " is to listen",
+					"Correct the host of the node, or set atomix.node.bind-host to an address of this machine");
+		}
+	}
 
 	/**
 	 * Checks that a session outlives an election.
@@ -96,7 +156,7 @@ public record SettingRules(Violation violation) {
 	@FunctionalInterface
 	public interface Violation {
 
-		RuntimeException of(String property, Object value, String reason, String action);
+		RuntimeException of(String property, @Nullable Object value, String reason, String action);
 
 	}
 

@@ -63,11 +63,11 @@ class ServerConfigTests {
 		List<Member> ids = List.of(MEMBERS.get(0), new Member("n1", "127.0.0.1", 5002));
 		assertThatExceptionOfType(ClusterConfigurationException.class)
 			.isThrownBy(() -> TestConfig.of("c", "n1", ids, DIRECTORY).build())
-			.withMessageContainingAll("member 2", "id 'n1'");
+			.withMessageContainingAll("1 and 2", "id 'n1'");
 		List<Member> addresses = List.of(MEMBERS.get(0), new Member("n2", "127.0.0.1", 5001));
 		assertThatExceptionOfType(ClusterConfigurationException.class)
 			.isThrownBy(() -> TestConfig.of("c", "n1", addresses, DIRECTORY).build())
-			.withMessageContainingAll("'n1'", "'n2'", "127.0.0.1:5001");
+			.withMessageContainingAll("n1", "n2", "127.0.0.1:5001");
 	}
 
 	@ParameterizedTest

@@ -261,7 +261,7 @@ class RegistryClusterIntegrationTests {
 	void settingsForFixedMembersAreRefused() {
 		assertThatExceptionOfType(ClusterConfigurationException.class)
 			.isThrownBy(AtomixReplica.builder().registry(this.fleet.registry).partitions(2)::build)
-			.withMessageContaining("not 2 (atomix.partitions)");
+			.withMessageContainingAll("atomix.partitions", "'2'");
 		assertThatExceptionOfType(ClusterConfigurationException.class)
 			.isThrownBy(AtomixClient.builder()
 				.registry(this.fleet.registry)

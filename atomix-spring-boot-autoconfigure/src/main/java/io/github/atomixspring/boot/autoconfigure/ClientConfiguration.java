@@ -44,8 +44,9 @@ class ClientConfiguration {
 			ObjectProvider<AtomixClientCustomizer> customizers) {
 		ClusterRegistry registry = RegistrySettings.choose(properties, connectionDetails, registryBean);
 		String name = ClientSettings.uniqueName(environment.getProperty("spring.application.name"));
-		NodeSettings settings = (registry != null) ? NodeSettings.forClientWithRegistry(properties, name)
-				: NodeSettings.forClient(properties, connectionDetails.getMembers(), name);
+		NodeSettings.checkStillSo(properties, AtomixProperties.Mode.CLIENT);
+		NodeSettings settings = NodeSettings.forClient(properties,
+				(registry != null) ? null : connectionDetails.getMembers(), name);
 		AtomixClient.Builder builder = ClientSettings.builder(properties, settings, registry)
 			.callbackExecutor(threads.callbackExecutor())
 			.tls(tls.create(connectionDetails));

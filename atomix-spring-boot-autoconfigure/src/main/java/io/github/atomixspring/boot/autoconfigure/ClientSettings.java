@@ -74,8 +74,8 @@ public final class ClientSettings {
 		NodeTls tls = new NodeTls(properties, bundles);
 		AtomixConnectionDetails details = new PropertiesAtomixConnectionDetails(properties, tls);
 		ClusterRegistry registry = RegistrySettings.choose(properties, details, ownRegistry);
-		NodeSettings settings = (registry != null) ? NodeSettings.forGuestWithRegistry(properties, DEFAULT_NAME)
-				: NodeSettings.forGuest(properties, details.getMembers(), DEFAULT_NAME);
+		NodeSettings settings = NodeSettings.forClient(properties, (registry != null) ? null : details.getMembers(),
+				DEFAULT_NAME);
 		// The id of the node belongs to the node of the application.
 		return builder(properties, settings, registry).nodeId(uniqueName(application) + "-" + purpose)
 			.operationTimeout(timeout)

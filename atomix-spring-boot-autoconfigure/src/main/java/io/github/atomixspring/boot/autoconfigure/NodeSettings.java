@@ -16,14 +16,12 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.internal.settings.SettingRules;
 import org.jspecify.annotations.Nullable;
 
@@ -41,13 +39,13 @@ record NodeSettings(String id, List<Member> members) {
 
 	private static final String NODE_ADDRESS = "atomix.node.address";
 
-	private static final String SINGLE = "atomix.cluster.single";
-
 	private static final String DEFAULT_ID = "n1";
 
 	private static final String DEFAULT_ADDRESS = "127.0.0.1:5679";
 
-	private static final SettingRules RULES = new SettingRules(InvalidConfigurationException::new);
+	static final SettingRules RULES = new SettingRules(InvalidConfigurationException::new);
+
+	static final MemberRules MEMBER_RULES = new MemberRules(InvalidConfigurationException::new);
 
 	private static final Duration MIN_SESSION_TIMEOUT = Duration.ofSeconds(1);
 
@@ -59,48 +57,29 @@ record NodeSettings(String id, List<Member> members) {
 	 */
 	static NodeSettings forReplica(AtomixProperties properties, List<Member> members, boolean tls) {
 		checkStillSo(properties, AtomixProperties.Mode.REPLICA);
-		checkPrintable(properties.getCluster().getName().strip());
+		RULES.checkClusterName(properties.getCluster().getName().strip());
 		check(properties);
 		checkSingle(properties.getCluster(), members);
-		AtomixProperties.Node node = properties.getNode();
-		if (members.isEmpty()) {
-			Member self = single(node);
-			checkExposure(properties, self, tls);
-			return new NodeSettings(self.id(), List.of(self));
-		}
-		Member self = self(node, members);
-		checkExposure(properties, self, tls);
-		return new NodeSettings(self.id(), members);
+		Member self = (members.isEmpty()) ? single(properties.getNode()) : self(properties.getNode(), members);
+		checkExposure(properties, "node '" + self.id() + "'", NODE_ADDRESS, self.host(), tls, "");
+		return new NodeSettings(self.id(), (members.isEmpty()) ? List.of(self) : members);
 	}
 
 	/**
-	 * Checks the configuration of a client.
-	 * @param members the members of the cluster
+	 * Checks the configuration of a client. It may stand beside the node of the
+	 * application, so the mode is not checked.
+	 * @param members the members of the cluster, or null if the client has a registry
 	 * @param defaultName the name of a client without an id
 	 * @throws InvalidConfigurationException if a rule is broken
 	 */
-	static NodeSettings forClient(AtomixProperties properties, List<Member> members, String defaultName) {
-		checkStillSo(properties, AtomixProperties.Mode.CLIENT);
-		return forGuest(properties, members, defaultName);
-	}
-
-	/**
-	 * Checks the configuration of a client beside the node of the application, which may
-	 * be a replica.
-	 * @param members the members of the cluster
-	 * @param defaultName the name of a client without an id
-	 * @throws InvalidConfigurationException if a rule is broken
-	 */
-	static NodeSettings forGuest(AtomixProperties properties, List<Member> members, String defaultName) {
+	static NodeSettings forClient(AtomixProperties properties, @Nullable List<Member> members, String defaultName) {
 		check(properties);
-		if (members.isEmpty()) {
-			throw new InvalidConfigurationException(MemberParser.MEMBERS, null,
-					"a client ('atomix.mode' is 'client') needs to know where the cluster is",
-					"Set atomix.cluster.members to the members of the cluster, atomix.cluster.registry to its "
-							+ "registry, or atomix.mode to replica");
+		if (members != null) {
+			MEMBER_RULES.checkClient(members, properties.getClient().getPreferredMembers());
 		}
-		checkPreferred(properties.getClient().getPreferredMembers(), members);
-		return new NodeSettings(clientId(properties, defaultName), members);
+		String id = properties.getNode().getId();
+		return new NodeSettings((StringUtils.hasText(id)) ? id.trim() : defaultName,
+				(members != null) ? members : List.of());
 	}
 
 	/**
@@ -111,10 +90,11 @@ record NodeSettings(String id, List<Member> members) {
 	 */
 	static @Nullable String replicaIdWithRegistry(AtomixProperties properties, boolean tls) {
 		checkStillSo(properties, AtomixProperties.Mode.REPLICA);
-		checkPrintable(properties.getCluster().getName().strip());
+		RULES.checkClusterName(properties.getCluster().getName().strip());
 		check(properties);
 		checkExposure(properties, "this node", RegistrySettings.HOST, properties.getRegistry().getHost(),
-				tls || allowsAutomaticTls(properties));
+				tls || allowsAutomaticTls(properties),
+				". For automatic TLS, leave out atomix.ssl.enabled, atomix.security.members and atomix.security.clients");
 		String id = properties.getNode().getId();
 		return (id != null) ? single(properties.getNode()).id() : null;
 	}
@@ -127,43 +107,12 @@ record NodeSettings(String id, List<Member> members) {
 	}
 
 	/**
-	 * Checks the configuration of a client that finds its cluster by a registry.
-	 * @param defaultName the name of a client without an id
-	 * @return the settings, without members
-	 * @throws InvalidConfigurationException if a rule is broken
-	 */
-	static NodeSettings forClientWithRegistry(AtomixProperties properties, String defaultName) {
-		checkStillSo(properties, AtomixProperties.Mode.CLIENT);
-		return forGuestWithRegistry(properties, defaultName);
-	}
-
-	/**
-	 * Checks the configuration of such a client beside the node of the application.
-	 * @param defaultName the name of a client without an id
-	 * @return the settings, without members
-	 * @throws InvalidConfigurationException if a rule is broken
-	 */
-	static NodeSettings forGuestWithRegistry(AtomixProperties properties, String defaultName) {
-		check(properties);
-		return new NodeSettings(clientId(properties, defaultName), List.of());
-	}
-
-	private static String clientId(AtomixProperties properties, String defaultName) {
-		String id = properties.getNode().getId();
-		return (StringUtils.hasText(id)) ? id.trim() : defaultName;
-	}
-
-	/**
 	 * Checks that a cluster of one is no accident, as far as the properties tell.
 	 */
 	private static void checkSingle(AtomixProperties.Cluster cluster, List<Member> members) {
-		if (cluster.isSingle() && members.size() > 1) {
-			throw new InvalidConfigurationException(SINGLE, true,
-					"there are " + members.size() + " members in '" + MemberParser.MEMBERS + "'",
-					"Remove either atomix.cluster.single or the members");
-		}
+		MEMBER_RULES.checkSingle(cluster.isSingle(), members);
 		if (members.isEmpty() && cluster.hasEmptyMembers() && !cluster.isSingle()) {
-			throw new InvalidConfigurationException(MemberParser.MEMBERS, String.join(",", cluster.getMembers()),
+			throw new InvalidConfigurationException(MemberRules.MEMBERS, String.join(",", cluster.getMembers()),
 					"it is set, but lists no member. Without the others, this instance would form a separate "
 							+ "cluster, elect its own leaders, and grant locks that the others already hold",
 					"Set atomix.cluster.members to the same list on all members, and check for an empty "
@@ -172,17 +121,8 @@ record NodeSettings(String id, List<Member> members) {
 		}
 	}
 
-	private static void checkPrintable(String clusterName) {
-		if (clusterName.chars().anyMatch(Character::isISOControl)) {
-			throw new InvalidConfigurationException("atomix.cluster.name", clusterName,
-					"it has characters that are not printable. Spring Boot reads .properties files as ISO-8859-1, "
-							+ "which garbles other characters",
-					"Use ASCII characters, write the others as \\uXXXX, or set the name in application.yml");
-		}
-	}
-
 	private static void check(AtomixProperties properties) {
-		requireText("atomix.cluster.name", properties.getCluster().getName());
+		RULES.checkText("atomix.cluster.name", properties.getCluster().getName());
 		AtomixProperties.Session session = properties.getSession();
 		RULES.checkPositive("atomix.session.timeout", session.getTimeout());
 		RULES.checkPositive("atomix.session.operation-timeout", session.getOperationTimeout());
@@ -203,7 +143,7 @@ record NodeSettings(String id, List<Member> members) {
 	 * Checks what conditions have decided. In an application that was processed ahead of
 	 * time they did with the properties of then.
 	 */
-	private static void checkStillSo(AtomixProperties properties, AtomixProperties.Mode mode) {
+	static void checkStillSo(AtomixProperties properties, AtomixProperties.Mode mode) {
 		if (properties.getMode() != mode) {
 			throw changed("atomix.mode", properties.getMode().name().toLowerCase(Locale.ROOT),
 					mode.name().toLowerCase(Locale.ROOT));
@@ -219,58 +159,22 @@ record NodeSettings(String id, List<Member> members) {
 						+ "=" + value + ", or start the application without " + "spring.aot.enabled");
 	}
 
-	private static void checkExposure(AtomixProperties properties, Member self, boolean tls) {
-		checkExposure(properties, "node '" + self.id() + "'", NODE_ADDRESS, self.host(), tls);
-	}
-
 	private static void checkExposure(AtomixProperties properties, String node, String hostProperty,
-			@Nullable String ownHost, boolean tls) {
+			@Nullable String ownHost, boolean tls, String hint) {
 		String bindHost = properties.getNode().getBindHost();
 		String property = (bindHost != null) ? "atomix.node.bind-host" : hostProperty;
 		String host = (bindHost != null) ? bindHost : ownHost;
-		boolean loopback = host != null && isLoopback(node, property, host.trim());
-		if (!loopback && !tls && !properties.getSecurity().isInsecure()) {
-			throw new InvalidConfigurationException("atomix.security.insecure", false, node + " would listen on "
-					+ ((host != null) ? "'" + host.trim() + "'" : "the address of its machine")
-					+ ", which other hosts can reach, without encryption and authentication: anyone who can reach "
-					+ "the port could change the data",
-					"Protect it with atomix.ssl.bundle, use a loopback address"
-							+ ((host != null) ? "" : " (" + property + "=127.0.0.1)")
-							+ ", or set atomix.security.insecure=true if the network is protected in another way"
-							+ ((hostProperty.equals(RegistrySettings.HOST))
-									? ". For automatic TLS, leave out atomix.ssl.enabled, "
-											+ "atomix.security.members and atomix.security.clients"
-									: ""));
+		if (host != null) {
+			host = host.trim();
+			RULES.checkText(property, host);
 		}
-	}
-
-	private static boolean isLoopback(String node, String property, String host) {
-		requireText(property, host);
-		try {
-			return InetAddress.getByName(host).isLoopbackAddress();
-		}
-		catch (UnknownHostException ex) {
-			throw new InvalidConfigurationException(property, host,
-					"this machine cannot resolve the host name on which " + node + " is to listen",
-					"Correct the host of the node, or set atomix.node.bind-host to an address of this machine");
-		}
-	}
-
-	private static void checkPreferred(List<String> preferred, List<Member> members) {
-		List<String> known = members.stream().map(Member::id).toList();
-		for (String id : preferred) {
-			if (!known.contains(id)) {
-				throw new InvalidConfigurationException("atomix.client.preferred-members", String.join(",", preferred),
-						"'" + id + "' is not among the members " + known + " of 'atomix.cluster.members'",
-						"Use ids of these members, or leave out atomix.client.preferred-members");
-			}
-		}
+		RULES.checkExposure(node, property, host, tls || properties.getSecurity().isInsecure(), hint);
 	}
 
 	static Member single(AtomixProperties.Node node) {
 		String address = (StringUtils.hasText(node.getAddress())) ? node.getAddress().trim() : DEFAULT_ADDRESS;
 		String id = (node.getId() != null) ? node.getId().trim() : DEFAULT_ID;
-		requireText(NODE_ID, id);
+		RULES.checkText(NODE_ID, id);
 		Member parsed;
 		try {
 			parsed = Member.parse(address);
@@ -288,21 +192,15 @@ record NodeSettings(String id, List<Member> members) {
 	}
 
 	private static Member self(AtomixProperties.Node node, List<Member> members) {
-		String names = members.stream().map(Member::id).collect(Collectors.joining(", ", "[", "]"));
+		String address = node.getAddress();
 		if (node.getId() == null) {
-			return selfWithoutId(node.getAddress(), members, names);
+			return (StringUtils.hasText(address)) ? memberAt(address, members) : MEMBER_RULES.self(null, members);
 		}
 		String id = node.getId().trim();
-		requireText(NODE_ID, id);
-		Member self = members.stream().filter((member) -> member.id().equals(id)).findFirst().orElse(null);
-		if (self == null) {
-			throw new InvalidConfigurationException(NODE_ID, id,
-					"it is not among the members " + names + " of 'atomix.cluster.members'",
-					"Add the node to atomix.cluster.members, or as a listener to atomix.cluster.listeners, on all nodes, "
-							+ "or correct atomix.node.id");
-		}
-		if (StringUtils.hasText(node.getAddress()) && !node.getAddress().trim().equalsIgnoreCase(self.address())) {
-			throw new InvalidConfigurationException(NODE_ADDRESS, node.getAddress(),
+		RULES.checkText(NODE_ID, id);
+		Member self = MEMBER_RULES.self(id, members);
+		if (StringUtils.hasText(address) && !address.trim().equalsIgnoreCase(self.address())) {
+			throw new InvalidConfigurationException(NODE_ADDRESS, address,
 					"'atomix.cluster.members' has the address '" + self.address() + "' for node '" + id + "'",
 					"Use the same address in both, or remove atomix.node.address. To listen on a different "
 							+ "address, set atomix.node.bind-host");
@@ -310,28 +208,13 @@ record NodeSettings(String id, List<Member> members) {
 		return self;
 	}
 
-	private static Member selfWithoutId(@Nullable String address, List<Member> members, String names) {
-		if (StringUtils.hasText(address)) {
-			return members.stream()
-				.filter((member) -> member.address().equalsIgnoreCase(address.trim()))
-				.findFirst()
-				.orElseThrow(() -> new InvalidConfigurationException(NODE_ADDRESS, address,
-						"none of the members " + names + " of 'atomix.cluster.members' has this address",
-						"Correct atomix.node.address, or set atomix.node.id to the id of this member"));
-		}
-		if (members.size() == 1) {
-			return members.get(0);
-		}
-		throw new InvalidConfigurationException(NODE_ID, null,
-				"it is not clear which of the members " + names + " of 'atomix.cluster.members' this node is",
-				"Set atomix.node.id to one of them, and to a different one on each node");
-	}
-
-	static void requireText(String property, String value) {
-		if (!StringUtils.hasText(value)) {
-			throw new InvalidConfigurationException(property, value, "it must not be blank",
-					"Set " + property + " or leave it out");
-		}
+	private static Member memberAt(String address, List<Member> members) {
+		return members.stream()
+			.filter((member) -> member.address().equalsIgnoreCase(address.trim()))
+			.findFirst()
+			.orElseThrow(() -> new InvalidConfigurationException(NODE_ADDRESS, address,
+					"none of " + MemberRules.describe(members) + " has this address",
+					"Correct atomix.node.address, or set atomix.node.id to the id of this member"));
 	}
 
 }

@@ -17,7 +17,6 @@
 package io.github.atomixspring.boot.autoconfigure;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
@@ -89,38 +88,18 @@ final class RegistrySettings {
 			String source) {
 		AtomixProperties.Cluster cluster = properties.getCluster();
 		if (!cluster.getListeners().isEmpty()) {
-			throw contradiction("atomix.cluster.listeners", String.join(",", cluster.getListeners()), source,
+			throw NodeSettings.MEMBER_RULES.contradiction("atomix.cluster.listeners",
+					String.join(",", cluster.getListeners()), source,
 					"replicas without a vote are spares, and are not listed");
 		}
-		if (!details.getMembers().isEmpty()) {
-			throw contradiction(MemberParser.MEMBERS,
-					StringUtils.collectionToCommaDelimitedString(details.getMembers()), source,
-					"members come and go, and are not listed");
-		}
-		if (cluster.isSingle()) {
-			throw contradiction("atomix.cluster.single", true, source, "each instance joins the others");
-		}
-		int partitions = Objects.requireNonNullElse(details.getPartitions(), properties.getPartitions());
-		if (partitions != 1) {
-			throw contradiction("atomix.partitions", partitions, source, "a cluster has one partition");
-		}
-		List<String> preferred = properties.getClient().getPreferredMembers();
-		if (!preferred.isEmpty()) {
-			throw contradiction("atomix.client.preferred-members", String.join(",", preferred), source,
-					"no member is known in advance");
-		}
+		NodeSettings.MEMBER_RULES.checkRegistry(source, details.getMembers(), cluster.isSingle(),
+				Objects.requireNonNullElse(details.getPartitions(), properties.getPartitions()),
+				properties.getClient().getPreferredMembers());
 		String address = properties.getNode().getAddress();
 		if (StringUtils.hasText(address)) {
-			throw contradiction("atomix.node.address", address, source,
+			throw NodeSettings.MEMBER_RULES.contradiction("atomix.node.address", address, source,
 					"the address comes from atomix.registry.host and atomix.registry.port");
 		}
-	}
-
-	private static InvalidConfigurationException contradiction(String property, Object value, String source,
-			String reason) {
-		return new InvalidConfigurationException(property, value,
-				"it contradicts " + source + ". With a registry, " + reason,
-				"Leave out " + property + ", or " + source);
 	}
 
 	private static ClusterRegistry kubernetes(RegistryProperties.Kubernetes properties) {
@@ -147,7 +126,7 @@ final class RegistrySettings {
 		}
 		RegistryOptions options = RegistryOptions.defaults().withOnOutage(properties.getOnOutage());
 		if (properties.getHost() != null) {
-			NodeSettings.requireText(HOST, properties.getHost());
+			NodeSettings.RULES.checkText(HOST, properties.getHost());
 			options = checked(HOST, properties.getHost().strip(), options::withHost);
 		}
 		options = checked("atomix.registry.port", properties.getPort(), options::withPort);

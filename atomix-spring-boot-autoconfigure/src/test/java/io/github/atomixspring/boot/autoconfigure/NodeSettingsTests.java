@@ -311,9 +311,8 @@ class NodeSettingsTests {
 	@Test
 	void failsWhenModeIsNotTheOneOfTheProcessingAheadOfTime() {
 		this.properties.getCluster().setMembers(THREE);
-		List<Member> members = MemberParser.parse(this.properties.getCluster());
 		assertThatExceptionOfType(InvalidConfigurationException.class)
-			.isThrownBy(() -> NodeSettings.forClient(this.properties, members, "shop"))
+			.isThrownBy(() -> NodeSettings.checkStillSo(this.properties, Mode.CLIENT))
 			.withMessageContainingAll("'atomix.mode' is 'replica'", "'client'");
 		this.properties.setMode(Mode.CLIENT);
 		assertInvalid("atomix.mode", "AOT-processed with 'replica'");
