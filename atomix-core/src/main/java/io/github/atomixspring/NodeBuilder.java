@@ -24,6 +24,7 @@ import java.util.concurrent.Executor;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.UntestedRatisException;
+import io.github.atomixspring.internal.ratis.RatisVersionCheck;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.internal.settings.MemberRules;

@@ -47,6 +47,7 @@ import io.github.atomixspring.election.LeadershipEvent;
 import io.github.atomixspring.group.GroupEvent;
 import io.github.atomixspring.group.PartitionEvent;
 import io.github.atomixspring.internal.ratis.RaftNode;
+import io.github.atomixspring.internal.ratis.RatisVersionCheck;
 import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.ratis.patch.RatisInternals;
 import io.github.atomixspring.primitive.AtomixException;
@@ -54,6 +55,7 @@ import io.github.atomixspring.primitive.DistributedPrimitive;
 import org.junit.jupiter.api.Test;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -117,6 +119,7 @@ class ArchitectureTests {
 			.definedBy(BASE)
 			.ensureAllClassesAreContainedInArchitecture()
 			.ignoreDependency(resideInAPackage(BASE), equivalentTo(Transports.class))
+			.ignoreDependency(NodeBuilder.class, RatisVersionCheck.class)
 			.whereLayer("root")
 			.mayNotBeAccessedByAnyLayer()
 			.whereLayer("primitives")
@@ -169,7 +172,8 @@ class ArchitectureTests {
 			.and()
 			.resideOutsideOfPackages(INTERNAL + ".member", INTERNAL + ".registry", INTERNAL + ".archive")
 			.should()
-			.dependOnClassesThat(resideInAnyPackage(parts).and(not(equivalentTo(Transports.class))))
+			.dependOnClassesThat(
+					resideInAnyPackage(parts).and(not(belongToAnyOf(Transports.class, RatisVersionCheck.class))))
 			.check(CLASSES);
 	}
 

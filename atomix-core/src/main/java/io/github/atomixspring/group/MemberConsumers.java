@@ -25,8 +25,8 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.proxy.Futures;
 import io.github.atomixspring.internal.proxy.Mailbox;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 

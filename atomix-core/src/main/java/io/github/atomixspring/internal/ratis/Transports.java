@@ -49,12 +49,12 @@ public final class Transports {
 	/**
 	 * The artifact of Ratis that has the fallback transport.
 	 */
-	public static final String FALLBACK_JAR = "ratis-grpc";
+	static final String FALLBACK_JAR = "ratis-grpc";
 
 	/**
 	 * A class in {@link #FALLBACK_JAR}, below {@code org/apache/ratis}.
 	 */
-	public static final String FALLBACK_CLASS = "grpc/GrpcFactory";
+	static final String FALLBACK_CLASS = "grpc/GrpcFactory";
 
 	private Transports() {
 	}

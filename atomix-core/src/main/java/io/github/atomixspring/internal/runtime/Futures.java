@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.proxy;
+package io.github.atomixspring.internal.runtime;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -47,7 +47,7 @@ public final class Futures {
 		return added;
 	}
 
-	static <T extends @Nullable Object> void relay(CompletableFuture<T> from, CompletableFuture<T> to) {
+	public static <T extends @Nullable Object> void relay(CompletableFuture<T> from, CompletableFuture<T> to) {
 		from.whenComplete((value, failure) -> {
 			if (failure != null) {
 				to.completeExceptionally(failure);

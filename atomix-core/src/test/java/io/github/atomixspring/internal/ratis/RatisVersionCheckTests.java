@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring;
+package io.github.atomixspring.internal.ratis;
 
 import java.io.File;
 import java.io.IOException;
@@ -28,8 +28,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.RatisVersionCheck.Jar;
 import io.github.atomixspring.cluster.UntestedRatisException;
+import io.github.atomixspring.internal.ratis.RatisVersionCheck.Jar;
 import io.github.atomixspring.testing.ClassPaths;
 import io.github.atomixspring.testing.LogWatch;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  */
 class RatisVersionCheckTests {
 
-	private static final String JARS = "io.github.atomixspring.RatisVersionCheck#JARS";
+	private static final String JARS = "io.github.atomixspring.internal.ratis.RatisVersionCheck#JARS";
 
 	private static final Jar SERVER = RatisVersionCheck.JARS.get(5);
 

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring;
+package io.github.atomixspring.internal.ratis;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Properties;
 
 import io.github.atomixspring.cluster.UntestedRatisException;
-import io.github.atomixspring.internal.ratis.Transports;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,9 +34,12 @@ import org.slf4j.LoggerFactory;
  * Refuses a version of Ratis that this release was not tested with. The workarounds that
  * keep locks safe rely on its internals, so another version may link and still be wrong.
  */
-final class RatisVersionCheck {
+public final class RatisVersionCheck {
 
-	static final String PROPERTY = "atomix.raft.allow-untested-ratis";
+	/**
+	 * The property that allows another version.
+	 */
+	public static final String PROPERTY = "atomix.raft.allow-untested-ratis";
 
 	private static final String VERSION = "3.3.0";
 
@@ -62,7 +64,7 @@ final class RatisVersionCheck {
 	 * @throws UntestedRatisException if a jar has another version, and that is not
 	 * allowed
 	 */
-	static void check(ClassLoader loader, boolean allowed) {
+	public static void check(ClassLoader loader, boolean allowed) {
 		List<String> untested = new ArrayList<>();
 		for (Jar jar : JARS) {
 			String found = jar.findVersion(loader);
