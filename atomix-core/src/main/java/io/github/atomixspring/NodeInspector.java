@@ -33,7 +33,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.Arguments;
-import io.github.atomixspring.internal.runtime.Waits;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.primitive.PrimitiveSummary;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -82,7 +82,7 @@ final class NodeInspector implements Inspector {
 	}
 
 	private CompletableFuture<List<Result>> askAll(Query query) {
-		return Waits.all(
+		return Futures.collect(
 				IntStream.range(0, this.sessions.partitions()).mapToObj((partition) -> ask(partition, query)).toList());
 	}
 

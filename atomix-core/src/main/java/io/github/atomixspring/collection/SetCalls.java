@@ -43,6 +43,7 @@ import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.KeyLocator;
 import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.OperationChannel;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -149,13 +150,11 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 			return this.operations.expose(retainPart(parts.isEmpty() ? List.of() : parts.get(0)));
 		}
 		Set<ByteBuffer> retained = ConcurrentHashMap.newKeySet();
-		return this.operations.expose(
-				CompletableFuture
-					.allOf(parts.stream()
-						.map((part) -> this.operations.withLocated(locate(part, ReadConsistency.LINEARIZABLE, null),
-								(located) -> collectStored(forms(located), retained)))
-						.toArray(CompletableFuture<?>[]::new))
-					.thenCompose((collected) -> retain(retained, null, false)));
+		return this.operations.expose(Futures
+			.allOf(parts.stream()
+				.map((part) -> this.operations.withLocated(locate(part, ReadConsistency.LINEARIZABLE, null),
+						(located) -> collectStored(forms(located), retained))))
+			.thenCompose((collected) -> retain(retained, null, false)));
 	}
 
 	private CompletableFuture<Void> collectStored(List<KeyForm> forms, Set<ByteBuffer> stored) {

@@ -56,6 +56,7 @@ import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.KeyedListener;
 import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.runtime.Arguments;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.map.MapFunction.Decision;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -540,7 +541,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 * @return completes when all are written
 	 */
 	private CompletableFuture<Void> allOf(List<CompletableFuture<Result.Done>> parts) {
-		CompletableFuture<Void> all = CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new));
+		CompletableFuture<Void> all = Futures.allOf(parts.stream());
 		return (parts.size() <= 1) ? all : all.exceptionallyCompose((failure) -> {
 			Throwable cause = AtomixException.unwrap(failure);
 			boolean none = parts.stream().allMatch((part) -> part.isCompletedExceptionally());

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.proxy.CallbackQueue;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
@@ -131,8 +132,7 @@ final class LeasedSubscriptions<T> {
 	 * @return completes when they have handled all that was delivered
 	 */
 	CompletableFuture<Void> handled() {
-		return CompletableFuture
-			.allOf(this.subscribers.stream().map(Subscriber::handled).toArray(CompletableFuture<?>[]::new));
+		return Futures.allOf(this.subscribers.stream().map(Subscriber::handled));
 	}
 
 	private boolean isLive() {

@@ -34,7 +34,7 @@ import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.internal.proxy.Names;
 import io.github.atomixspring.internal.runtime.Arguments;
-import io.github.atomixspring.internal.runtime.Waits;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -54,11 +54,11 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin {
 	@Override
 	public CompletableFuture<List<TaskQueueSummary>> queues() {
 		Query list = new Query.ListPrimitives(PrimitiveType.TASK_QUEUE.code());
-		CompletableFuture<List<Result>> partitions = Waits.all(IntStream.range(0, this.sessions.partitions())
+		CompletableFuture<List<Result>> partitions = Futures.collect(IntStream.range(0, this.sessions.partitions())
 			.mapToObj((partition) -> this.sessions.of(partition).query(list, ReadConsistency.LINEARIZABLE))
 			.toList());
 		return this.sessions.of(0)
-			.expose(partitions.thenCompose((results) -> Waits.all(results.stream()
+			.expose(partitions.thenCompose((results) -> Futures.collect(results.stream()
 				.flatMap((result) -> ((Result.Primitives) result).ids().stream())
 				.sorted(Comparator.comparing(PrimitiveId::name))
 				.map(this::count)

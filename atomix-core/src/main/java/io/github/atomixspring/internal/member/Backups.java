@@ -37,7 +37,7 @@ import io.github.atomixspring.internal.peer.CapturedState;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.runtime.DaemonThreads;
-import io.github.atomixspring.internal.runtime.Waits;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.internal.storage.BackupFile;
@@ -105,7 +105,7 @@ final class Backups {
 				int partition = i;
 				states.add(this.leaders.confirm(i).thenCompose((other) -> capture(partition, other)));
 			}
-			return Waits.all(states);
+			return Futures.collect(states);
 		}).thenApplyAsync((states) -> write(target, states), this.executor);
 	}
 

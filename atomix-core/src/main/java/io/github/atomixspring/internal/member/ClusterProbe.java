@@ -35,8 +35,8 @@ import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.ratis.Transports;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
@@ -160,7 +160,7 @@ public final class ClusterProbe {
 				.exceptionally((ex) -> new MemberReport(member, null,
 						String.valueOf(AtomixException.unwrap(ex).getMessage()))))
 			.toList();
-		List<MemberReport> reports = Waits.all(answers).join();
+		List<MemberReport> reports = Futures.collect(answers).join();
 		reports.stream()
 			.flatMap((report) -> Stream.ofNullable(report.status()))
 			.max(Comparator.comparingLong(NodeStatus::commitIndex))

@@ -39,7 +39,7 @@ import io.github.atomixspring.internal.peer.JoinRole;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.runtime.Waits;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -351,7 +351,7 @@ final class ConfigurationChanger {
 	 * @return why they would have no majority, or null
 	 */
 	private CompletableFuture<@Nullable String> checkMajority(ChangeRequest request, List<PeerInfo> remaining) {
-		return Waits.all(remaining.stream().map(this::isRunning).toList()).thenApply((running) -> {
+		return Futures.collect(remaining.stream().map(this::isRunning).toList()).thenApply((running) -> {
 			List<PeerInfo> up = IntStream.range(0, remaining.size())
 				.filter(running::get)
 				.mapToObj(remaining::get)

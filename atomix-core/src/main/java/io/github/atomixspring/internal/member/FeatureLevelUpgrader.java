@@ -37,9 +37,9 @@ import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.ratis.Engine;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.LogThrottle;
-import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -154,9 +154,8 @@ final class FeatureLevelUpgrader {
 				this.readyAtLastCheck = true;
 				return CompletableFuture.<Void>completedFuture(null);
 			}
-			return CompletableFuture.allOf(own.stream()
-				.map((partition) -> require(partition, this.engines.get(partition).level() + 1))
-				.toArray(CompletableFuture<?>[]::new));
+			return Futures
+				.allOf(own.stream().map((partition) -> require(partition, this.engines.get(partition).level() + 1)));
 		}).exceptionally((failure) -> {
 			if (this.warnings.isDue(reason(failure))) {
 				logger.info("Cluster '{}' stays at the feature level {}: {}", this.config.cluster(), next - 1,
@@ -389,7 +388,7 @@ final class FeatureLevelUpgrader {
 	}
 
 	private static CompletableFuture<?> all(List<PeerInfo> peers, Function<PeerInfo, CompletableFuture<Void>> request) {
-		return Waits.all(peers.stream().map(request).toList());
+		return Futures.collect(peers.stream().map(request).toList());
 	}
 
 	private <T> CompletableFuture<T> failed(String reason) {

@@ -35,9 +35,9 @@ import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.runtime.BackOff;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.runtime.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -144,7 +144,7 @@ final class LeaderBalancer {
 					.<@Nullable NodeDescription>handle((answer, failure) -> (failure != null) ? null : answer));
 			}
 		}
-		return Waits.all(answers).thenCompose((descriptions) -> {
+		return Futures.collect(answers).thenCompose((descriptions) -> {
 			Map<String, NodeDescription> live = new HashMap<>();
 			for (NodeDescription answer : descriptions) {
 				if (answer != null && answer.isIn(NodeMetadata.Phase.FORMED)

@@ -25,6 +25,7 @@ import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.runtime.Futures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,7 +64,7 @@ final class LeadershipTransfers {
 				transfers.add(transfer(target, partition, timeout));
 			}
 		}
-		return (!transfers.isEmpty()) ? CompletableFuture.allOf(transfers.toArray(new CompletableFuture<?>[0]))
+		return (!transfers.isEmpty()) ? Futures.allOf(transfers.stream())
 				: CompletableFuture
 					.failedFuture(new NotLeadingException(this.config.self().id(), this.view.status().leader()));
 	}

@@ -39,8 +39,8 @@ import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.registry.RegistryNodeStatus;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Problems;
-import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
@@ -206,7 +206,7 @@ final class MemberView {
 					.exceptionally((ex) -> new MemberReport(member, null, describe(ex))));
 			}
 		}
-		return Waits.all(reports).thenApply(ClusterReport::new);
+		return Futures.collect(reports).thenApply(ClusterReport::new);
 	}
 
 	private static String describe(Throwable failure) {

@@ -44,7 +44,7 @@ import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
-import io.github.atomixspring.internal.runtime.Waits;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.HeapProbe;
 import io.github.atomixspring.internal.storage.OldGenerationProbe;
@@ -213,7 +213,7 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	private static CompletableFuture<Long> firstOfAll(List<CompletableFuture<Long>> futures) {
-		return Waits.all(futures).thenApply((indexes) -> indexes.get(0));
+		return Futures.collect(futures).thenApply((indexes) -> indexes.get(0));
 	}
 
 	/**

@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.member;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -42,6 +41,7 @@ import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.ratis.VoteGuard;
 import io.github.atomixspring.internal.ratis.log.StateHandoff;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Poller;
 import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.internal.storage.Headroom;
@@ -293,10 +293,9 @@ final class RunningMember implements Supervised<RaftNode> {
 
 	private void transferLeadership(Consensus server, long millis) {
 		try {
-			CompletableFuture
+			Futures
 				.allOf(IntStream.range(0, this.engines.size())
-					.mapToObj((partition) -> server.transferLeadership(partition, null, millis))
-					.toArray(CompletableFuture<?>[]::new))
+					.mapToObj((partition) -> server.transferLeadership(partition, null, millis)))
 				.get(millis, TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException | TimeoutException | RuntimeException ex) {

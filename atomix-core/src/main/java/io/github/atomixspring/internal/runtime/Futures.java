@@ -16,17 +16,33 @@
 
 package io.github.atomixspring.internal.runtime;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the outcomes of operations.
+ * Combines futures without blocking. To wait for one, see {@link Waits}.
  */
 public final class Futures {
 
 	private Futures() {
+	}
+
+	/**
+	 * Returns a future that completes once all have ended, and fails if one of them does.
+	 */
+	public static CompletableFuture<Void> allOf(Stream<? extends CompletableFuture<?>> futures) {
+		return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
+	}
+
+	/**
+	 * Like {@link #allOf}, but with the results, in the order of the futures.
+	 */
+	public static <T extends @Nullable Object> CompletableFuture<List<T>> collect(List<CompletableFuture<T>> futures) {
+		return allOf(futures.stream()).thenApply((done) -> futures.stream().map(CompletableFuture::join).toList());
 	}
 
 	/**
@@ -38,24 +54,30 @@ public final class Futures {
 		request.whenComplete((result, ex) -> {
 			if (ex != null) {
 				registration.close();
-				added.completeExceptionally(ex);
 			}
-			else {
-				added.complete(registration);
-			}
+			complete(added, registration, ex);
 		});
 		return added;
 	}
 
+	/**
+	 * Passes the outcome of one future on to another.
+	 */
 	public static <T extends @Nullable Object> void relay(CompletableFuture<T> from, CompletableFuture<T> to) {
-		from.whenComplete((value, failure) -> {
-			if (failure != null) {
-				to.completeExceptionally(failure);
-			}
-			else {
-				to.complete(value);
-			}
-		});
+		from.whenComplete((value, failure) -> complete(to, value, failure));
+	}
+
+	/**
+	 * Completes a future with the failure if there is one, and otherwise with the value.
+	 */
+	public static <T extends @Nullable Object> void complete(CompletableFuture<T> future, T value,
+			@Nullable Throwable failure) {
+		if (failure != null) {
+			future.completeExceptionally(failure);
+		}
+		else {
+			future.complete(value);
+		}
 	}
 
 }

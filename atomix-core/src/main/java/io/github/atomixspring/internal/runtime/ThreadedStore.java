@@ -84,14 +84,7 @@ final class ThreadedStore<S> implements AsyncStore<S> {
 		// thread.
 		release(loop);
 		try (DeferredTasks next = DeferredTasks.open()) {
-			outcome.whenComplete((value, failure) -> {
-				if (failure != null) {
-					result.completeExceptionally(failure);
-				}
-				else {
-					result.complete(value);
-				}
-			});
+			Futures.relay(outcome, result);
 		}
 	}
 

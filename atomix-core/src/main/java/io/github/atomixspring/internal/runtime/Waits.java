@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.runtime;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -87,15 +86,6 @@ public final class Waits {
 		}
 		return (cause instanceof RuntimeException runtime) ? runtime
 				: new AtomixException("The operation failed", cause);
-	}
-
-	/**
-	 * Collects the results of several futures, without blocking.
-	 * @return the results in their order once all have ended; fails if one of them does
-	 */
-	public static <T extends @Nullable Object> CompletableFuture<List<T>> all(List<CompletableFuture<T>> futures) {
-		return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
-			.thenApply((done) -> futures.stream().map(CompletableFuture::join).toList());
 	}
 
 	/**

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.Sessions;
@@ -129,7 +130,7 @@ public final class NodeSessions implements Sessions, AutoCloseable {
 
 	private static void join(List<CompletableFuture<Void>> futures) {
 		try {
-			CompletableFuture.allOf(futures.toArray(new CompletableFuture<?>[0])).join();
+			Futures.allOf(futures.stream()).join();
 		}
 		catch (CompletionException ex) {
 			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;

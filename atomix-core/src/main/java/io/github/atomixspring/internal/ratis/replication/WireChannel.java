@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.net.Connection;
 import io.github.atomixspring.internal.net.FrameHandler;
 import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
+import io.github.atomixspring.internal.runtime.Futures;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -150,12 +151,7 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 
 	private static void complete(CompletableFuture<Long> term, Long reply, @Nullable Throwable failure) {
 		try (DeferredTasks deliveries = DeferredTasks.open()) {
-			if (failure != null) {
-				term.completeExceptionally(failure);
-			}
-			else {
-				term.complete(reply);
-			}
+			Futures.complete(term, reply, failure);
 		}
 	}
 
