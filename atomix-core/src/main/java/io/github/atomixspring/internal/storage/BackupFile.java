@@ -50,7 +50,7 @@ public final class BackupFile {
 	 * @param partitions the states, by partition
 	 */
 	public static void write(Path target, List<CapturedState> partitions) throws IOException {
-		SnapshotFile.replace(target, (stream) -> {
+		DurableFiles.replace(target, (stream) -> {
 			if (partitions.size() > 1) {
 				DataOutputStream header = new DataOutputStream(stream);
 				header.writeInt(MAGIC);

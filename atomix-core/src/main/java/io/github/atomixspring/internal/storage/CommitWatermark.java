@@ -81,8 +81,8 @@ public final class CommitWatermark {
 	 */
 	public void advance(long committed) throws IOException {
 		if (committed > this.index) {
-			DurableFiles.replace(this.directory.resolve(FILE),
-					Long.toString(committed).getBytes(StandardCharsets.US_ASCII));
+			byte[] content = Long.toString(committed).getBytes(StandardCharsets.US_ASCII);
+			DurableFiles.replace(this.directory.resolve(FILE), ".tmp", (stream) -> stream.write(content));
 			this.index = committed;
 		}
 	}

@@ -16,7 +16,9 @@
 
 package io.github.atomixspring.internal.storage;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -92,16 +94,42 @@ public final class DurableFiles {
 	}
 
 	/**
-	 * Replaces a small file atomically, through a file of the same name with
-	 * {@code .tmp}.
+	 * Writes a file atomically and durably, through one whose name ends in {@code .part}.
 	 */
-	static void replace(Path file, byte[] content) throws IOException {
-		Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-		try (FileChannel channel = create(temporary)) {
-			Channels.newOutputStream(channel).write(content);
-			channel.force(true);
+	public static void replace(Path target, Content content) throws IOException {
+		replace(target, ".part", content);
+	}
+
+	/**
+	 * Writes a file atomically and durably, through a temporary file.
+	 * @param suffix ends the name of the temporary file, which overwrites any that a
+	 * crash has left
+	 */
+	static void replace(Path target, String suffix, Content content) throws IOException {
+		Path temporary = target.resolveSibling(target.getFileName() + suffix);
+		try {
+			try (FileChannel channel = create(temporary)) {
+				OutputStream stream = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);
+				content.write(stream);
+				stream.flush();
+				channel.force(true);
+			}
+			move(temporary, target);
 		}
-		move(temporary, file);
+		catch (IOException | RuntimeException ex) {
+			// A partial file would take disk space from the log.
+			delete(temporary, ex);
+			throw ex;
+		}
+	}
+
+	private static void delete(Path file, Exception failure) {
+		try {
+			Files.deleteIfExists(file);
+		}
+		catch (IOException ex) {
+			failure.addSuppressed(ex);
+		}
 	}
 
 	/**
@@ -188,6 +216,15 @@ public final class DurableFiles {
 				channel.force(true);
 			}
 		}
+	}
+
+	/**
+	 * Writes the content of a file.
+	 */
+	public interface Content {
+
+		void write(OutputStream stream) throws IOException;
+
 	}
 
 }

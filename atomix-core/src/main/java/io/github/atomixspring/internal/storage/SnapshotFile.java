@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.storage;
 
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -25,8 +24,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -79,38 +76,8 @@ public final class SnapshotFile {
 	public static byte[] write(Path target, int level, Iterator<SnapshotPart> parts, FreeSpace room)
 			throws IOException {
 		MessageDigest md5 = newMd5();
-		replace(target, (stream) -> write(new DigestOutputStream(stream, md5), level, parts, room));
+		DurableFiles.replace(target, (stream) -> write(new DigestOutputStream(stream, md5), level, parts, room));
 		return md5.digest();
-	}
-
-	/**
-	 * Writes a file atomically and durably.
-	 */
-	public static void replace(Path target, Content content) throws IOException {
-		Path temporary = target.resolveSibling(target.getFileName() + ".part");
-		try {
-			try (FileChannel channel = DurableFiles.create(temporary)) {
-				OutputStream stream = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);
-				content.write(stream);
-				stream.flush();
-				channel.force(true);
-			}
-			DurableFiles.move(temporary, target);
-		}
-		catch (IOException | RuntimeException ex) {
-			// A partial file would take disk space from the log.
-			delete(temporary, ex);
-			throw ex;
-		}
-	}
-
-	private static void delete(Path file, Exception failure) {
-		try {
-			Files.deleteIfExists(file);
-		}
-		catch (IOException ex) {
-			failure.addSuppressed(ex);
-		}
 	}
 
 	/**
@@ -237,15 +204,6 @@ public final class SnapshotFile {
 		UnknownFormatException(String message) {
 			super(message);
 		}
-
-	}
-
-	/**
-	 * Writes the content of a file.
-	 */
-	public interface Content {
-
-		void write(OutputStream stream) throws IOException;
 
 	}
 

@@ -328,7 +328,8 @@ public final class StorageDirectory implements AutoCloseable {
 	}
 
 	private static void write(Path directory, NodeMetadata metadata) throws IOException {
-		DurableFiles.replace(directory.resolve(METADATA_FILE), MetadataJson.write(metadata));
+		byte[] content = MetadataJson.write(metadata);
+		DurableFiles.replace(directory.resolve(METADATA_FILE), ".tmp", (stream) -> stream.write(content));
 	}
 
 	/**

@@ -28,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.internal.ratis.patch.UnsyncedLog;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.DurableFiles;
-import io.github.atomixspring.internal.storage.SnapshotFile;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -134,13 +133,13 @@ public final class DivisionFiles {
 
 	// Publishes the file by a hard link. Unlike a rename, that never replaces a newer
 	// file that Ratis has written meanwhile.
-	private boolean create(String name, SnapshotFile.Content content) throws IOException {
+	private boolean create(String name, DurableFiles.Content content) throws IOException {
 		Path file = this.log.resolve(name);
 		if (Files.exists(file)) {
 			return false;
 		}
 		Path temporary = this.log.resolve(name + ".repair");
-		SnapshotFile.replace(temporary, content);
+		DurableFiles.replace(temporary, content);
 		try {
 			Files.createLink(file, temporary);
 			DurableFiles.forceDirectory(this.log);

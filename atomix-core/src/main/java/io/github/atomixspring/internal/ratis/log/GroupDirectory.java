@@ -207,7 +207,7 @@ public final class GroupDirectory {
 	 * @throws IOException if the configuration cannot be written
 	 */
 	public void setOnlyVoter(PeerInfo peer) throws IOException {
-		SnapshotFile.replace(this.log.resolve(CONFIGURATION), onlyVoter(peer, lastIndex() + 1)::writeTo);
+		DurableFiles.replace(this.log.resolve(CONFIGURATION), onlyVoter(peer, lastIndex() + 1)::writeTo);
 	}
 
 	/**
@@ -220,7 +220,7 @@ public final class GroupDirectory {
 		Path file = this.snapshots.resolve(SimpleStateMachineStorage.getSnapshotFileName(1, index));
 		byte[] md5 = SnapshotFile.write(file, state.level(), state.capture(), FreeSpace.ENOUGH);
 		MD5FileUtil.saveMD5File(file.toFile(), MD5Hash.newInstance(md5));
-		SnapshotFile.replace(this.log.resolve(TermRecovery.FILE),
+		DurableFiles.replace(this.log.resolve(TermRecovery.FILE),
 				TermRecovery.content(RaftStorageMetadata.valueOf(1, null)));
 	}
 

@@ -26,7 +26,6 @@ import java.util.List;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.DurableFiles;
-import io.github.atomixspring.internal.storage.SnapshotFile;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -116,9 +115,9 @@ public record RetainedLog(ReplicatedState state, TermIndex applied, List<LogEntr
 			writeTail(log);
 		}
 		RaftStorageMetadata vote = this.metadata.getMetadata();
-		SnapshotFile.replace(log.resolve(TermRecovery.FILE), TermRecovery.content(vote));
+		DurableFiles.replace(log.resolve(TermRecovery.FILE), TermRecovery.content(vote));
 		if (this.configuration != null) {
-			SnapshotFile.replace(log.resolve(GroupDirectory.CONFIGURATION), this.configuration::writeTo);
+			DurableFiles.replace(log.resolve(GroupDirectory.CONFIGURATION), this.configuration::writeTo);
 		}
 	}
 

@@ -24,7 +24,7 @@ import java.util.Properties;
 
 import io.github.atomixspring.internal.ratis.RatisStateMachine;
 import io.github.atomixspring.internal.ratis.VoteGuard;
-import io.github.atomixspring.internal.storage.SnapshotFile;
+import io.github.atomixspring.internal.storage.DurableFiles;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,7 +81,7 @@ public final class TermRecovery {
 		if (term < 0) {
 			term = Math.max(LogEnd.read(log).term(), Math.max(votes.read(), TermWatermark.ofLeaderships(group).read()))
 					+ ELECTIONS;
-			SnapshotFile.replace(file, content(RaftStorageMetadata.valueOf(term, null)));
+			DurableFiles.replace(file, content(RaftStorageMetadata.valueOf(term, null)));
 			logger.warn("The Raft term and vote in {} were lost, which can happen on a full disk. This member "
 					+ "continues with the term {}, which is greater than any it has voted in", file, term);
 		}
@@ -102,7 +102,7 @@ public final class TermRecovery {
 	/**
 	 * Returns the content of the metadata file for a term and vote.
 	 */
-	static SnapshotFile.Content content(RaftStorageMetadata metadata) {
+	static DurableFiles.Content content(RaftStorageMetadata metadata) {
 		Properties properties = new Properties();
 		properties.setProperty(TERM, Long.toString(metadata.getTerm()));
 		properties.setProperty(VOTE, metadata.getVotedFor().toString());
