@@ -96,7 +96,8 @@ public final class FallbackPort {
 		}
 		catch (Exception | Error ex) {
 			if (socket.isOpen() && this.errors.isDue()) {
-				logger.error("Node '{}' cannot serve a connection over the fallback transport", this.node, ex);
+				logger.error("Node '{}' cannot serve an HTTP/2 connection, and closes it. Nodes of earlier releases "
+						+ "and nodes behind a proxy may be unable to reach this node", this.node, ex);
 			}
 		}
 		Acceptor.close(socket);

@@ -113,8 +113,10 @@ public enum RatisInternals {
 	public static List<RatisInternals> resolve() {
 		List<RatisInternals> missing = Stream.of(values()).filter((internal) -> internal.member == null).toList();
 		if (!missing.isEmpty()) {
-			logger.warn("Atomix cannot access the internals {} of Apache Ratis, so this member may stall, run out of "
-					+ "memory or be slow: use the version of Ratis that the starter depends on", missing);
+			logger.warn("The version of Apache Ratis in this application lacks code that Atomix relies on, so this "
+					+ "member may stall, run out of memory or be slow. Remove the versions that your build sets for "
+					+ "org.apache.ratis");
+			logger.debug("The missing internals of Ratis are {}", missing);
 		}
 		return missing;
 	}
