@@ -271,7 +271,7 @@ public final class AtomixReplica extends AbstractNode {
 	 */
 	public CompletableFuture<Void> transferLeadership(String member, Duration timeout) {
 		Objects.requireNonNull(member, "'member' must not be null");
-		return this.member.transferLeadership(member, timeout);
+		return asLeader(this.member.transfers(), (transfers) -> transfers.transfer(member, timeout));
 	}
 
 	/**
@@ -284,7 +284,7 @@ public final class AtomixReplica extends AbstractNode {
 	 */
 	public CompletableFuture<Void> transferLeadership(String member, int partition, Duration timeout) {
 		Objects.requireNonNull(member, "'member' must not be null");
-		return this.member.transferLeadership(member, partition, timeout);
+		return asLeader(this.member.transfers(), (transfers) -> transfers.transfer(member, partition, timeout));
 	}
 
 	/**
@@ -429,7 +429,7 @@ public final class AtomixReplica extends AbstractNode {
 	 */
 	public CompletableFuture<Long> backup(Path target) {
 		Objects.requireNonNull(target, "'target' must not be null");
-		return this.member.backup(target);
+		return asLeader(this.member.backups(), (backups) -> backups.write(target));
 	}
 
 	/**
@@ -460,7 +460,7 @@ public final class AtomixReplica extends AbstractNode {
 	 */
 	public CompletableFuture<Void> restore(Path source) {
 		Objects.requireNonNull(source, "'source' must not be null");
-		return this.member.restore(source, false);
+		return asLeader(this.member.backups(), (backups) -> backups.restore(source, false));
 	}
 
 	/**
@@ -470,7 +470,15 @@ public final class AtomixReplica extends AbstractNode {
 	 */
 	public CompletableFuture<Void> forceRestore(Path source) {
 		Objects.requireNonNull(source, "'source' must not be null");
-		return this.member.restore(source, true);
+		return asLeader(this.member.backups(), (backups) -> backups.restore(source, true));
+	}
+
+	/**
+	 * Calls a part that only a running member has. A stopped member does not lead.
+	 */
+	private <P, T> CompletableFuture<T> asLeader(Optional<P> part, Function<P, CompletableFuture<T>> call) {
+		String node = this.member.config().self().id();
+		return part.map(call).orElseGet(() -> CompletableFuture.failedFuture(new NotLeadingException(node, null)));
 	}
 
 	@Override

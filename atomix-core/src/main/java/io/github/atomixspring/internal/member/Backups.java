@@ -60,7 +60,7 @@ import org.slf4j.LoggerFactory;
  * each partition switches to the new state. A partition that refuses therefore does so
  * before any state has changed.
  */
-final class Backups {
+public final class Backups {
 
 	private static final Logger logger = LoggerFactory.getLogger(Backups.class);
 
@@ -93,7 +93,7 @@ final class Backups {
 	 * @param target the file, which must not exist
 	 * @return the log index at which the first partition was captured
 	 */
-	CompletableFuture<Long> write(Path target) {
+	public CompletableFuture<Long> write(Path target) {
 		return this.leaders.confirm(0).thenCompose((index) -> {
 			if (Files.exists(target)) {
 				throw new BackupException(
@@ -140,7 +140,7 @@ final class Backups {
 	 * @param forced whether to replace a state that has primitives
 	 * @return completes when all partitions have the state of the backup
 	 */
-	CompletableFuture<Void> restore(Path source, boolean forced) {
+	public CompletableFuture<Void> restore(Path source, boolean forced) {
 		return this.leaders.confirm(0).thenAcceptAsync((index) -> restoreFrom(source, forced), this.executor);
 	}
 

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Transfers the leadership of this member to the member that an operator names.
  * Thread-safe.
  */
-final class LeadershipTransfers {
+public final class LeadershipTransfers {
 
 	private static final Logger logger = LoggerFactory.getLogger(LeadershipTransfers.class);
 
@@ -57,16 +57,15 @@ final class LeadershipTransfers {
 	 * @return completes when that node leads them; fails if this member leads none, if
 	 * there is no such voter, or after the timeout
 	 */
-	CompletableFuture<Void> transfer(String target, Duration timeout) {
+	public CompletableFuture<Void> transfer(String target, Duration timeout) {
 		List<CompletableFuture<Void>> transfers = new ArrayList<>();
 		for (int partition = 0; partition < this.config.partitions(); partition++) {
 			if (leads(partition)) {
 				transfers.add(transfer(target, partition, timeout));
 			}
 		}
-		return (!transfers.isEmpty()) ? Futures.allOf(transfers.stream())
-				: CompletableFuture
-					.failedFuture(new NotLeadingException(this.config.self().id(), this.view.status().leader()));
+		return (!transfers.isEmpty()) ? Futures.allOf(transfers.stream()) : CompletableFuture
+			.failedFuture(new NotLeadingException(this.config.self().id(), this.view.status().leader()));
 	}
 
 	private boolean leads(int partition) {
@@ -80,7 +79,7 @@ final class LeadershipTransfers {
 	 * @return completes when that node leads; fails if this member does not lead, if
 	 * there is no such voter or partition, or after the timeout
 	 */
-	CompletableFuture<Void> transfer(String target, int partition, Duration timeout) {
+	public CompletableFuture<Void> transfer(String target, int partition, Duration timeout) {
 		int count = this.config.partitions();
 		if (partition < 0 || partition >= count) {
 			return CompletableFuture.failedFuture(new IllegalArgumentException(

@@ -33,7 +33,6 @@ import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
-import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.consensus.Consensus;
@@ -58,7 +57,9 @@ import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of the cluster. It can be started again after a stop, until it is closed.
+ * A member of the cluster, which can be started again after a stop until it is closed. It
+ * owns what outlives a {@linkplain RunningMember run}, namely the engines and the
+ * metrics, and answers for the member while it is stopped.
  */
 public final class RaftMember implements AutoCloseable {
 
@@ -217,51 +218,17 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Writes the state of the cluster to a file.
-	 * @param target the file, which must not exist
-	 * @return the log index of the first partition's state; fails if this member does not
-	 * lead that partition
+	 * Returns what writes and restores backups, or none if the member does not run.
 	 */
-	public CompletableFuture<Long> backup(Path target) {
-		RunningMember current = this.running;
-		return (current != null) ? current.backups().write(target) : notLeading();
+	public Optional<Backups> backups() {
+		return Optional.ofNullable(this.running).map(RunningMember::backups);
 	}
 
 	/**
-	 * Replaces the state of the cluster with a backup.
-	 * @param forced whether to replace a state that has primitives
-	 * @return completes when the backup is restored; fails if this member does not lead
-	 * the first partition
+	 * Returns what transfers the Raft leadership, or none if the member does not run.
 	 */
-	public CompletableFuture<Void> restore(Path source, boolean forced) {
-		RunningMember current = this.running;
-		return (current != null) ? current.backups().restore(source, forced) : notLeading();
-	}
-
-	private <T> CompletableFuture<T> notLeading() {
-		return CompletableFuture.failedFuture(new NotLeadingException(this.config.self().id(), null));
-	}
-
-	/**
-	 * Transfers the Raft leadership of all partitions that this member leads.
-	 * @param target the id of the next leader's node
-	 * @return completes when that node leads; fails if this member does not lead, if
-	 * there is no such voter, or after the timeout
-	 */
-	public CompletableFuture<Void> transferLeadership(String target, Duration timeout) {
-		RunningMember current = this.running;
-		return (current != null) ? current.transfers().transfer(target, timeout) : notLeading();
-	}
-
-	/**
-	 * Transfers the Raft leadership of one partition.
-	 * @param target the id of the next leader's node
-	 * @return completes when that node leads; fails if this member does not lead, if
-	 * there is no such voter or partition, or after the timeout
-	 */
-	public CompletableFuture<Void> transferLeadership(String target, int partition, Duration timeout) {
-		RunningMember current = this.running;
-		return (current != null) ? current.transfers().transfer(target, partition, timeout) : notLeading();
+	public Optional<LeadershipTransfers> transfers() {
+		return Optional.ofNullable(this.running).map(RunningMember::transfers);
 	}
 
 	/**

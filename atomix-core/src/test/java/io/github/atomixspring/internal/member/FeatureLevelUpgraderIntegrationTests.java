@@ -104,7 +104,7 @@ class FeatureLevelUpgraderIntegrationTests {
 	void whatAnOldMemberDoesNotKnowIsNotUsedUntilItIsUpgraded() throws IOException {
 		Path backup = this.directory.resolve("backup");
 		RaftMember leader = newLeader();
-		leader.backup(backup).join();
+		leader.backups().orElseThrow().write(backup).join();
 		assertThat(leader.levels().findUnsupported(2).join()).contains("'n3'", "level 1, not 2");
 		assertNotRestored(backup, "restored yet", "'n3'", "level 1, not 2");
 		start("n4", NEWER);
@@ -124,7 +124,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		assertNotRestored(backup, "'n3' does not answer", "level 2");
 		start("n3", NEWER);
 		awaitMember("n3");
-		leader().restore(backup, false).join();
+		leader().backups().orElseThrow().restore(backup, false).join();
 		assertThat(this.nodes.keySet()).allSatisfy((id) -> assertThat(format(id)).isEqualTo(3));
 		assertSameDigests();
 		assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine(0).level()).isEqualTo(2));
@@ -243,9 +243,9 @@ class FeatureLevelUpgraderIntegrationTests {
 	private void assertNotRestored(Path backup, String... texts) {
 		Awaitility.await()
 			.atMost(TIMEOUT)
-			.untilAsserted(
-					() -> assertThat(failure(leader().restore(backup, false))).isInstanceOf(BackupException.class)
-						.hasMessageContainingAll((CharSequence[]) texts));
+			.untilAsserted(() -> assertThat(failure(leader().backups().orElseThrow().restore(backup, false)))
+				.isInstanceOf(BackupException.class)
+				.hasMessageContainingAll((CharSequence[]) texts));
 	}
 
 	private void upgradeAndRaise() {
@@ -304,7 +304,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		return Awaitility.await().atMost(TIMEOUT).until(() -> {
 			RaftMember leader = leader();
 			if (leader == this.nodes.get("n3")) {
-				leader.transferLeadership("n1", SOON).handle((done, failure) -> failure).join();
+				leader.transfers().orElseThrow().transfer("n1", SOON).handle((done, failure) -> failure).join();
 			}
 			return leader;
 		}, (leader) -> leader != this.nodes.get("n3"));

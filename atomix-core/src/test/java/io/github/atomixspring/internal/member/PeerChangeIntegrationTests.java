@@ -119,7 +119,7 @@ class PeerChangeIntegrationTests {
 		writes.join();
 		String next = this.cluster.awaitLeader();
 		String other = this.cluster.ids().stream().filter((id) -> !id.equals(next)).findFirst().orElseThrow();
-		this.cluster.member(next).transferLeadership(other, TestCluster.TIMEOUT).join();
+		this.cluster.member(next).transfers().orElseThrow().transfer(other, TestCluster.TIMEOUT).join();
 		assertThat(this.cluster.awaitLeader()).isEqualTo(other);
 	}
 
