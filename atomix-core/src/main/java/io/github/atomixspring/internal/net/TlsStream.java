@@ -94,7 +94,7 @@ final class TlsStream implements ByteStream {
 		return true;
 	}
 
-	// Also after the handshake: TLS 1.3 renews its keys.
+	// Also after the handshake: TLS 1.3 updates its keys.
 	private void respond() throws IOException {
 		while (true) {
 			switch (this.engine.getHandshakeStatus()) {

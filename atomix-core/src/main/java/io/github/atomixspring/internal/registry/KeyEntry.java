@@ -44,8 +44,8 @@ final class KeyEntry {
 	private static final Logger logger = LoggerFactory.getLogger(KeyEntry.class);
 
 	/**
-	 * Each handshake asks for an exchange, so this interval only serves to renew the own
-	 * key and to expire those of others.
+	 * Each handshake asks for an exchange, so this interval only serves to refresh the
+	 * own key and to expire those of others.
 	 */
 	private static final long POLL_INTERVAL = TimeUnit.MINUTES.toNanos(5);
 

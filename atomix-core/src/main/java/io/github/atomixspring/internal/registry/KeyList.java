@@ -46,7 +46,7 @@ record KeyList(List<Key> keys) {
 	 */
 	static final int CAPACITY = 64;
 
-	private static final long RENEWAL_SECONDS = TimeUnit.HOURS.toSeconds(1);
+	private static final long REFRESH_SECONDS = TimeUnit.HOURS.toSeconds(1);
 
 	private static final long EXPIRY_SECONDS = TimeUnit.DAYS.toSeconds(1);
 
@@ -102,12 +102,12 @@ record KeyList(List<Key> keys) {
 	}
 
 	/**
-	 * Returns whether a key is missing, or is due for its renewal.
+	 * Returns whether a key is missing, or is due to be refreshed.
 	 * @param now the time in seconds since the epoch
 	 */
 	boolean needsPublishing(String fingerprint, long now) {
 		int index = fingerprints().indexOf(fingerprint);
-		return index < 0 || this.keys.get(index).age(now) >= RENEWAL_SECONDS;
+		return index < 0 || this.keys.get(index).age(now) >= REFRESH_SECONDS;
 	}
 
 	/**
