@@ -15,8 +15,9 @@
  */
 
 /**
- * The entry point: {@link io.github.atomixspring.Atomix}, from which an application gets
- * its primitives, and the two kinds of nodes that implement it.
+ * The entry point is {@link io.github.atomixspring.Atomix}, from which an application
+ * gets its primitives. A replica implements it as a member of the cluster, and a client
+ * without being one.
  */
 @NullMarked
 package io.github.atomixspring;

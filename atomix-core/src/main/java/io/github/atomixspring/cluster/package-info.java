@@ -15,7 +15,8 @@
  */
 
 /**
- * The members of a cluster and what is known of their state.
+ * The members of a cluster and what is known of their state. The exceptions of starting
+ * and operating a member belong here too.
  */
 @NullMarked
 package io.github.atomixspring.cluster;

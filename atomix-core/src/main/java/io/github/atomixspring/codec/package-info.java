@@ -15,7 +15,8 @@
  */
 
 /**
- * Codecs, which serialize the keys and values of primitives.
+ * Codecs, which serialize the keys and values of primitives. The default JSON codec
+ * belongs here too, with its checks that a value comes back as it was written.
  */
 @NullMarked
 package io.github.atomixspring.codec;

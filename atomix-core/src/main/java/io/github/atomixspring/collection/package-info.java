@@ -15,7 +15,8 @@
  */
 
 /**
- * The distributed set, queue and multimap.
+ * The distributed set, queue and multimap. Each has a blocking and an asynchronous
+ * interface, and their options and events belong here too.
  */
 @NullMarked
 package io.github.atomixspring.collection;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Leader election.
+ * Leader election among the candidates of an application. It is independent of which
+ * member is the Raft leader.
  */
 @NullMarked
 package io.github.atomixspring.election;

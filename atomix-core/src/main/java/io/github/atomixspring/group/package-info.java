@@ -15,7 +15,8 @@
  */
 
 /**
- * Groups of members: membership, leadership, views and messages.
+ * Groups that the instances of an application join and leave. Their membership,
+ * leadership, views and messages belong here.
  */
 @NullMarked
 package io.github.atomixspring.group;

@@ -15,7 +15,8 @@
  */
 
 /**
- * The distributed lock.
+ * The distributed lock, which a thread or a handle holds. Each grant has a fencing token,
+ * with which other systems can reject a former holder.
  */
 @NullMarked
 package io.github.atomixspring.lock;

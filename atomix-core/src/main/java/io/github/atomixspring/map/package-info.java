@@ -15,7 +15,8 @@
  */
 
 /**
- * The distributed map and its family: navigable maps, counter maps and trees.
+ * The distributed map and its family: navigable maps, counter maps and trees. Their
+ * options, events and listeners belong here too.
  */
 @NullMarked
 package io.github.atomixspring.map;

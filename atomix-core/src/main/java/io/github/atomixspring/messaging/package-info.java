@@ -15,7 +15,8 @@
  */
 
 /**
- * Topics, task queues and a message bus.
+ * Topics, task queues and a message bus. A topic delivers a message to all its
+ * subscribers, whereas a task queue gives each task to one consumer at a time.
  */
 @NullMarked
 package io.github.atomixspring.messaging;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Observers of the operations of a node, and statistics of its member.
+ * Observers of the operations of a node, and statistics of its member. They depend on no
+ * library for metrics.
  */
 @NullMarked
 package io.github.atomixspring.metrics;

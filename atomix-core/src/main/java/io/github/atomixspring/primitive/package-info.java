@@ -15,7 +15,8 @@
  */
 
 /**
- * What all primitives have in common: their contract and the exceptions they throw.
+ * What all primitives have in common: their contract and the exceptions they throw. The
+ * primitives themselves are in the packages beside this one.
  */
 @NullMarked
 package io.github.atomixspring.primitive;

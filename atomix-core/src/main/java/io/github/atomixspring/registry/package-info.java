@@ -15,8 +15,8 @@
  */
 
 /**
- * Registries, through which instances find their cluster without a fixed list of members,
- * and archives, in which such a cluster keeps its data.
+ * Registries, through which instances find their cluster without a fixed list of members.
+ * The archives in which such a cluster keeps its data belong here too.
  */
 @NullMarked
 package io.github.atomixspring.registry;

@@ -15,7 +15,8 @@
  */
 
 /**
- * The session of a node with its cluster.
+ * The session of a node with its cluster, and its states. A node holds its locks and
+ * leaderships only for as long as its session lasts.
  */
 @NullMarked
 package io.github.atomixspring.session;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Distributed synchronizers: semaphore, count-down latch and cyclic barrier.
+ * Distributed synchronizers: the semaphore, the count-down latch and the cyclic barrier.
+ * They follow their namesakes in {@code java.util.concurrent}.
  */
 @NullMarked
 package io.github.atomixspring.sync;

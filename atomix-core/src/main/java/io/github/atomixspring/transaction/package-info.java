@@ -15,7 +15,8 @@
  */
 
 /**
- * Transactions over several primitives.
+ * Transactions over several primitives. The writes of a transaction take effect together
+ * or not at all.
  */
 @NullMarked
 package io.github.atomixspring.transaction;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Distributed values and numbers.
+ * Distributed values and numbers. Each is a single variable that all nodes can read and
+ * update atomically.
  */
 @NullMarked
 package io.github.atomixspring.value;

@@ -15,8 +15,8 @@
  */
 
 /**
- * The archive of a cluster with a registry: its format, and how the leader writes it and
- * a founder reads it. Internal.
+ * The archive, in which a cluster with a registry keeps its data. Its format belongs
+ * here, and how the leader writes it and a founder reads it.
  */
 @NullMarked
 package io.github.atomixspring.internal.archive;

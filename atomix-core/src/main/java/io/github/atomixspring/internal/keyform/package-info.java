@@ -16,7 +16,7 @@
 
 /**
  * Finds a key that another release of the application has written with more or fewer
- * fields. Internal.
+ * fields. The state machine and the primitives share these rules.
  */
 @NullMarked
 package io.github.atomixspring.internal.keyform;

@@ -15,8 +15,8 @@
  */
 
 /**
- * Commands, queries, events and frames, and their CBOR form. Internal: public only for
- * the other packages of this library.
+ * The commands, queries, events and frames that nodes exchange, and their CBOR form.
+ * Other releases read them, so a released message must keep its form.
  */
 @NullMarked
 package io.github.atomixspring.internal.protocol;

@@ -16,7 +16,7 @@
 
 /**
  * What the implementations of the primitives share: order, listeners and commands that
- * must not get lost. Internal: public only for the other packages of this library.
+ * must not get lost. What only one primitive needs stays in its own package.
  */
 @NullMarked
 package io.github.atomixspring.internal.proxy;

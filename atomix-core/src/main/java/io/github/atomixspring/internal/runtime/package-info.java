@@ -15,7 +15,8 @@
  */
 
 /**
- * Time, randomness and delayed work, which a node only gets from its scheduler.
+ * The scheduler, from which a node gets all time, randomness and delayed work, and the
+ * loops that run on it. Small tools that several layers share belong here too.
  */
 @NullMarked
 package io.github.atomixspring.internal.runtime;

@@ -15,8 +15,8 @@
  */
 
 /**
- * The session of a node with its cluster: the command queue, event delivery, keep-alive,
- * the local lease and recovery.
+ * The node's end of its session with the cluster. The command queue, event delivery,
+ * keep-alives, the local lease and recovery belong here.
  */
 @NullMarked
 package io.github.atomixspring.internal.session;

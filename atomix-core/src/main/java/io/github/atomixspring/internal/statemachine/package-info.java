@@ -15,9 +15,9 @@
  */
 
 /**
- * The replicated, deterministic part: one class per primitive, sessions, timers and the
- * parts of a snapshot. No clock, no randomness, no I/O, no iteration in hash order.
- * Internal: public only for the server.
+ * The replicated state: one service for each primitive, the sessions, the timers and the
+ * parts of a snapshot. It must be deterministic, so it uses no clock, randomness, I/O or
+ * iteration in hash order.
  */
 @NullMarked
 package io.github.atomixspring.internal.statemachine;

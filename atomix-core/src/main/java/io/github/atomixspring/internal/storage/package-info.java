@@ -16,7 +16,7 @@
 
 /**
  * The directory of a member, the formats of snapshots and backups, and the limits of its
- * disk and its heap. Internal: public only for the other packages of this library.
+ * disk and its heap. Files in the formats of Ratis belong in {@code ratis.log}.
  */
 @NullMarked
 package io.github.atomixspring.internal.storage;
