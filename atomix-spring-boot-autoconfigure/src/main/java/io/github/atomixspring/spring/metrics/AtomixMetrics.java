@@ -70,13 +70,13 @@ public class AtomixMetrics implements MeterBinder, AutoCloseable {
 		registrations.add(this.atomix.session().addObserver(new OperationMeters(registry)));
 		registrations.add(SessionMeters.bind(this.atomix.session(), registry));
 		if (this.atomix.registryStatus().isPresent()) {
-			new RegistryMeters(this.atomix).bindTo(registry);
+			RegistryMeters.bind(this.atomix, registry);
 		}
 		if (this.atomix instanceof AtomixReplica replica) {
 			replicaMeters = new ReplicaMeters(replica::status, replica::statistics);
 			replicaMeters.bindTo(registry);
 			if (replica.persistenceStatus().isPresent()) {
-				new PersistenceMeters(replica).bindTo(registry);
+				PersistenceMeters.bind(replica, registry);
 			}
 			if (this.raftServer) {
 				registrations.add(replica.raftMetrics().addListener(new RaftMeters(registry)));

@@ -16,61 +16,32 @@
 
 package io.github.atomixspring.spring.metrics;
 
-import java.util.concurrent.TimeUnit;
-import java.util.function.ToDoubleFunction;
-
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.TimeGauge;
-import io.micrometer.core.instrument.binder.BaseUnits;
-import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
  * Shows what a replica with a registry knows about the archive of its cluster.
  */
-final class PersistenceMeters implements MeterBinder {
+final class PersistenceMeters {
 
-	private final AtomixReplica replica;
-
-	PersistenceMeters(AtomixReplica replica) {
-		this.replica = replica;
+	private PersistenceMeters() {
 	}
 
-	@Override
-	public void bindTo(MeterRegistry meters) {
-		Gauge.builder("atomix.persistence.active", this.replica, isIn(State.ON))
-			.description("Whether the data survives the loss of all instances")
-			.register(meters);
-		Gauge.builder("atomix.persistence.refused", this.replica, isIn(State.REFUSED))
-			.description("Whether the cluster cannot start from its archive")
-			.register(meters);
-		TimeGauge
-			.builder("atomix.persistence.lag", this.replica, TimeUnit.MILLISECONDS,
-					read((status) -> status.lag().toMillis()))
-			.description("Age of the oldest change that the archive lacks")
-			.register(meters);
-		Gauge.builder("atomix.persistence.size", this.replica, read(PersistenceStatus::size))
-			.description("Size of the archive")
-			.baseUnit(BaseUnits.BYTES)
-			.register(meters);
-		FunctionCounter.builder("atomix.persistence.calls", this.replica, read(PersistenceStatus::calls))
-			.description("Calls of the archive")
-			.register(meters);
-		FunctionCounter.builder("atomix.persistence.failures", this.replica, read(PersistenceStatus::failures))
-			.description("Calls of the archive that have failed")
-			.register(meters);
-	}
-
-	private static ToDoubleFunction<AtomixReplica> isIn(State state) {
-		return read((status) -> (status.state() == state) ? 1 : 0);
-	}
-
-	private static ToDoubleFunction<AtomixReplica> read(ToDoubleFunction<PersistenceStatus> value) {
-		return (node) -> value.applyAsDouble(node.persistenceStatus().orElseThrow());
+	static void bind(AtomixReplica replica, MeterRegistry registry) {
+		Meters<AtomixReplica, PersistenceStatus> meters = new Meters<>(registry, replica,
+				(node) -> node.persistenceStatus().orElseThrow());
+		meters.flag("atomix.persistence.active", "Whether the data survives the loss of all instances",
+				(status) -> status.state() == State.ON);
+		meters.flag("atomix.persistence.refused", "Whether the cluster cannot start from its archive",
+				(status) -> status.state() == State.REFUSED);
+		meters.millis("atomix.persistence.lag", "Age of the oldest change that the archive lacks",
+				(status) -> status.lag().toMillis());
+		meters.bytes("atomix.persistence.size", "Size of the archive", PersistenceStatus::size);
+		meters.counter("atomix.persistence.calls", "Calls of the archive", PersistenceStatus::calls);
+		meters.counter("atomix.persistence.failures", "Calls of the archive that have failed",
+				PersistenceStatus::failures);
 	}
 
 }

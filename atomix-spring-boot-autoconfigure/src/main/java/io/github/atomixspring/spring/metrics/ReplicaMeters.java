@@ -18,7 +18,6 @@ package io.github.atomixspring.spring.metrics;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
 
 import io.github.atomixspring.cluster.MemoryStatus;
 import io.github.atomixspring.cluster.NodeState;
@@ -27,12 +26,12 @@ import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.StorageStatus;
 import io.github.atomixspring.metrics.ReplicaStatistics;
-import io.micrometer.core.instrument.FunctionCounter;
+import io.github.atomixspring.metrics.ReplicaStatistics.GatewayStatistics;
+import io.github.atomixspring.metrics.ReplicaStatistics.SnapshotStatistics;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
@@ -60,8 +59,8 @@ class ReplicaMeters implements MeterBinder {
 	}
 
 	private void bindConsensus(MeterRegistry registry) {
-		status(registry, "atomix.member.running", "Whether this member takes part in its cluster",
-				(status) -> flag(status.state() == NodeState.RUNNING));
+		new Meters<>(registry, this, (self) -> self.status.get()).flag("atomix.member.running",
+				"Whether this member takes part in its cluster", (status) -> status.state() == NodeState.RUNNING);
 		int partitions = this.status.get().partitions().size();
 		for (int partition = 0; partition < partitions; partition++) {
 			bindConsensus(registry, partition,
@@ -70,164 +69,90 @@ class ReplicaMeters implements MeterBinder {
 	}
 
 	private void bindConsensus(MeterRegistry registry, int partition, Tags tags) {
-		PartitionGauges gauges = new PartitionGauges(registry, partition, tags);
-		gauges.add("atomix.raft.leader", "Whether this member is the Raft leader",
-				(status) -> flag(status.role() == Role.LEADER));
-		gauges.add("atomix.raft.leader.known", "Whether this member knows a Raft leader",
-				(status) -> flag(status.leader() != null));
-		gauges.add("atomix.raft.term", "Current Raft term", PartitionStatus::term);
-		gauges.add("atomix.raft.log.last.index", "Index of the last log entry", PartitionStatus::lastIndex);
-		gauges.add("atomix.raft.log.commit.index", "Index of the last committed log entry",
+		Meters<ReplicaMeters, PartitionStatus> meters = new Meters<>(registry, tags, this,
+				(self) -> self.status.get().partitions().get(partition));
+		meters.flag("atomix.raft.leader", "Whether this member is the Raft leader",
+				(status) -> status.role() == Role.LEADER);
+		meters.flag("atomix.raft.leader.known", "Whether this member knows a Raft leader",
+				(status) -> status.leader() != null);
+		meters.gauge("atomix.raft.term", "Current Raft term", PartitionStatus::term);
+		meters.gauge("atomix.raft.log.last.index", "Index of the last log entry", PartitionStatus::lastIndex);
+		meters.gauge("atomix.raft.log.commit.index", "Index of the last committed log entry",
 				PartitionStatus::commitIndex);
-		gauges.add("atomix.raft.log.applied.index", "Index of the last applied log entry",
+		meters.gauge("atomix.raft.log.applied.index", "Index of the last applied log entry",
 				PartitionStatus::appliedIndex);
-		gauges.add("atomix.raft.snapshot.index", "Index of the last snapshot", PartitionStatus::snapshotIndex);
+		meters.gauge("atomix.raft.snapshot.index", "Index of the last snapshot", PartitionStatus::snapshotIndex);
 	}
 
 	private void bindStorage(MeterRegistry registry) {
-		storage("atomix.storage.free", "Free space of the disk of this member", StorageStatus::free)
-			.baseUnit(BaseUnits.BYTES)
-			.register(registry);
-		storage("atomix.storage.required", "Free disk space below which this member rejects writes",
-				StorageStatus::required)
-			.baseUnit(BaseUnits.BYTES)
-			.register(registry);
-		storage("atomix.storage.short", "Whether this member rejects writes for lack of disk space",
-				(storage) -> flag(!storage.hasRoom()))
-			.register(registry);
+		Meters<ReplicaMeters, StorageStatus> meters = new Meters<>(registry, this, (self) -> {
+			StorageStatus storage = self.status.get().storage();
+			return (storage != null && storage.free() >= 0) ? storage : null;
+		});
+		meters.bytes("atomix.storage.free", "Free space of the disk of this member", StorageStatus::free);
+		meters.bytes("atomix.storage.required", "Free disk space below which this member rejects writes",
+				StorageStatus::required);
+		meters.flag("atomix.storage.short", "Whether this member rejects writes for lack of disk space",
+				(storage) -> !storage.hasRoom());
 	}
 
 	private void bindMemory(MeterRegistry registry) {
-		memory("atomix.memory.used",
+		Meters<ReplicaMeters, MemoryStatus> meters = new Meters<>(registry, this, (self) -> {
+			MemoryStatus memory = self.status.get().memory();
+			return (memory != null && memory.limit() > 0) ? memory : null;
+		});
+		meters.bytes("atomix.memory.used",
 				"Heap that long-lived objects use on this member, after the last garbage collection",
-				MemoryStatus::used)
-			.baseUnit(BaseUnits.BYTES)
-			.register(registry);
-		memory("atomix.memory.limit", "Heap use above which this member rejects writes", MemoryStatus::limit)
-			.baseUnit(BaseUnits.BYTES)
-			.register(registry);
-		memory("atomix.memory.short", "Whether this member rejects writes for lack of heap",
-				(memory) -> flag(!memory.hasRoom()))
-			.register(registry);
-	}
-
-	private Gauge.Builder<ReplicaMeters> memory(String name, String description, ToDoubleFunction<MemoryStatus> value) {
-		return Gauge.builder(name, this, (meters) -> {
-			MemoryStatus memory = meters.status.get().memory();
-			return (memory != null && memory.limit() > 0) ? value.applyAsDouble(memory) : Double.NaN;
-		}).description(description);
-	}
-
-	private Gauge.Builder<ReplicaMeters> storage(String name, String description,
-			ToDoubleFunction<StorageStatus> value) {
-		return Gauge.builder(name, this, (meters) -> {
-			StorageStatus storage = meters.status.get().storage();
-			return (storage != null && storage.free() >= 0) ? value.applyAsDouble(storage) : Double.NaN;
-		}).description(description);
+				MemoryStatus::used);
+		meters.bytes("atomix.memory.limit", "Heap use above which this member rejects writes", MemoryStatus::limit);
+		meters.flag("atomix.memory.short", "Whether this member rejects writes for lack of heap",
+				(memory) -> !memory.hasRoom());
 	}
 
 	private void bindSnapshots(MeterRegistry registry) {
 		FunctionTimer
-			.builder("atomix.snapshots", this, (meters) -> meters.snapshots().written(),
-					(meters) -> meters.snapshots().writeNanos(), TimeUnit.NANOSECONDS)
+			.builder("atomix.snapshots", this, (self) -> self.snapshots().written(),
+					(self) -> self.snapshots().writeNanos(), TimeUnit.NANOSECONDS)
 			.description("Snapshots that were written")
 			.register(registry);
-		FunctionCounter.builder("atomix.snapshots.failed", this, (meters) -> meters.snapshots().failed())
-			.description("Snapshots that could not be written")
-			.register(registry);
-		Gauge.builder("atomix.snapshot.size", this, (meters) -> meters.snapshots().bytes())
-			.description("Size of the last snapshot")
-			.baseUnit(BaseUnits.BYTES)
-			.register(registry);
+		Meters<ReplicaMeters, SnapshotStatistics> meters = new Meters<>(registry, this, ReplicaMeters::snapshots);
+		meters.counter("atomix.snapshots.failed", "Snapshots that could not be written", SnapshotStatistics::failed);
+		meters.bytes("atomix.snapshot.size", "Size of the last snapshot", SnapshotStatistics::bytes);
 	}
 
-	private ReplicaStatistics.SnapshotStatistics snapshots() {
+	private SnapshotStatistics snapshots() {
 		return this.statistics.get().snapshots();
 	}
 
 	private void bindGateway(MeterRegistry registry) {
-		Gauge.builder("atomix.sessions.open", this, (meters) -> meters.statistics.get().sessions())
+		Gauge.builder("atomix.sessions.open", this, (self) -> self.statistics.get().sessions())
 			.description("Open sessions of the cluster")
 			.register(registry);
-		gateway("atomix.gateway.serving", "Partitions for which this member is the Raft leader and serves the sessions",
-				(gateway) -> gateway.serving())
-			.register(registry);
-		gateway("atomix.gateway.queue.size", "Submissions that wait for the next log entry",
-				(gateway) -> gateway.queued())
-			.register(registry);
-		gateway("atomix.gateway.queue.bytes", "Size of the submissions that wait for the next log entry",
-				(gateway) -> gateway.queuedBytes())
-			.baseUnit(BaseUnits.BYTES)
-			.register(registry);
-		gateway("atomix.gateway.entries.uncommitted", "Log entries that are not committed yet",
-				(gateway) -> gateway.entriesInFlight())
-			.register(registry);
-		count(registry, "atomix.gateway.reigns", "How often this member became the Raft leader",
-				(gateway) -> gateway.reigns());
-		count(registry, "atomix.gateway.entries", "Log entries that this member appended for the sessions",
-				(gateway) -> gateway.entries());
-		count(registry, "atomix.gateway.submissions", "Batches of commands, keep-alives and the like in log entries",
-				(gateway) -> gateway.submissions());
-		count(registry, "atomix.gateway.entry.bytes", "Size of the log entries that this member appended",
-				(gateway) -> gateway.bytes());
-		count(registry, "atomix.gateway.refusals", "Submissions that were rejected because too much was queued",
-				(gateway) -> gateway.refusals());
-		count(registry, "atomix.gateway.commands.refused", "Commands that were rejected for lack of disk space",
-				(gateway) -> gateway.refusedCommands());
-		count(registry, "atomix.sessions.expired", "Sessions that ended for lack of a keep-alive",
-				(gateway) -> gateway.expiredSessions());
-	}
-
-	private void status(MeterRegistry registry, String name, String description, ToDoubleFunction<NodeStatus> value) {
-		Gauge.builder(name, this, (meters) -> value.applyAsDouble(meters.status.get()))
-			.description(description)
-			.register(registry);
-	}
-
-	private Gauge.Builder<ReplicaMeters> gateway(String name, String description,
-			ToDoubleFunction<ReplicaStatistics.GatewayStatistics> value) {
-		return Gauge.builder(name, this, (meters) -> value.applyAsDouble(meters.statistics.get().gateway()))
-			.description(description);
-	}
-
-	private void count(MeterRegistry registry, String name, String description,
-			ToDoubleFunction<ReplicaStatistics.GatewayStatistics> value) {
-		FunctionCounter.builder(name, this, (meters) -> value.applyAsDouble(meters.statistics.get().gateway()))
-			.description(description)
-			.register(registry);
-	}
-
-	private static double flag(boolean value) {
-		return value ? 1 : 0;
-	}
-
-	/**
-	 * Registers what a member knows of one partition.
-	 */
-	private final class PartitionGauges {
-
-		private final MeterRegistry registry;
-
-		private final int partition;
-
-		private final Tags tags;
-
-		PartitionGauges(MeterRegistry registry, int partition, Tags tags) {
-			this.registry = registry;
-			this.partition = partition;
-			this.tags = tags;
-		}
-
-		void add(String name, String description, ToDoubleFunction<PartitionStatus> value) {
-			int number = this.partition;
-			Gauge
-				.builder(name, ReplicaMeters.this,
-						(meters) -> value.applyAsDouble(meters.status.get().partitions().get(number)))
-				.description(description)
-				.tags(this.tags)
-				.register(this.registry);
-		}
-
+		Meters<ReplicaMeters, GatewayStatistics> meters = new Meters<>(registry, this,
+				(self) -> self.statistics.get().gateway());
+		meters.gauge("atomix.gateway.serving",
+				"Partitions for which this member is the Raft leader and serves the sessions",
+				GatewayStatistics::serving);
+		meters.gauge("atomix.gateway.queue.size", "Submissions that wait for the next log entry",
+				GatewayStatistics::queued);
+		meters.bytes("atomix.gateway.queue.bytes", "Size of the submissions that wait for the next log entry",
+				GatewayStatistics::queuedBytes);
+		meters.gauge("atomix.gateway.entries.uncommitted", "Log entries that are not committed yet",
+				GatewayStatistics::entriesInFlight);
+		meters.counter("atomix.gateway.reigns", "How often this member became the Raft leader",
+				GatewayStatistics::reigns);
+		meters.counter("atomix.gateway.entries", "Log entries that this member appended for the sessions",
+				GatewayStatistics::entries);
+		meters.counter("atomix.gateway.submissions", "Batches of commands, keep-alives and the like in log entries",
+				GatewayStatistics::submissions);
+		meters.counter("atomix.gateway.entry.bytes", "Size of the log entries that this member appended",
+				GatewayStatistics::bytes);
+		meters.counter("atomix.gateway.refusals", "Submissions that were rejected because too much was queued",
+				GatewayStatistics::refusals);
+		meters.counter("atomix.gateway.commands.refused", "Commands that were rejected for lack of disk space",
+				GatewayStatistics::refusedCommands);
+		meters.counter("atomix.sessions.expired", "Sessions that ended for lack of a keep-alive",
+				GatewayStatistics::expiredSessions);
 	}
 
 }
