@@ -73,18 +73,24 @@ class AtomixOperations {
 	AtomixOperationDescriptor perform(AtomixOperation operation, OperationArguments arguments) {
 		try {
 			return switch (operation) {
-				case RELEASE_LOCK -> releaseLock(arguments.name(), arguments.token());
-				case TRANSFER_LEADERSHIP -> transferLeadership(arguments.member(), arguments.partition());
-				case ADD_MEMBER, ADD_LISTENER -> addMember(operation, arguments.member());
-				case REMOVE_MEMBER -> removeMember(arguments.member(), arguments.force());
-				case PROMOTE_MEMBER, DEMOTE_MEMBER -> changeVote(operation, arguments.member());
-				case TAKE_SNAPSHOT -> takeSnapshot();
-				case VERIFY_DIGESTS -> verifyDigests();
-				case BACKUP -> backup(arguments.name());
-				case RESTORE -> restore(arguments.name(), arguments.force());
-				case FORCE_TAKEOVER -> forceTakeover();
-				case ANOINT -> anoint(arguments.name(), arguments.member());
+				case RELEASE_LOCK -> done(operation, releaseLock(arguments.name(), arguments.token()));
+				case TRANSFER_LEADERSHIP ->
+					done(operation, transferLeadership(replica(), arguments.member(), arguments.partition()));
+				case ADD_MEMBER -> done(operation, addMember(replica(), arguments.member(), false));
+				case ADD_LISTENER -> done(operation, addMember(replica(), arguments.member(), true));
+				case REMOVE_MEMBER -> done(operation, removeMember(replica(), arguments.member(), arguments.force()));
+				case PROMOTE_MEMBER -> done(operation, changeVote(replica(), arguments.member(), true));
+				case DEMOTE_MEMBER -> done(operation, changeVote(replica(), arguments.member(), false));
+				case TAKE_SNAPSHOT -> done(operation, takeSnapshot(replica()));
+				case VERIFY_DIGESTS -> verifyDigests(replica());
+				case BACKUP -> done(operation, backup(replica(), backupFile(arguments.name())));
+				case RESTORE -> done(operation, restore(replica(), backupFile(arguments.name()), arguments.force()));
+				case FORCE_TAKEOVER -> done(operation, forceTakeover(replica()));
+				case ANOINT -> done(operation, anoint(arguments.name(), arguments.member()));
 			};
+		}
+		catch (NotDoneException ex) {
+			return AtomixOperationDescriptor.of(operation, ex.outcome, String.valueOf(ex.getMessage()));
 		}
 		catch (ExecutionException ex) {
 			return failure(operation, ex.getCause());
@@ -101,33 +107,29 @@ class AtomixOperations {
 		}
 	}
 
-	private AtomixOperationDescriptor releaseLock(@Nullable String name, @Nullable Long token)
+	private String releaseLock(@Nullable String name, @Nullable Long token)
 			throws ExecutionException, TimeoutException, InterruptedException {
 		if (!StringUtils.hasText(name)) {
-			return AtomixOperationDescriptor.of(AtomixOperation.RELEASE_LOCK, Outcome.INVALID,
-					"'name' is missing: specify the lock");
+			throw new NotDoneException(Outcome.INVALID, "'name' is missing: specify the lock");
 		}
 		AsyncDistributedLock lock = this.atomix.lock(name).async();
 		if (token != null && await(lock.forceUnlock(token))) {
-			return AtomixOperationDescriptor.of(AtomixOperation.RELEASE_LOCK, Outcome.DONE,
-					"Lock '" + name + "' with the token " + token + " was released by force");
+			return "Lock '" + name + "' with the token " + token + " was released by force";
 		}
 		Optional<LockHolder> holder = await(lock.holder());
 		if (holder.isEmpty()) {
-			return AtomixOperationDescriptor.of(AtomixOperation.RELEASE_LOCK, Outcome.REFUSED,
-					"Lock '" + name + "' is not held");
+			throw new NotDoneException(Outcome.REFUSED, "Lock '" + name + "' is not held");
 		}
-		return AtomixOperationDescriptor.of(AtomixOperation.RELEASE_LOCK,
-				(token != null) ? Outcome.REFUSED : Outcome.INVALID,
+		throw new NotDoneException((token != null) ? Outcome.REFUSED : Outcome.INVALID,
 				"Lock '" + name + "' is held by node '" + holder.get().node() + "' with the token "
 						+ holder.get().fencingToken() + ((token != null) ? ", not with " + token : "")
 						+ ": pass this 'token' to release the lock by force");
 	}
 
-	private AtomixOperationDescriptor anoint(@Nullable String name, @Nullable String member)
+	private String anoint(@Nullable String name, @Nullable String member)
 			throws ExecutionException, TimeoutException, InterruptedException {
 		if (!StringUtils.hasText(name) || !StringUtils.hasText(member)) {
-			return AtomixOperationDescriptor.of(AtomixOperation.ANOINT, Outcome.INVALID,
+			throw new NotDoneException(Outcome.INVALID,
 					"Specify the election as 'name', and the node or candidate that should lead it as 'member'");
 		}
 		AsyncDistributedLeaderElection election = this.atomix.election(name).async();
@@ -138,36 +140,29 @@ class AtomixOperations {
 					.filter(Pattern.compile(Pattern.quote(member) + "-[0-9a-f]{8}").asMatchPredicate())
 					.toList();
 		if (meant.size() != 1 || !await(election.anoint(meant.get(0)))) {
-			return AtomixOperationDescriptor.of(AtomixOperation.ANOINT, Outcome.REFUSED,
+			throw new NotDoneException(Outcome.REFUSED,
 					"Election '" + name + "' has " + ((meant.size() > 1) ? "several candidates" : "no candidate")
 							+ " of '" + member + "': give one of " + candidates + " as 'member'");
 		}
-		return AtomixOperationDescriptor.of(AtomixOperation.ANOINT, Outcome.DONE, "Candidate '" + meant.get(0)
-				+ "' leads '" + name + "'; the work of the previous leader was not " + "waited for");
+		return "Candidate '" + meant.get(0) + "' leads '" + name
+				+ "'; the work of the previous leader was not waited for";
 	}
 
-	private AtomixOperationDescriptor transferLeadership(@Nullable String member, @Nullable Integer partition)
+	private String transferLeadership(AtomixReplica replica, @Nullable String member, @Nullable Integer partition)
 			throws ExecutionException, TimeoutException, InterruptedException {
-		if (!(this.atomix instanceof AtomixReplica replica)) {
-			return noMember(AtomixOperation.TRANSFER_LEADERSHIP);
-		}
 		if (!StringUtils.hasText(member)) {
-			return AtomixOperationDescriptor.of(AtomixOperation.TRANSFER_LEADERSHIP, Outcome.INVALID,
+			throw new NotDoneException(Outcome.INVALID,
 					"'member' is missing: specify the member that should become the Raft leader");
 		}
 		await((partition != null) ? replica.transferLeadership(member, partition, this.timeout)
 				: replica.transferLeadership(member, this.timeout));
-		return AtomixOperationDescriptor.of(AtomixOperation.TRANSFER_LEADERSHIP, Outcome.DONE,
-				"Member '" + member + "' leads" + ((partition != null) ? " partition " + partition : ""));
+		return "Member '" + member + "' leads" + ((partition != null) ? " partition " + partition : "");
 	}
 
-	private AtomixOperationDescriptor addMember(AtomixOperation operation, @Nullable String member)
+	private String addMember(AtomixReplica replica, @Nullable String member, boolean listener)
 			throws ExecutionException, TimeoutException, InterruptedException {
-		if (!(this.atomix instanceof AtomixReplica replica)) {
-			return noMember(operation);
-		}
 		if (!StringUtils.hasText(member)) {
-			return AtomixOperationDescriptor.of(operation, Outcome.INVALID,
+			throw new NotDoneException(Outcome.INVALID,
 					"'member' is missing: specify the member to add, as id=host:port");
 		}
 		Member added;
@@ -175,62 +170,47 @@ class AtomixOperations {
 			added = Member.parse(member);
 		}
 		catch (IllegalArgumentException ex) {
-			return failure(operation, ex);
+			throw new NotDoneException(Outcome.INVALID, String.valueOf(ex.getMessage()));
 		}
-		boolean listener = operation == AtomixOperation.ADD_LISTENER;
 		await(replica.addMember((listener) ? added.asListener() : added, this.timeout));
-		return AtomixOperationDescriptor.of(operation, Outcome.DONE,
-				"Node '" + added.id() + "' is a " + ((listener) ? "listener" : "member") + "; list it in '"
-						+ ((listener) ? "atomix.cluster.listeners" : "atomix.cluster.members") + "' on all nodes");
+		return "Node '" + added.id() + "' is a " + ((listener) ? "listener" : "member") + "; list it in '"
+				+ ((listener) ? "atomix.cluster.listeners" : "atomix.cluster.members") + "' on all nodes";
 	}
 
-	private AtomixOperationDescriptor changeVote(AtomixOperation operation, @Nullable String member)
+	private String changeVote(AtomixReplica replica, @Nullable String member, boolean promote)
 			throws ExecutionException, TimeoutException, InterruptedException {
-		if (!(this.atomix instanceof AtomixReplica replica)) {
-			return noMember(operation);
-		}
 		if (!StringUtils.hasText(member)) {
-			return AtomixOperationDescriptor.of(operation, Outcome.INVALID, "'member' is missing: specify the member");
+			throw new NotDoneException(Outcome.INVALID, "'member' is missing: specify the member");
 		}
-		if (operation == AtomixOperation.PROMOTE_MEMBER) {
+		if (promote) {
 			await(replica.promoteMember(member, this.timeout));
-			return AtomixOperationDescriptor.of(operation, Outcome.DONE, "Node '" + member
+			return "Node '" + member
 					+ "' is now a voter; list it in 'atomix.cluster.members' instead of 'atomix.cluster.listeners' "
-					+ "on all nodes");
+					+ "on all nodes";
 		}
 		await(replica.demoteMember(member, this.timeout));
-		return AtomixOperationDescriptor.of(operation, Outcome.DONE, "Node '" + member + "' is now a listener; "
-				+ "list it in 'atomix.cluster.listeners' instead of 'atomix.cluster.members' on all nodes");
+		return "Node '" + member + "' is now a listener; "
+				+ "list it in 'atomix.cluster.listeners' instead of 'atomix.cluster.members' on all nodes";
 	}
 
-	private AtomixOperationDescriptor removeMember(@Nullable String member, boolean force)
+	private String removeMember(AtomixReplica replica, @Nullable String member, boolean force)
 			throws ExecutionException, TimeoutException, InterruptedException {
-		if (!(this.atomix instanceof AtomixReplica replica)) {
-			return noMember(AtomixOperation.REMOVE_MEMBER);
-		}
 		if (!StringUtils.hasText(member)) {
-			return AtomixOperationDescriptor.of(AtomixOperation.REMOVE_MEMBER, Outcome.INVALID,
-					"'member' is missing: specify the member to remove");
+			throw new NotDoneException(Outcome.INVALID, "'member' is missing: specify the member to remove");
 		}
 		await(force ? replica.forceRemoveMember(member, this.timeout) : replica.removeMember(member, this.timeout));
-		return AtomixOperationDescriptor.of(AtomixOperation.REMOVE_MEMBER, Outcome.DONE, "Node '" + member
-				+ "' is no longer a member: stop it, and remove it from the configuration of all " + "nodes");
+		return "Node '" + member
+				+ "' is no longer a member: stop it, and remove it from the configuration of all nodes";
 	}
 
-	private AtomixOperationDescriptor takeSnapshot() throws ExecutionException, TimeoutException, InterruptedException {
-		if (!(this.atomix instanceof AtomixReplica replica)) {
-			return noMember(AtomixOperation.TAKE_SNAPSHOT);
-		}
-		return AtomixOperationDescriptor.of(AtomixOperation.TAKE_SNAPSHOT, Outcome.DONE,
-				"The snapshot of this member is at the log index " + replica.takeSnapshot()
-					.get(timeoutOf(AtomixOperation.TAKE_SNAPSHOT).toMillis(), TimeUnit.MILLISECONDS));
-	}
-
-	private AtomixOperationDescriptor verifyDigests()
+	private String takeSnapshot(AtomixReplica replica)
 			throws ExecutionException, TimeoutException, InterruptedException {
-		if (!(this.atomix instanceof AtomixReplica replica)) {
-			return noMember(AtomixOperation.VERIFY_DIGESTS);
-		}
+		return "The snapshot of this member is at the log index " + replica.takeSnapshot()
+			.get(timeoutOf(AtomixOperation.TAKE_SNAPSHOT).toMillis(), TimeUnit.MILLISECONDS);
+	}
+
+	private AtomixOperationDescriptor verifyDigests(AtomixReplica replica)
+			throws ExecutionException, TimeoutException, InterruptedException {
 		Scheduler scheduler = Schedulers.of(replica);
 		long deadline = scheduler.nanoTime() + timeoutOf(AtomixOperation.VERIFY_DIGESTS).toNanos();
 		long index = await(replica.verifyDigests());
@@ -242,54 +222,30 @@ class AtomixOperations {
 		return compared(report, index);
 	}
 
-	private AtomixOperationDescriptor backup(@Nullable String name)
+	private String backup(AtomixReplica replica, Path file)
 			throws ExecutionException, TimeoutException, InterruptedException {
-		if (!(this.atomix instanceof AtomixReplica replica)) {
-			return noMember(AtomixOperation.BACKUP);
-		}
-		if (name == null || !BackupDirectory.isName(name)) {
-			return noName(AtomixOperation.BACKUP);
-		}
-		Path file = this.backups.file(name);
 		try {
 			this.backups.create();
 		}
 		catch (IOException ex) {
-			return AtomixOperationDescriptor.of(AtomixOperation.BACKUP, Outcome.FAILED,
+			throw new NotDoneException(Outcome.FAILED,
 					"The directory for backups cannot be created, see 'atomix.storage.backup-directory': " + ex);
 		}
-		return AtomixOperationDescriptor.of(AtomixOperation.BACKUP, Outcome.DONE, "The state at the log index "
-				+ await(replica.backup(file)) + " was written to " + file + " on this node");
+		return "The state at the log index " + await(replica.backup(file)) + " was written to " + file
+				+ " on this node";
 	}
 
-	private AtomixOperationDescriptor restore(@Nullable String name, boolean force)
+	private String restore(AtomixReplica replica, Path file, boolean force)
 			throws ExecutionException, TimeoutException, InterruptedException {
-		if (!(this.atomix instanceof AtomixReplica replica)) {
-			return noMember(AtomixOperation.RESTORE);
-		}
-		if (name == null || !BackupDirectory.isName(name)) {
-			return noName(AtomixOperation.RESTORE);
-		}
-		Path file = this.backups.file(name);
 		await(force ? replica.forceRestore(file) : replica.restore(file));
-		return AtomixOperationDescriptor.of(AtomixOperation.RESTORE, Outcome.DONE,
-				"The cluster was restored from " + file + "; all sessions have ended");
+		return "The cluster was restored from " + file + "; all sessions have ended";
 	}
 
-	private AtomixOperationDescriptor forceTakeover()
+	private String forceTakeover(AtomixReplica replica)
 			throws ExecutionException, TimeoutException, InterruptedException {
-		if (!(this.atomix instanceof AtomixReplica replica)) {
-			return noMember(AtomixOperation.FORCE_TAKEOVER);
-		}
 		await(replica.forceTakeover());
-		return AtomixOperationDescriptor.of(AtomixOperation.FORCE_TAKEOVER, Outcome.DONE,
-				"The lost voters now count as gone: the takeover follows after 'atomix.registry.lease', without "
-						+ "the data that only they had");
-	}
-
-	private static AtomixOperationDescriptor noName(AtomixOperation operation) {
-		return AtomixOperationDescriptor.of(operation, Outcome.INVALID,
-				"Specify the backup: 'name' must be a file name of letters, digits and '._-'");
+		return "The lost voters now count as gone: the takeover follows after 'atomix.registry.lease', without "
+				+ "the data that only they had";
 	}
 
 	private static AtomixOperationDescriptor compared(ClusterReport report, long index) {
@@ -326,9 +282,24 @@ class AtomixOperations {
 		return (member.status() != null) ? member.status().digest() : null;
 	}
 
-	private AtomixOperationDescriptor noMember(AtomixOperation operation) {
-		return AtomixOperationDescriptor.of(operation, Outcome.REFUSED,
+	private AtomixReplica replica() {
+		if (this.atomix instanceof AtomixReplica replica) {
+			return replica;
+		}
+		throw new NotDoneException(Outcome.REFUSED,
 				"Node '" + this.atomix.session().node() + "' is a client: send the request to a member");
+	}
+
+	private Path backupFile(@Nullable String name) {
+		if (name == null || !BackupDirectory.isName(name)) {
+			throw new NotDoneException(Outcome.INVALID,
+					"Specify the backup: 'name' must be a file name of letters, digits and '._-'");
+		}
+		return this.backups.file(name);
+	}
+
+	private static AtomixOperationDescriptor done(AtomixOperation operation, String message) {
+		return AtomixOperationDescriptor.of(operation, Outcome.DONE, message);
 	}
 
 	private static AtomixOperationDescriptor failure(AtomixOperation operation, @Nullable Throwable failure) {
@@ -370,6 +341,21 @@ class AtomixOperations {
 		Thread thread = new Thread(task, "atomix-endpoint");
 		thread.setDaemon(true);
 		thread.start();
+	}
+
+	/**
+	 * Ends an operation that cannot be carried out.
+	 */
+	@SuppressWarnings("serial")
+	private static final class NotDoneException extends RuntimeException {
+
+		private final Outcome outcome;
+
+		NotDoneException(Outcome outcome, String message) {
+			super(message);
+			this.outcome = outcome;
+		}
+
 	}
 
 }

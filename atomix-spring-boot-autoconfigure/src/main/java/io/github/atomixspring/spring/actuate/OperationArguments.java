@@ -31,26 +31,4 @@ import org.jspecify.annotations.Nullable;
 record OperationArguments(@Nullable String name, @Nullable Long token, @Nullable String member, boolean force,
 		@Nullable Integer partition) {
 
-	/**
-	 * Names no lock and no member.
-	 */
-	static final OperationArguments NONE = new OperationArguments(null, null, null, false, null);
-
-	/**
-	 * Names a lock.
-	 * @param name the name of the lock
-	 * @param token the fencing token of its holder
-	 */
-	static OperationArguments ofLock(@Nullable String name, @Nullable Long token) {
-		return new OperationArguments(name, token, null, false, null);
-	}
-
-	/**
-	 * Names a member.
-	 * @param member the node id of the member, or {@code id=host:port}
-	 */
-	static OperationArguments ofMember(String member) {
-		return new OperationArguments(null, null, member, false, null);
-	}
-
 }

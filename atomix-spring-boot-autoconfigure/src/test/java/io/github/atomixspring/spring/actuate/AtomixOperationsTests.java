@@ -34,6 +34,7 @@ import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.TestMember;
 import io.github.atomixspring.spring.actuate.AtomixOperationDescriptor.Outcome;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,8 @@ import static org.mockito.BDDMockito.mock;
  * Tests for {@link AtomixOperations}.
  */
 class AtomixOperationsTests {
+
+	private static final OperationArguments NO_ARGUMENTS = named(null, null);
 
 	private static final TestMember member = TestMember.create();
 
@@ -112,8 +115,7 @@ class AtomixOperationsTests {
 	@Test
 	void whatIsMissingIsNamed() {
 		assertThat(release(" ", 1L).message()).contains("'name' is missing");
-		AtomixOperationDescriptor transfer = this.operations.perform(AtomixOperation.TRANSFER_LEADERSHIP,
-				OperationArguments.NONE);
+		AtomixOperationDescriptor transfer = this.operations.perform(AtomixOperation.TRANSFER_LEADERSHIP, NO_ARGUMENTS);
 		assertThat(transfer.outcome()).isEqualTo(Outcome.INVALID);
 		assertThat(transfer.message()).contains("'member' is missing");
 	}
@@ -132,11 +134,10 @@ class AtomixOperationsTests {
 
 	@Test
 	void leadershipIsTransferredToMembersOnly() {
-		AtomixOperationDescriptor same = this.operations.perform(AtomixOperation.TRANSFER_LEADERSHIP,
-				OperationArguments.ofMember("n1"));
+		AtomixOperationDescriptor same = this.operations.perform(AtomixOperation.TRANSFER_LEADERSHIP, ofMember("n1"));
 		assertThat(same.outcome()).isEqualTo(Outcome.DONE);
 		AtomixOperationDescriptor stranger = this.operations.perform(AtomixOperation.TRANSFER_LEADERSHIP,
-				OperationArguments.ofMember("n9"));
+				ofMember("n9"));
 		assertThat(stranger.outcome()).isEqualTo(Outcome.INVALID);
 		assertThat(stranger.message()).contains("'n9'", "[n1]");
 	}
@@ -145,19 +146,17 @@ class AtomixOperationsTests {
 	void membersThatCannotComeOrGoAreRefused() {
 		for (AtomixOperation operation : List.of(AtomixOperation.ADD_MEMBER, AtomixOperation.ADD_LISTENER,
 				AtomixOperation.REMOVE_MEMBER, AtomixOperation.PROMOTE_MEMBER, AtomixOperation.DEMOTE_MEMBER)) {
-			AtomixOperationDescriptor unsaid = this.operations.perform(operation, OperationArguments.NONE);
+			AtomixOperationDescriptor unsaid = this.operations.perform(operation, NO_ARGUMENTS);
 			assertThat(unsaid.outcome()).isEqualTo(Outcome.INVALID);
 			assertThat(unsaid.message()).contains("'member' is missing");
 		}
-		AtomixOperationDescriptor malformed = this.operations.perform(AtomixOperation.ADD_MEMBER,
-				OperationArguments.ofMember("n2"));
+		AtomixOperationDescriptor malformed = this.operations.perform(AtomixOperation.ADD_MEMBER, ofMember("n2"));
 		assertThat(malformed.outcome()).isEqualTo(Outcome.INVALID);
 		assertThat(malformed.message()).contains("expected [id=]host:port");
 		AtomixOperationDescriptor absent = new AtomixOperations(this.replica, this.backups, Duration.ofMillis(500))
-			.perform(AtomixOperation.ADD_MEMBER, OperationArguments.ofMember("n2=127.0.0.1:1"));
+			.perform(AtomixOperation.ADD_MEMBER, ofMember("n2=127.0.0.1:1"));
 		assertThat(absent.outcome()).isIn(Outcome.UNAVAILABLE, Outcome.UNKNOWN);
-		AtomixOperationDescriptor stranger = this.operations.perform(AtomixOperation.REMOVE_MEMBER,
-				OperationArguments.ofMember("n9"));
+		AtomixOperationDescriptor stranger = this.operations.perform(AtomixOperation.REMOVE_MEMBER, ofMember("n9"));
 		assertThat(stranger.outcome()).isEqualTo(Outcome.REFUSED);
 		assertThat(stranger.message()).contains("'n9'", "[n1]");
 		AtomixOperationDescriptor last = this.operations.perform(AtomixOperation.REMOVE_MEMBER,
@@ -168,30 +167,26 @@ class AtomixOperationsTests {
 
 	@Test
 	void votesAreGivenAndTaken() {
-		AtomixOperationDescriptor given = this.operations.perform(AtomixOperation.PROMOTE_MEMBER,
-				OperationArguments.ofMember("n1"));
+		AtomixOperationDescriptor given = this.operations.perform(AtomixOperation.PROMOTE_MEMBER, ofMember("n1"));
 		assertThat(given.outcome()).as("it has one").isEqualTo(Outcome.DONE);
 		assertThat(given.message()).contains("'n1'", "now a voter");
-		AtomixOperationDescriptor last = this.operations.perform(AtomixOperation.DEMOTE_MEMBER,
-				OperationArguments.ofMember("n1"));
+		AtomixOperationDescriptor last = this.operations.perform(AtomixOperation.DEMOTE_MEMBER, ofMember("n1"));
 		assertThat(last.outcome()).isEqualTo(Outcome.REFUSED);
 		assertThat(last.message()).contains("'n1'", "only member");
 		AtomixOperationDescriptor absent = new AtomixOperations(this.replica, this.backups, Duration.ofMillis(500))
-			.perform(AtomixOperation.ADD_LISTENER, OperationArguments.ofMember("n2=127.0.0.1:1"));
+			.perform(AtomixOperation.ADD_LISTENER, ofMember("n2=127.0.0.1:1"));
 		assertThat(absent.outcome()).isIn(Outcome.UNAVAILABLE, Outcome.UNKNOWN);
 	}
 
 	@Test
 	void backupsAreWrittenAndBroughtBack() {
 		this.replica.atomicLong("kept").set(42);
-		AtomixOperationDescriptor written = this.operations.perform(AtomixOperation.BACKUP,
-				OperationArguments.ofLock("b-1.bin", null));
+		AtomixOperationDescriptor written = this.operations.perform(AtomixOperation.BACKUP, named("b-1.bin", null));
 		assertThat(written.outcome()).isEqualTo(Outcome.DONE);
 		assertThat(written.message()).contains("b-1.bin");
 		assertThat(this.backups.file("b-1.bin")).exists();
 		this.replica.atomicLong("kept").set(43);
-		AtomixOperationDescriptor refused = this.operations.perform(AtomixOperation.RESTORE,
-				OperationArguments.ofLock("b-1.bin", null));
+		AtomixOperationDescriptor refused = this.operations.perform(AtomixOperation.RESTORE, named("b-1.bin", null));
 		assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
 		assertThat(refused.message()).contains("restore with force");
 		assertThat(this.operations
@@ -200,8 +195,7 @@ class AtomixOperationsTests {
 		assertThat(this.replica.atomicLong("kept").get()).isEqualTo(42);
 		for (String name : Arrays.asList(null, "", "../b-1.bin", "a/b", ".hidden", "a\u0000b")) {
 			for (AtomixOperation operation : List.of(AtomixOperation.BACKUP, AtomixOperation.RESTORE)) {
-				AtomixOperationDescriptor invalid = this.operations.perform(operation,
-						OperationArguments.ofLock(name, null));
+				AtomixOperationDescriptor invalid = this.operations.perform(operation, named(name, null));
 				assertThat(invalid.outcome()).isEqualTo(Outcome.INVALID);
 				assertThat(invalid.message()).contains("'name'");
 			}
@@ -211,8 +205,7 @@ class AtomixOperationsTests {
 	@Test
 	void snapshotIsTaken() {
 		this.replica.atomicLong("n").incrementAndGet();
-		AtomixOperationDescriptor result = this.operations.perform(AtomixOperation.TAKE_SNAPSHOT,
-				OperationArguments.NONE);
+		AtomixOperationDescriptor result = this.operations.perform(AtomixOperation.TAKE_SNAPSHOT, NO_ARGUMENTS);
 		assertThat(result.outcome()).isEqualTo(Outcome.DONE);
 		assertThat(result.message()).endsWith("log index " + this.replica.status().snapshotIndex());
 	}
@@ -220,8 +213,7 @@ class AtomixOperationsTests {
 	@Test
 	void digestsAreCompared() {
 		this.replica.atomicLong("n").incrementAndGet();
-		AtomixOperationDescriptor result = this.operations.perform(AtomixOperation.VERIFY_DIGESTS,
-				OperationArguments.NONE);
+		AtomixOperationDescriptor result = this.operations.perform(AtomixOperation.VERIFY_DIGESTS, NO_ARGUMENTS);
 		assertThat(result.message()).contains("same state");
 		assertThat(result.outcome()).isEqualTo(Outcome.DONE);
 		assertThat(result.digests()).containsOnlyKeys("n1");
@@ -236,7 +228,7 @@ class AtomixOperationsTests {
 		AtomixOperations ofClient = new AtomixOperations(client, this.backups, Duration.ofSeconds(1));
 		for (AtomixOperation operation : AtomixOperation.values()) {
 			if (operation != AtomixOperation.RELEASE_LOCK && operation != AtomixOperation.ANOINT) {
-				AtomixOperationDescriptor result = ofClient.perform(operation, OperationArguments.NONE);
+				AtomixOperationDescriptor result = ofClient.perform(operation, NO_ARGUMENTS);
 				assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
 				assertThat(result.message()).contains("'c1'", "client");
 			}
@@ -262,12 +254,20 @@ class AtomixOperationsTests {
 		given(lock.async()).willReturn(async);
 		given(async.forceUnlock(5)).willReturn(answer);
 		return new AtomixOperations(atomix, this.backups, Duration.ofMillis(20))
-			.perform(AtomixOperation.RELEASE_LOCK, OperationArguments.ofLock("l", 5L))
+			.perform(AtomixOperation.RELEASE_LOCK, named("l", 5L))
 			.outcome();
 	}
 
 	private AtomixOperationDescriptor release(String name, Long token) {
-		return this.operations.perform(AtomixOperation.RELEASE_LOCK, OperationArguments.ofLock(name, token));
+		return this.operations.perform(AtomixOperation.RELEASE_LOCK, named(name, token));
+	}
+
+	private static OperationArguments named(@Nullable String name, @Nullable Long token) {
+		return new OperationArguments(name, token, null, false, null);
+	}
+
+	private static OperationArguments ofMember(String member) {
+		return new OperationArguments(null, null, member, false, null);
 	}
 
 }
