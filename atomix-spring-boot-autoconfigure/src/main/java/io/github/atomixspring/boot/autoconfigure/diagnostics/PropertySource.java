@@ -47,10 +47,7 @@ final class PropertySource {
 	 * <code>'atomix.node.id' (value 'n4' from application.yml - 3:9)</code>
 	 */
 	String describe(String name) {
-		ConfigurationProperty property = find(name);
-		if (property == null) {
-			property = find(name + "[0]");
-		}
+		ConfigurationProperty property = findValueOrList(name);
 		if (property == null) {
 			return "'" + name + "' (not set)";
 		}
@@ -66,10 +63,7 @@ final class PropertySource {
 	 * @return the place, or an empty text if it is not known
 	 */
 	String origin(String name) {
-		ConfigurationProperty property = find(name);
-		if (property == null) {
-			property = find(name + "[0]");
-		}
+		ConfigurationProperty property = findValueOrList(name);
 		return (property != null && property.getOrigin() != null) ? "\n\nIt was set by " + property.getOrigin() + "."
 				: "";
 	}
@@ -79,7 +73,12 @@ final class PropertySource {
 	 * @param name the name of the property
 	 */
 	boolean isSet(String name) {
-		return find(name) != null || find(name + "[0]") != null;
+		return findValueOrList(name) != null;
+	}
+
+	private @Nullable ConfigurationProperty findValueOrList(String name) {
+		ConfigurationProperty property = find(name);
+		return (property != null) ? property : find(name + "[0]");
 	}
 
 	private @Nullable ConfigurationProperty find(String name) {
