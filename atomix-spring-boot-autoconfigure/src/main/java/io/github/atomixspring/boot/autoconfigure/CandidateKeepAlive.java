@@ -16,10 +16,10 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.spring.KeepAliveThread;
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.spring.election.LeaderElections;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,7 @@ class CandidateKeepAlive implements SmartLifecycle, ApplicationListener<Applicat
 
 	private final BooleanSupplier candidate;
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private boolean running;
 
@@ -65,13 +65,7 @@ class CandidateKeepAlive implements SmartLifecycle, ApplicationListener<Applicat
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
-		this.lock.lock();
-		try {
-			change(this.running);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		this.lock.run(() -> change(this.running));
 	}
 
 	@Override
@@ -80,8 +74,7 @@ class CandidateKeepAlive implements SmartLifecycle, ApplicationListener<Applicat
 	}
 
 	private void change(boolean running) {
-		this.lock.lock();
-		try {
+		this.lock.run(() -> {
 			this.running = running;
 			if (this.keepAlive == null && running && this.candidate.getAsBoolean()) {
 				this.keepAlive = KeepAliveThread.start("atomix-candidate");
@@ -90,21 +83,12 @@ class CandidateKeepAlive implements SmartLifecycle, ApplicationListener<Applicat
 				this.keepAlive.close();
 				this.keepAlive = null;
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	@Override
 	public boolean isRunning() {
-		this.lock.lock();
-		try {
-			return this.running;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		return this.lock.get(() -> this.running);
 	}
 
 	@Override

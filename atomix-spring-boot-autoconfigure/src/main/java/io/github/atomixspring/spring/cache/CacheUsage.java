@@ -18,12 +18,12 @@ package io.github.atomixspring.spring.cache;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
 import org.apache.commons.logging.Log;
@@ -70,7 +70,7 @@ final class CacheUsage {
 
 	private final Supplier<CompletableFuture<Integer>> counter;
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private long ownEntries;
 
@@ -148,13 +148,13 @@ final class CacheUsage {
 	 */
 	void release(byte[] key, byte @Nullable [] value) {
 		if (value != null) {
-			update(() -> add(-1, -size(key, value)));
+			this.lock.run(() -> add(-1, -size(key, value)));
 		}
 	}
 
 	void cleared() {
 		this.full.resolve();
-		update(() -> {
+		this.lock.run(() -> {
 			add(-this.ownEntries - this.otherEntries, -this.ownBytes);
 			this.otherEntries = 0;
 			estimate();
@@ -167,14 +167,7 @@ final class CacheUsage {
 	}
 
 	private boolean decide(BooleanSupplier decision) {
-		boolean room;
-		this.lock.lock();
-		try {
-			room = decision.getAsBoolean();
-		}
-		finally {
-			this.lock.unlock();
-		}
+		boolean room = this.lock.get(decision::getAsBoolean);
 		if (room) {
 			recountIfDue();
 		}
@@ -182,16 +175,6 @@ final class CacheUsage {
 			this.budget.recount();
 		}
 		return room;
-	}
-
-	private void update(Runnable change) {
-		this.lock.lock();
-		try {
-			change.run();
-		}
-		finally {
-			this.lock.unlock();
-		}
 	}
 
 	private boolean fits(long size, double share) {
@@ -242,7 +225,7 @@ final class CacheUsage {
 		}
 		CompletableFuture.completedFuture(this.counter)
 			.thenCompose(Supplier::get)
-			.whenComplete((entries, failure) -> update(() -> counted(entries, failure)));
+			.whenComplete((entries, failure) -> this.lock.run(() -> counted(entries, failure)));
 	}
 
 	private void counted(@Nullable Integer count, @Nullable Throwable failure) {

@@ -26,13 +26,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -68,7 +68,7 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 
 	private final AnnotationCacheOperationSource operations = new AnnotationCacheOperationSource(false);
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private final CacheCodecs codecs;
 
@@ -158,18 +158,14 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 	}
 
 	private Map<String, List<CachedMethod>> methods() {
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			Map<String, List<CachedMethod>> found = this.methods;
 			if (found == null) {
 				found = find();
 				this.methods = found;
 			}
 			return found;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	/**

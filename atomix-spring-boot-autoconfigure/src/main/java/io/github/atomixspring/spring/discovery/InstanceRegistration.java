@@ -20,11 +20,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.atomixspring.group.DistributedGroup;
 import io.github.atomixspring.group.LocalGroupMember;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -42,7 +42,7 @@ final class InstanceRegistration {
 
 	private final DistributedGroup group;
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	/**
 	 * What was registered and not taken back, the latest at the end.
@@ -59,28 +59,18 @@ final class InstanceRegistration {
 	}
 
 	InstanceStatus status() {
-		this.lock.lock();
-		try {
-			return this.current.status();
-		}
-		finally {
-			this.lock.unlock();
-		}
+		return this.lock.get(() -> this.current.status());
 	}
 
 	/**
 	 * Changes the status.
 	 */
 	void status(InstanceStatus status) {
-		this.lock.lock();
-		try {
+		this.lock.run(() -> {
 			if (status != this.current.status()) {
 				register(new RegisteredInstance(this.current.instance(), status));
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	/**
@@ -91,8 +81,7 @@ final class InstanceRegistration {
 		RetryingRegistration<LocalGroupMember> member = new RetryingRegistration<>(this.scheduler,
 				instance.instance().toString(), () -> this.group.async().join(metadata),
 				(joined) -> joined.async().leave());
-		this.lock.lock();
-		try {
+		this.lock.run(() -> {
 			this.current = instance;
 			// Of two members the later one counts: what is under way must not come after.
 			CompletableFuture<?>[] underWay = this.members.stream()
@@ -101,10 +90,7 @@ final class InstanceRegistration {
 				.toArray(CompletableFuture<?>[]::new);
 			this.members.add(member);
 			CompletableFuture.allOf(underWay).whenComplete((nothing, failure) -> member.open());
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 		member.registered().thenRun(() -> {
 			logger.info(instance.instance() + " is registered as " + instance.status());
 			retireBefore(member);
@@ -112,15 +98,11 @@ final class InstanceRegistration {
 	}
 
 	private void retireBefore(RetryingRegistration<LocalGroupMember> latest) {
-		this.lock.lock();
-		try {
+		this.lock.run(() -> {
 			while (this.members.contains(latest) && this.members.getFirst() != latest) {
 				this.members.removeFirst().close();
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	/**
@@ -128,17 +110,13 @@ final class InstanceRegistration {
 	 * @return completes when the others are told
 	 */
 	CompletableFuture<Void> close() {
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			CompletableFuture<?>[] closed = this.members.stream()
 				.map(RetryingRegistration::close)
 				.toArray(CompletableFuture<?>[]::new);
 			this.members.clear();
 			return CompletableFuture.allOf(closed);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 }

@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.election.LeadershipEvent;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
@@ -55,7 +55,7 @@ class Candidacy {
 	/**
 	 * Keeps a change of state and its announcement together, never held while waiting.
 	 */
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private final RunningWork work = new RunningWork();
 
@@ -123,13 +123,7 @@ class Candidacy {
 	}
 
 	boolean leads(long term) {
-		try {
-			return term > 0 && this.state.term() == term && this.election.isLeader(this.candidate);
-		}
-		catch (PrimitiveClosedException ex) {
-			// Whoever closed the instance ended the candidacy.
-			return false;
-		}
+		return term > 0 && this.state.term() == term && isElected();
 	}
 
 	/**
@@ -137,8 +131,12 @@ class Candidacy {
 	 * given up comes to its end.
 	 */
 	boolean excludesOthers(long term) {
+		return this.state.term() <= term && isElected();
+	}
+
+	private boolean isElected() {
 		try {
-			return this.state.term() <= term && this.election.isLeader(this.candidate);
+			return this.election.isLeader(this.candidate);
 		}
 		catch (PrimitiveClosedException ex) {
 			// Whoever closed the instance ended the candidacy.
@@ -178,7 +176,7 @@ class Candidacy {
 		try {
 			if (this.state.term() == term) {
 				this.actions.add(added);
-				return () -> forget(added);
+				return () -> this.lock.run(() -> this.actions.remove(added));
 			}
 		}
 		finally {
@@ -187,16 +185,6 @@ class Candidacy {
 		added.run();
 		return () -> {
 		};
-	}
-
-	private void forget(RevocationAction action) {
-		this.lock.lock();
-		try {
-			this.actions.remove(action);
-		}
-		finally {
-			this.lock.unlock();
-		}
 	}
 
 	/**
@@ -284,14 +272,8 @@ class Candidacy {
 	}
 
 	private void observe() {
-		this.lock.lock();
-		try {
-			if (this.registration != null || isClosed()) {
-				return;
-			}
-		}
-		finally {
-			this.lock.unlock();
+		if (this.lock.get(() -> this.registration != null || isClosed())) {
+			return;
 		}
 		Registration registration = this.election.observe(this::onEvent);
 		this.lock.lock();
@@ -309,15 +291,9 @@ class Candidacy {
 
 	private void onEvent(LeadershipEvent event) {
 		boolean leads = event.type() != LeadershipEvent.Type.SUSPENDED && event.leadership().isLedBy(this.candidate);
-		List<RevocationAction> ended;
-		this.lock.lock();
-		try {
-			leads &= event.leadership().term() > this.cededTerm;
-			ended = changeTo((leads) ? new State(event.leadership().term(), false) : State.FOLLOWING);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		long term = event.leadership().term();
+		List<RevocationAction> ended = this.lock
+			.get(() -> changeTo((leads && term > this.cededTerm) ? new State(term, false) : State.FOLLOWING));
 		ended.forEach(RevocationAction::run);
 	}
 

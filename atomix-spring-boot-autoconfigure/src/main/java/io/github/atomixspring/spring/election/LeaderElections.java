@@ -27,11 +27,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.SessionState;
@@ -82,7 +82,7 @@ public class LeaderElections implements SmartLifecycle {
 
 	private final LeadershipListeners listeners = new LeadershipListeners();
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private volatile Map<String, @Nullable Candidacy> candidacies = Map.of();
 
@@ -131,18 +131,14 @@ public class LeaderElections implements SmartLifecycle {
 		if (this.candidacies.containsKey(election)) {
 			return;
 		}
-		this.lock.lock();
-		try {
+		this.lock.run(() -> {
 			if (!this.candidacies.containsKey(election)) {
 				LeadershipEventPublisher events = this.events;
 				Map<String, @Nullable Candidacy> changed = new LinkedHashMap<>(this.candidacies);
 				changed.put(election, (events != null) ? campaign(election, events) : null);
 				this.candidacies = changed;
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	/**
@@ -168,13 +164,7 @@ public class LeaderElections implements SmartLifecycle {
 	 * @return the publisher, or null if this is not started
 	 */
 	private @Nullable LeadershipEventPublisher publisherOnceStarted() {
-		this.lock.lock();
-		try {
-			return this.events;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		return this.lock.get(() -> this.events);
 	}
 
 	/**
@@ -224,8 +214,7 @@ public class LeaderElections implements SmartLifecycle {
 
 	@Override
 	public void start() {
-		this.lock.lock();
-		try {
+		this.lock.run(() -> {
 			if (this.events != null) {
 				return;
 			}
@@ -235,10 +224,7 @@ public class LeaderElections implements SmartLifecycle {
 			this.candidacies.keySet().forEach((election) -> changed.put(election, campaign(election, events)));
 			this.candidacies = changed;
 			this.events = events;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	@Override

@@ -18,9 +18,9 @@ package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 
 	private final Duration shutdownTimeout;
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	/**
 	 * Whether it runs whenever the application does.
@@ -111,30 +111,20 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 	 * Says whether it is to run whenever the application does.
 	 */
 	void want(boolean wanted) {
-		this.lock.lock();
-		try {
-			this.wanted = wanted;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		this.lock.run(() -> this.wanted = wanted);
 	}
 
 	/**
 	 * Starts it if it is to run.
 	 */
 	void resume() {
-		this.lock.lock();
-		try {
+		this.lock.run(() -> {
 			if (this.wanted && this.run == null) {
 				ListenerRun started = newRun(() -> new ActiveListener(this.description, this::register));
 				this.run = started;
 				started.open();
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	/**

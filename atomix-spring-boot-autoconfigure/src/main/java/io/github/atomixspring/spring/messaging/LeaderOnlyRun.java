@@ -23,9 +23,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.guard.LeaderGuard;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.election.Leadership;
@@ -42,7 +42,7 @@ final class LeaderOnlyRun implements ListenerRun {
 
 	private final Supplier<ActiveListener> listeners;
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private final List<Registration> subscriptions = new CopyOnWriteArrayList<>();
 
@@ -80,8 +80,7 @@ final class LeaderOnlyRun implements ListenerRun {
 	}
 
 	private void update(LeaderGuard guard, boolean leader) {
-		this.lock.lock();
-		try {
+		this.lock.run(() -> {
 			if (leader) {
 				this.led.add(guard);
 			}
@@ -100,10 +99,7 @@ final class LeaderOnlyRun implements ListenerRun {
 				this.current = null;
 				present.retire().thenRun(() -> this.unfinished.remove(present));
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	// An instance that does not lead has nothing to wait for.
@@ -115,13 +111,7 @@ final class LeaderOnlyRun implements ListenerRun {
 
 	@Override
 	public CompletableFuture<Void> stop(Duration timeout) {
-		this.lock.lock();
-		try {
-			this.stopped = true;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		this.lock.run(() -> this.stopped = true);
 		this.subscriptions.forEach(Registration::close);
 		return CompletableFuture.allOf(
 				this.unfinished.stream().map((listener) -> listener.stop(timeout)).toArray(CompletableFuture[]::new));

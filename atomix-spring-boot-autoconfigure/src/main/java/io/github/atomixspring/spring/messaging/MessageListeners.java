@@ -24,11 +24,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.KeepAliveThread;
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
@@ -64,7 +64,7 @@ public class MessageListeners implements SmartLifecycle {
 
 	private final boolean autoStartup;
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private final List<Consumer<String>> queueObservers = new CopyOnWriteArrayList<>();
 
@@ -192,8 +192,7 @@ public class MessageListeners implements SmartLifecycle {
 
 	private ListenerContainer add(AbstractListenerContainer container, boolean starts, boolean needed) {
 		container.want(starts);
-		this.lock.lock();
-		try {
+		this.lock.run(() -> {
 			Map<String, AbstractListenerContainer> changed = new LinkedHashMap<>(this.containers);
 			Assert.state(changed.put(container.id(), container) == null,
 					() -> "A listener with the id '" + container.id() + "' already exists");
@@ -203,10 +202,7 @@ public class MessageListeners implements SmartLifecycle {
 				keepAlive();
 				container.resume();
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 		return container;
 	}
 
@@ -229,15 +225,11 @@ public class MessageListeners implements SmartLifecycle {
 
 	@Override
 	public void start() {
-		this.lock.lock();
-		try {
+		this.lock.run(() -> {
 			this.running = true;
 			keepAlive();
 			this.containers.values().forEach(AbstractListenerContainer::resume);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	@Override

@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Mutex;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,7 @@ final class Postponements {
 
 	private final Scheduler scheduler;
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	/** How often each task was postponed here in a row, with the most recent last. */
 	private final Map<Long, Integer> counts = new LinkedHashMap<>(16, 0.75f, true);
@@ -72,27 +72,17 @@ final class Postponements {
 	 * Returns how long a task may wait for a lock of its own.
 	 */
 	Duration patience(long task) {
-		this.lock.lock();
-		try {
-			return (this.lastWasPostponed || this.counts.containsKey(task)) ? Duration.ZERO : PATIENCE;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		return this.lock.get(() -> (this.lastWasPostponed || this.counts.containsKey(task)) ? Duration.ZERO : PATIENCE);
 	}
 
 	/**
 	 * Notes that a task has reached the method.
 	 */
 	void forget(long task) {
-		this.lock.lock();
-		try {
+		this.lock.run(() -> {
 			this.lastWasPostponed = false;
 			this.counts.remove(task);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	/**
@@ -101,8 +91,7 @@ final class Postponements {
 	 * @param retryAfter when there may be a permit, or null if that is not known
 	 */
 	Pauses next(long task, boolean anyTask, @Nullable Duration retryAfter) {
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			this.lastWasPostponed = true;
 			int count = this.counts.merge(task, 1, (before, one) -> Math.min(before + one, Short.MAX_VALUE));
 			if (this.counts.size() > MAX_TASKS) {
@@ -118,10 +107,7 @@ final class Postponements {
 			// Tasks that were rejected together should not come back together.
 			long spread = 1 + this.scheduler.random().nextLong(TASK_PAUSES.pauseAfter(count).toMillis());
 			return new Pauses(Objects.requireNonNullElse(retryAfter, TASK_PAUSES.backoff()).plusMillis(spread), brake);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	private Duration brake() {

@@ -31,7 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -39,6 +38,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
@@ -99,7 +99,7 @@ public class ClusterJobs
 
 	private final Set<String> checkedHandlers = ConcurrentHashMap.newKeySet();
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private final Atomix atomix;
 
@@ -171,7 +171,7 @@ public class ClusterJobs
 	public void register(String name, JobSchedule schedule, Consumer<JobRun> callback) {
 		check(name, schedule);
 		Assert.notNull(callback, "'callback' must not be null");
-		locked(() -> {
+		this.lock.run(() -> {
 			isRegistered(name);
 			put(new JobDefinition(name, schedule.settings(), new Callback(callback)));
 		});
@@ -435,21 +435,17 @@ public class ClusterJobs
 	}
 
 	boolean add(JobDefinition job) {
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			boolean free = !this.definitions.containsKey(job.name());
 			if (free) {
 				put(job);
 			}
 			return free;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	void put(JobDefinition job) {
-		locked(() -> {
+		this.lock.run(() -> {
 			if (job.isAnnotated()) {
 				this.annotated.add(job.name());
 			}
@@ -461,7 +457,7 @@ public class ClusterJobs
 	}
 
 	void remove(String name) {
-		locked(() -> {
+		this.lock.run(() -> {
 			this.definitions.remove(name);
 			this.annotated.remove(name);
 			scheduler().ifPresent((started) -> started.remove(name));
@@ -558,7 +554,7 @@ public class ClusterJobs
 	}
 
 	private void watchJobs() {
-		locked(() -> {
+		this.lock.run(() -> {
 			this.clusterHasJobs = true;
 			if (this.running && this.contextReady) {
 				startScheduler();
@@ -600,7 +596,7 @@ public class ClusterJobs
 		if (event.getApplicationContext() != this.context) {
 			return;
 		}
-		locked(() -> {
+		this.lock.run(() -> {
 			if (event instanceof ContextClosedEvent || event instanceof ContextStoppedEvent) {
 				this.contextReady = false;
 				stopScheduler();
@@ -620,7 +616,7 @@ public class ClusterJobs
 
 	@Override
 	public void start() {
-		locked(() -> {
+		this.lock.run(() -> {
 			if (!this.running) {
 				this.running = true;
 				activateAll();
@@ -639,15 +635,11 @@ public class ClusterJobs
 	}
 
 	private CompletableFuture<Void> drain() {
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			this.running = false;
 			stopScheduler();
 			return this.drained;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	private void stopScheduler() {
@@ -658,16 +650,6 @@ public class ClusterJobs
 		if (stopping != null) {
 			this.scheduler = null;
 			this.drained = stopping.stop(this.shutdownTimeout);
-		}
-	}
-
-	private void locked(Runnable action) {
-		this.lock.lock();
-		try {
-			action.run();
-		}
-		finally {
-			this.lock.unlock();
 		}
 	}
 

@@ -31,11 +31,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.Mutex;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +75,7 @@ final class JobQueue {
 
 	private static final Comparator<Entry> ORDER = Comparator.comparing(Entry::time).thenComparingLong(Entry::sequence);
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private final NavigableSet<Entry> waiting = new TreeSet<>(ORDER);
 
@@ -118,7 +117,7 @@ final class JobQueue {
 	 * Plans the next step of a job whose state or definition has changed.
 	 */
 	void reschedule(JobRunner job) {
-		locked(() -> {
+		this.lock.run(() -> {
 			Step step = this.steps.get(job);
 			if (step != null) {
 				step.outdated = true;
@@ -126,7 +125,6 @@ final class JobQueue {
 			else {
 				enqueue(job, job.nextStep());
 			}
-			return job;
 		});
 	}
 
@@ -159,7 +157,7 @@ final class JobQueue {
 	 * @return how long the timer may sleep
 	 */
 	Duration dispatch(Instant now) {
-		return locked(() -> {
+		return this.lock.get(() -> {
 			while (!this.waiting.isEmpty() && !this.waiting.first().time().isAfter(now)) {
 				becomeDue(Objects.requireNonNull(this.waiting.pollFirst()), now);
 			}
@@ -242,7 +240,7 @@ final class JobQueue {
 	}
 
 	boolean isSaturated() {
-		return locked(() -> !this.ready.isEmpty() && firstGroupWithAThread(null) == null);
+		return this.lock.get(() -> !this.ready.isEmpty() && firstGroupWithAThread(null) == null);
 	}
 
 	/**
@@ -250,20 +248,10 @@ final class JobQueue {
 	 * @return the jobs that are taking one
 	 */
 	List<JobRunner> stop() {
-		return locked(() -> {
+		return this.lock.get(() -> {
 			this.stopped = true;
 			return List.copyOf(this.steps.keySet());
 		});
-	}
-
-	private <T> T locked(Supplier<T> action) {
-		this.lock.lock();
-		try {
-			return action.get();
-		}
-		finally {
-			this.lock.unlock();
-		}
 	}
 
 	/**
@@ -312,11 +300,10 @@ final class JobQueue {
 
 		@Override
 		public void end(@Nullable Instant next) {
-			locked(() -> {
+			JobQueue.this.lock.run(() -> {
 				if (JobQueue.this.steps.remove(this.job, this)) {
 					enqueue(this.job, (this.outdated) ? this.job.nextStep() : next);
 				}
-				return this;
 			});
 		}
 
@@ -333,12 +320,14 @@ final class JobQueue {
 		@Override
 		public void run() {
 			try {
-				for (Optional<Step> next = locked(this::next); next.isPresent(); next = locked(this::next)) {
+				Optional<Step> next = JobQueue.this.lock.get(this::next);
+				while (next.isPresent()) {
 					next.get().job.takeStep(next.get());
+					next = JobQueue.this.lock.get(this::next);
 				}
 			}
 			finally {
-				locked(() -> JobQueue.this.workers.remove(this));
+				JobQueue.this.lock.run(() -> JobQueue.this.workers.remove(this));
 			}
 		}
 

@@ -20,11 +20,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.StackTraceText;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
@@ -45,6 +46,8 @@ final class LocalRun implements JobRun {
 	 */
 	private static final Duration GRACE = Duration.ofSeconds(5);
 
+	private static final int MAX_STACK_TRACE_LENGTH = 4000;
+
 	private final CompletableFuture<End> end = new CompletableFuture<>();
 
 	private final AtomicBoolean finished = new AtomicBoolean();
@@ -52,7 +55,7 @@ final class LocalRun implements JobRun {
 	/**
 	 * Keeps an interrupt from reaching the thread after it has left the run.
 	 */
-	private final ReentrantLock interruptLock = new ReentrantLock();
+	private final Mutex interruptLock = new Mutex();
 
 	private final JobDefinition job;
 
@@ -119,7 +122,7 @@ final class LocalRun implements JobRun {
 			JobOutcome outcome = (this.lock.isHeld()) ? JobOutcome.FAILED : JobOutcome.ABANDONED;
 			try {
 				logger.error(this + " failed", ex);
-				this.end.complete(new End(outcome, ex.toString(), StackTraces.print(ex)));
+				this.end.complete(new End(outcome, ex.toString(), StackTraceText.of(ex, MAX_STACK_TRACE_LENGTH)));
 			}
 			finally {
 				// The methods of an exception can throw too.
@@ -129,26 +132,16 @@ final class LocalRun implements JobRun {
 	}
 
 	private void setThread(@Nullable Thread thread) {
-		this.interruptLock.lock();
-		try {
-			this.thread = thread;
-		}
-		finally {
-			this.interruptLock.unlock();
-		}
+		this.interruptLock.run(() -> this.thread = thread);
 	}
 
 	private void interrupt(End result) {
-		this.interruptLock.lock();
-		try {
+		this.interruptLock.run(() -> {
 			if (this.end.complete(result) && this.thread != null) {
 				DelayedTasks.schedule(this.scheduler, GRACE, () -> leaveBehind(result));
 				this.thread.interrupt();
 			}
-		}
-		finally {
-			this.interruptLock.unlock();
-		}
+		});
 	}
 
 	private void leaveBehind(End result) {

@@ -19,8 +19,6 @@ package io.github.atomixspring.spring.schedule;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.runtime.StackTraceText;
-
 /**
  * The stack traces of the latest failures of a job. They are stored apart from the
  * history, and fewer of them, because each is ten times the size of an entry.
@@ -31,18 +29,12 @@ record StackTraces(List<Trace> traces) {
 
 	static final StackTraces NONE = new StackTraces(List.of());
 
-	private static final int MAX_LENGTH = 4000;
-
 	StackTraces with(long fencingToken, String text, int limit) {
 		return new StackTraces(Stream
 			.concat(Stream.of(new Trace(fencingToken, text)),
 					this.traces.stream().filter((trace) -> trace.fencingToken() != fencingToken))
 			.limit(limit)
 			.toList());
-	}
-
-	static String print(Throwable failure) {
-		return StackTraceText.of(failure, MAX_LENGTH);
 	}
 
 	/**

@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -32,6 +31,7 @@ import io.github.atomixspring.election.Leadership;
 import io.github.atomixspring.election.LeadershipEvent;
 import io.github.atomixspring.election.LeadershipEvent.Type;
 import io.github.atomixspring.election.LeadershipObserver;
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ final class TestElection implements DistributedLeaderElection {
 	/**
 	 * Held while observers are told, who must not block.
 	 */
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private final Condition changed = this.lock.newCondition();
 
@@ -122,13 +122,7 @@ final class TestElection implements DistributedLeaderElection {
 	 * Takes the leadership from whoever has it.
 	 */
 	void depose() {
-		this.lock.lock();
-		try {
-			changeTo(null);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		this.lock.run(() -> changeTo(null));
 	}
 
 	private void changeTo(@Nullable String next) {
@@ -142,17 +136,13 @@ final class TestElection implements DistributedLeaderElection {
 
 	@Override
 	public Leadership campaign(String candidate) {
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			if (!this.candidates.contains(candidate)) {
 				this.candidates.add(candidate);
 				this.changed.signalAll();
 			}
 			return leadership();
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	@Override
@@ -162,17 +152,13 @@ final class TestElection implements DistributedLeaderElection {
 
 	@Override
 	public boolean anoint(String candidate) {
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			boolean known = this.candidates.contains(candidate);
 			if (known) {
 				changeTo(candidate);
 			}
 			return known;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	@Override
@@ -182,29 +168,21 @@ final class TestElection implements DistributedLeaderElection {
 
 	@Override
 	public boolean evict(String candidate) {
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			boolean known = this.candidates.remove(candidate);
 			if (isLeader(candidate)) {
 				changeTo(null);
 			}
 			return known;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	@Override
 	public Leadership leadership() {
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			String current = this.leader;
 			return new Leadership(current, (current != null) ? this.node : null, this.term, this.candidates);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	@Override
@@ -214,14 +192,10 @@ final class TestElection implements DistributedLeaderElection {
 
 	@Override
 	public Registration observe(LeadershipObserver observer) {
-		this.lock.lock();
-		try {
+		this.lock.run(() -> {
 			this.observers.add(observer);
 			observer.onEvent(new LeadershipEvent(this.name, Type.RESYNC, leadership()));
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 		return () -> this.observers.remove(observer);
 	}
 

@@ -21,11 +21,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
@@ -50,7 +50,7 @@ class ImportedMaps {
 
 	private final Duration timeout;
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private final Set<String> names = new LinkedHashSet<>();
 
@@ -92,39 +92,21 @@ class ImportedMaps {
 	 * @param map the name of the map
 	 */
 	void add(String map) {
-		this.lock.lock();
-		try {
-			this.names.add(map);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		this.lock.run(() -> this.names.add(map));
 	}
 
 	/**
 	 * Returns the names of all maps that are imported, also of those that could not be.
 	 */
 	Set<String> names() {
-		this.lock.lock();
-		try {
-			return Set.copyOf(this.names);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		return this.lock.get(() -> Set.copyOf(this.names));
 	}
 
 	/**
 	 * Ends the imports of the start.
 	 */
 	void started() {
-		this.lock.lock();
-		try {
-			this.started = true;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		this.lock.run(() -> this.started = true);
 	}
 
 	/**
@@ -136,8 +118,7 @@ class ImportedMaps {
 	 * @throws ConfigImportException if the cluster gave no answer
 	 */
 	Map<String, String> load(String map) {
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			Map<String, String> known = this.contents.get(map);
 			if (this.watched && known != null) {
 				return known;
@@ -147,10 +128,7 @@ class ImportedMaps {
 				throw new ConfigImportException(map, before);
 			}
 			return read(map, known);
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	private Map<String, String> read(String map, @Nullable Map<String, String> known) {
@@ -181,18 +159,14 @@ class ImportedMaps {
 	boolean update(Atomix atomix) {
 		Map<String, Map<String, String>> read = new LinkedHashMap<>();
 		names().forEach((map) -> read.put(map, read(atomix, map)));
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			boolean changed = read.entrySet()
 				.stream()
 				.anyMatch((map) -> !map.getValue().equals(this.contents.getOrDefault(map.getKey(), Map.of())));
 			this.contents.putAll(read);
 			this.watched = true;
 			return changed;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	private static Map<String, String> read(Atomix atomix, String name) {

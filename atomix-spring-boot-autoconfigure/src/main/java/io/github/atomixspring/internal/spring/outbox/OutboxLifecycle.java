@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.spring.outbox;
 
 import java.time.Duration;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -25,6 +24,7 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.Schedulers;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -105,8 +105,7 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 		String problem = (source != null) ? source.obstacle()
 				: "the application does not have Spring Boot's JDBC support";
 		DataSource dataSource = (source != null && problem == null) ? source.dataSource() : null;
-		this.lock.lock();
-		try {
+		this.lock.run(() -> {
 			Outbox before = this.outbox;
 			if (again && before != null) {
 				before.stop(Duration.ZERO);
@@ -115,10 +114,7 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 			if (node != null && source != null && dataSource != null && (again || before == null)) {
 				this.outbox = new Outbox(node, source, dataSource, this.calls);
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	@Override
