@@ -175,7 +175,6 @@ public final class AtomixClient extends AbstractNode {
 
 		/**
 		 * Sets the members of the cluster, or some of them.
-		 * @param newMembers the members
 		 * @return this builder
 		 */
 		@Override
@@ -188,7 +187,6 @@ public final class AtomixClient extends AbstractNode {
 		 * list. The client only reads the registry, unless the members use
 		 * {@linkplain #tls automatic TLS}: then it publishes the fingerprint of its key
 		 * there.
-		 * @param newRegistry the registry
 		 * @return this builder
 		 */
 		public Builder registry(ClusterRegistry newRegistry) {

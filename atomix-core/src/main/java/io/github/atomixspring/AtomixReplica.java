@@ -555,7 +555,6 @@ public final class AtomixReplica extends AbstractNode {
 		 * Sets all members, including listeners. The list must be the same on all of
 		 * them. By default this node is the only member, with the address
 		 * {@code 127.0.0.1:5679}.
-		 * @param newMembers the members
 		 * @return this builder
 		 */
 		@Override

@@ -66,7 +66,6 @@ final class ExactProperties {
 	/**
 	 * Returns whether an annotation of a member does not apply to its exact property.
 	 * That is only so for types that Jackson can write without help.
-	 * @param member the member
 	 * @param annotation the type of the annotation
 	 * @return whether the annotation is bypassed
 	 */

@@ -144,7 +144,6 @@ final class StateSerializers extends ValueSerializerModifier {
 	/**
 	 * Returns whether a property is written and read differently on purpose, so that what
 	 * comes back says nothing.
-	 * @param config the configuration
 	 * @param annotations what reads annotations
 	 * @param member the member with the annotations of the property
 	 * @return whether not to compare it

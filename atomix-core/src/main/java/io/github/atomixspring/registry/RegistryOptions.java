@@ -92,7 +92,6 @@ public record RegistryOptions(@Nullable String host, int port, int voters, Durat
 
 	/**
 	 * Returns a copy with another lease.
-	 * @param newLease the lease
 	 * @return the copy
 	 */
 	public RegistryOptions withLease(Duration newLease) {

@@ -86,7 +86,6 @@ public final class Nodes implements AutoCloseable {
 
 	/**
 	 * Changes a configuration so that no busy machine makes a leader fall.
-	 * @param config the configuration
 	 * @return the changed configuration
 	 */
 	public static ServerConfig withCalmLeader(ServerConfig config) {

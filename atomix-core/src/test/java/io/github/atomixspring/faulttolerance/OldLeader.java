@@ -121,7 +121,6 @@ final class OldLeader implements AutoCloseable {
 	/**
 	 * Lets a leader without followers go on for long, while some follower is soon tired
 	 * of waiting.
-	 * @param config the configuration
 	 * @return the changed configuration
 	 */
 	private static ServerConfig withLongReign(ServerConfig config) {

@@ -65,7 +65,6 @@ final class MemberProcess {
 	/**
 	 * Starts a process.
 	 * @param id the id of the node
-	 * @param classpath the class path
 	 * @param directory the directory of the node; what it logs goes beside it
 	 * @param members the members, or the JDBC URL of a registry
 	 * @param ledger takes what the load has done

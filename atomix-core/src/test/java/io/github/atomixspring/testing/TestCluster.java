@@ -331,7 +331,6 @@ public final class TestCluster implements AutoCloseable {
 
 		/**
 		 * Makes a member.
-		 * @param config its configuration
 		 * @param filter decides which messages reach it
 		 * @return the member, not started
 		 */

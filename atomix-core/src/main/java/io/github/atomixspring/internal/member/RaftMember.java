@@ -92,7 +92,6 @@ public final class RaftMember implements AutoCloseable {
 
 	/**
 	 * Creates a member.
-	 * @param config the configuration
 	 * @param filter decides which messages reach it, or null if all do
 	 */
 	public RaftMember(ServerConfig config, @Nullable NetworkFilter filter) {

@@ -44,7 +44,6 @@ public final class TestMembers {
 
 	/**
 	 * Creates a member whose state is a list of texts.
-	 * @param config the configuration
 	 * @param filter decides which messages reach it
 	 */
 	static RaftMember createCounting(ServerConfig config, NetworkFilter filter) {
@@ -61,7 +60,6 @@ public final class TestMembers {
 
 	/**
 	 * Creates a member with the real state machine and gateway.
-	 * @param config the configuration
 	 * @param filter decides which messages reach it
 	 */
 	public static RaftMember withEngine(ServerConfig config, NetworkFilter filter) {
