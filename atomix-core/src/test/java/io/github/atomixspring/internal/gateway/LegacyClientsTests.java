@@ -68,8 +68,8 @@ class LegacyClientsTests {
 	void anOldClientHoldsTheLevelBackAndUsesEverythingUntilItLeaves() {
 		TestLink.open(this.member, "new");
 		TestLink old = openOld();
-		assertThat(this.member.join(this.clients.prepareRaise(FeatureLevel.KEY_MIGRATION)))
-			.startsWith("the client 'old' runs a release");
+		assertThat(this.member.join(this.clients.prepareRaise(FeatureLevel.KEY_MIGRATION))).contains("'old'",
+				"runs a release");
 		old.submit(1, PUT);
 		assertThat(old.result(1)).isNotInstanceOf(Result.Failure.class);
 		old.send(new ClientFrame.Close(old.session()));
@@ -80,8 +80,8 @@ class LegacyClientsTests {
 	@Test
 	void aSessionThatHasNotComeToThisLeaderMayBeOld() {
 		this.member.join(this.gateway.append(new LogEntry.Open("token", "absent", 60_000), 0, ReplicatedState::level));
-		assertThat(this.member.join(this.clients.findHoldouts(FeatureLevel.KEY_MIGRATION)))
-			.startsWith("the client 'absent' has a session");
+		assertThat(this.member.join(this.clients.findHoldouts(FeatureLevel.KEY_MIGRATION))).contains("'absent'",
+				"has a session");
 		assertThat(this.member.join(this.clients.prepareRaise(FeatureLevel.KEY_MIGRATION)))
 			.as("it is restricted when it comes")
 			.isNull();

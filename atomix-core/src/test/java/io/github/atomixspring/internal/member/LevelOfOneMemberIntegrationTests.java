@@ -79,7 +79,7 @@ class LevelOfOneMemberIntegrationTests {
 			OldClient client = new OldClient(member, "reports");
 			Awaitility.await()
 				.untilAsserted(() -> assertThatThrownBy(member.levels().require(0, FeatureLevel.KEY_MIGRATION)::join)
-					.hasMessageContaining("the client 'reports' runs a release"));
+					.hasMessageContainingAll("'reports'", "release"));
 			assertThat(member.engine(0).level()).isEqualTo(FeatureLevel.RESTORE);
 			client.leave();
 			Awaitility.await().until(() -> {

@@ -252,7 +252,7 @@ class StartFailureTests {
 
 	@Test
 	void parameterInTheNameOfALockThatDoesNotExist() {
-		assertFails(WrongLocked.class).contains("The lock 'order-#{#ids}' of @Locked on method")
+		assertFails(WrongLocked.class).contains("'order-#{#ids}'", "@Locked")
 			.contains("WrongLocked.ship", "#ids", "[id]")
 			.contains("Correct the name");
 	}

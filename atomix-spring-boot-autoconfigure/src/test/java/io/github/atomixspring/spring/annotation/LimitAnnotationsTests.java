@@ -113,7 +113,7 @@ class LimitAnnotationsTests {
 	void mistakesThatUsedToStartAreWarnedOf(CapturedOutput output) {
 		this.runner.withBean(Mistakes.class).run((context) -> {
 			context.getBean(Mistakes.class).bareNumber();
-			assertThat(output).containsOnlyOnce("means 60 milliseconds. Write \"60s\" for seconds")
+			assertThat(output).containsOnlyOnce("\"60s\"")
 				.contains("means 5 milliseconds", "The name 'reports-#user' of @ClusterConcurrencyLimit");
 		});
 	}

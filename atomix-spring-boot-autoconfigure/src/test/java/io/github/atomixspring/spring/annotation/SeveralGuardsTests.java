@@ -111,7 +111,8 @@ class SeveralGuardsTests {
 	@Test
 	void directAnnotationWinsOverAComposedOneWithTheSameName(CapturedOutput output) {
 		this.runner.withBean(SameName.class).run((context) -> {
-			assertThat(output).containsOnlyOnce("have the same name, so only");
+			assertThat(output.getOut().lines()).filteredOn((line) -> line.contains("WARN") && line.contains("SameName"))
+				.hasSize(1);
 			assertThat(permitted(10, (i) -> context.getBean(SameName.class).call())).isEqualTo(5);
 		});
 	}

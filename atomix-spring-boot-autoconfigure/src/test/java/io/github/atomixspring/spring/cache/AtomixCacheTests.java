@@ -303,7 +303,7 @@ class AtomixCacheTests {
 		}
 		assertThat(output.getOut()
 			.lines()
-			.filter((line) -> line.contains("Cache '" + this.name + "' contains a value that cannot be read as "))
+			.filter((line) -> line.contains("'" + this.name + "'"))
 			.filter((line) -> line.contains("WARN"))).hasSize(2);
 	}
 

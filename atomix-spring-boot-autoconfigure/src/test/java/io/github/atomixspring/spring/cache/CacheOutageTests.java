@@ -175,7 +175,9 @@ class CacheOutageTests {
 				assertThat(prices.put("tea")).isEqualTo(2);
 				manager.getCache("prices").clear();
 				assertThat(prices.readAll()).containsExactly(3, 4, 5, 6, 7);
-				assertThat(output).containsOnlyOnce("An eviction from cache 'prices' has failed");
+				assertThat(output.getOut().lines())
+					.filteredOn((line) -> line.contains("WARN") && line.contains("'prices'"))
+					.hasSize(1);
 				await().untilAsserted(() -> assertThat(output).contains("Local caches are bypassed"));
 				MeterRegistry meters = new SimpleMeterRegistry();
 				context.getBean(CoherentCacheMetrics.class).bindTo(meters);

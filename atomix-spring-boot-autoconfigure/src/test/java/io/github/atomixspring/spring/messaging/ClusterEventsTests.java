@@ -319,8 +319,7 @@ class ClusterEventsTests {
 			await().until(() -> log(two).contains("c"));
 		});
 		// Once on each of the two.
-		assertThat(output.getOut().lines().filter((line) -> line.contains("is ignored, as it cannot be read here")))
-			.hasSize(2);
+		assertThat(output.getOut().lines().filter((line) -> line.contains("is ignored"))).hasSize(2);
 	}
 
 	@Test

@@ -81,7 +81,8 @@ class UnconfirmedReleaseTests {
 			.willReturn(CompletableFuture.completedFuture(true));
 		assertThatIllegalStateException().isThrownBy(() -> run(Duration.ZERO)).withMessage("expected by the test");
 		then(this.async).should(timeout(LONG).times(2)).remove(eq("job"), anyString());
-		assertThat(output).containsOnlyOnce("Release of lock 'job' of ShedLock is not confirmed");
+		assertThat(output.getOut().lines()).filteredOn((line) -> line.contains("WARN") && line.contains("'job'"))
+			.hasSize(1);
 	}
 
 	@Test

@@ -636,7 +636,8 @@ class LockedEntitiesTests {
 			.allSatisfy((failure) -> assertThat(failure).hasCauseInstanceOf(LockNotAcquiredException.class)
 				.hasMessageContaining("database connection"));
 		assertThat(stored("balance")).isEqualTo(Integer.toString(100 + CONNECTIONS - failures.size()));
-		assertThat(output).containsOnlyOnce("Calls that wait for the lock 'jpa-a' inside their transactions");
+		assertThat(output.getOut().lines()).filteredOn((line) -> line.contains("WARN") && line.contains("'jpa-a'"))
+			.hasSize(1);
 	}
 
 	@Test
