@@ -116,13 +116,13 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 				if (required) {
 					throw setup;
 				}
-				logger.warn("Cluster '{}' is not persistent: its maps, counters and job history are lost when its last"
-						+ " instance stops. To keep them, set up the archive and set atomix.persistence.enabled=true."
+				logger.warn("Cluster '{}' is not persistent: its maps, tasks, schedules and job history are lost when"
+						+ " its last instance stops. To keep them, set up the archive and set atomix.persistence.enabled=true."
 						+ " To go on without, set it to false. {}", this.member.cluster(), setup.getMessage());
 			}
 			else if (!required && this.store.record() != null) {
-				logger.warn("Cluster '{}' is not persistent: its maps, counters and job history are lost when its last"
-						+ " instance stops. To keep them in the archive ({}), set atomix.persistence.enabled=true."
+				logger.warn("Cluster '{}' is not persistent: its maps, tasks, schedules and job history are lost when"
+						+ " its last instance stops. To keep them in the archive ({}), set atomix.persistence.enabled=true."
 						+ " To go on without, set it to false", this.member.cluster(), this.archive);
 			}
 			return null;
