@@ -159,6 +159,7 @@ public record MemberRules(Violation violation) {
 		if (single) {
 			throw contradiction("atomix.cluster.single", true, source, "each instance joins the others");
 		}
+		// With several partitions, each survivor could have the best log of another one.
 		if (partitions != 1) {
 			throw contradiction("atomix.partitions", partitions, source, "a cluster has one partition");
 		}
