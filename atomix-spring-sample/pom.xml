@@ -11,6 +11,7 @@
 	<description>An ordinary application that uses the starter</description>
 	<properties>
 		<module.name>io.github.atomixspring.sample</module.name>
+		<surefire.forkCount>2</surefire.forkCount>
 		<!-- The tests mostly wait for their processes. -->
 		<failsafe.forkCount>3</failsafe.forkCount>
 	</properties>

@@ -42,6 +42,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for {@link AtomixReplica} and {@link AtomixClient} on a real cluster of one.
  */
+@Tag("full-length")
 class AtomixReplicaIntegrationTests {
 
 	@TempDir

@@ -42,6 +42,7 @@ import io.github.atomixspring.spring.schedule.JobRun;
 import io.github.atomixspring.spring.schedule.NoSuchJobException;
 import io.github.atomixspring.sync.DistributedCyclicBarrier;
 import io.github.atomixspring.sync.DistributedSemaphore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -65,6 +66,7 @@ import static org.mockito.Mockito.times;
  * Runs the application from which the guides take their examples.
  */
 @ExtendWith(SingleMember.class)
+@Tag("full-length")
 class WebshopTests {
 
 	private static final Product TEA = new Product("tea", "Green tea", BigDecimal.TEN);

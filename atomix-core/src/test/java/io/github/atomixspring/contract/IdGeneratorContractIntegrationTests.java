@@ -24,6 +24,7 @@ import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.value.DistributedIdGenerator;
 import io.github.atomixspring.value.IdGeneratorOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The contract of {@link DistributedIdGenerator}.
  */
+@Tag("full-length")
 class IdGeneratorContractIntegrationTests extends AbstractContractTests {
 
 	private static final int IDS = 5_000;

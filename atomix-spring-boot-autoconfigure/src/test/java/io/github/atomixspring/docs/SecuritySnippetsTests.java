@@ -59,6 +59,7 @@ import static org.awaitility.Awaitility.await;
  * The examples of {@code docs/production/tls.md}, and its commands as they stand there.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class SecuritySnippetsTests {
 
 	@TempDir

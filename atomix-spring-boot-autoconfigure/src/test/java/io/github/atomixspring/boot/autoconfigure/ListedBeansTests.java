@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.locks.Lock;
 
 import io.github.atomixspring.map.DistributedMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  * Tests that an application can list its beans, which libraries do by the widest types:
  * there is none that only an injection point can have.
  */
+@Tag("full-length")
 class ListedBeansTests {
 
 	private final TestAtomix node = TestAtomix.create();

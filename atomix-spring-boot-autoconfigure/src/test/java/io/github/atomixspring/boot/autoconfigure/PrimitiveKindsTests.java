@@ -60,6 +60,7 @@ import io.github.atomixspring.value.DistributedValue;
 import io.github.atomixspring.value.IdGeneratorOptions;
 import io.github.atomixspring.value.LongOptions;
 import io.github.atomixspring.value.ValueOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -75,6 +76,7 @@ import static org.mockito.BDDMockito.then;
  * Tests for {@link PrimitiveKinds}: what is injected and what is declared has what the
  * properties say.
  */
+@Tag("full-length")
 class PrimitiveKindsTests {
 
 	private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -48,6 +48,7 @@ import static org.mockito.Mockito.never;
 /**
  * Tests for {@link AtomixCacheManager}.
  */
+@Tag("full-length")
 class AtomixCacheManagerTests {
 
 	private static OneMember cluster;

@@ -106,6 +106,7 @@ import static org.mockito.Mockito.withSettings;
  */
 @ExtendWith(OutputCaptureExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full-length")
 class OutboxTests {
 
 	static final TaskOptions AFTER_COMMIT = TaskOptions.now().afterCommit();

@@ -40,6 +40,7 @@ import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.messaging.TaskErrorHandler.Decision;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ import static org.mockito.Mockito.withSettings;
  * Tests for {@link TaskListener @TaskListener} with a real cluster.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class TaskListenerTests {
 
 	private static ListenerCluster cluster;

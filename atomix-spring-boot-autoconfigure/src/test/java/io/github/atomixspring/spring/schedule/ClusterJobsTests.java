@@ -73,6 +73,7 @@ import static org.mockito.Mockito.mock;
  * Tests for {@link ClusterJobs} on a member and its clients.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class ClusterJobsTests {
 
 	private static final Duration OFTEN = Duration.ofMillis(50);

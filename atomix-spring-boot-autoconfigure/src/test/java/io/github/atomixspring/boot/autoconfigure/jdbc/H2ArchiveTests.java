@@ -22,6 +22,7 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.registry.JdbcClusterArchive;
 import io.github.atomixspring.spring.testing.DatabaseServer;
+import org.junit.jupiter.api.Tag;
 
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -29,6 +30,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * Tests {@link JdbcClusterArchive} with H2, in the mode that tests of applications often
  * use.
  */
+@Tag("full-length")
 class H2ArchiveTests extends JdbcArchiveContract {
 
 	private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
