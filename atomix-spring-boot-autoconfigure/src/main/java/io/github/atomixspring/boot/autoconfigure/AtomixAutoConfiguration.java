@@ -56,7 +56,7 @@ public final class AtomixAutoConfiguration {
 
 	@Bean
 	static MisspelledProperties atomixMisspelledProperties(ConfigurableEnvironment environment) {
-		return new MisspelledProperties(environment);
+		return new MisspelledProperties(environment, AtomixProperties.class, InvalidConfigurationException::new);
 	}
 
 	@Bean

@@ -104,7 +104,8 @@ class AtomixLifecycle
 		try {
 			node.start();
 			if (node instanceof AtomixReplica replica && replica.registryStatus().isPresent()) {
-				StartupWait.await(replica, registry.get());
+				RegistryProperties properties = registry.get();
+				StartupWait.await(replica, properties.getStartupTimeout(), properties.getLease());
 			}
 			started = true;
 		}

@@ -57,7 +57,7 @@ public final class AtomixPropertiesCheckAutoConfiguration {
 
 		@Bean
 		static MisspelledProperties atomixMisspelledProperties(ConfigurableEnvironment environment) {
-			return new MisspelledProperties(environment);
+			return new MisspelledProperties(environment, AtomixProperties.class, InvalidConfigurationException::new);
 		}
 
 	}

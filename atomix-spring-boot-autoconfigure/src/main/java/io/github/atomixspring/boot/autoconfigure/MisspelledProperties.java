@@ -31,6 +31,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.settings.SettingRules.Violation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -86,8 +87,19 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 
 	private final ConfigurableEnvironment environment;
 
-	MisspelledProperties(ConfigurableEnvironment environment) {
+	private final Class<?> root;
+
+	private final Violation violation;
+
+	/**
+	 * Creates the check.
+	 * @param root the class that is bound to the prefix {@code atomix}
+	 * @param violation creates the exception for an unknown property
+	 */
+	MisspelledProperties(ConfigurableEnvironment environment, Class<?> root, Violation violation) {
 		this.environment = environment;
+		this.root = root;
+		this.violation = violation;
 	}
 
 	@Override
@@ -102,12 +114,12 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 	 * Checks the properties.
 	 * @param isBound tells whether the application binds a class of properties
 	 * @return the warnings, each with the right spelling
-	 * @throws InvalidConfigurationException if a property of such a class is unknown
+	 * @throws RuntimeException if a property of such a class is unknown
 	 */
 	List<String> find(Predicate<Class<?>> isBound) {
 		List<ConfigurationPropertySource> sources = new ArrayList<>();
 		ConfigurationPropertySources.from(this.environment.getPropertySources()).forEach(sources::add);
-		PropertyNames known = new PropertyNames(sources);
+		PropertyNames known = new PropertyNames(this.root, sources);
 		List<String> warnings = new ArrayList<>(checkNames(sources, known, isBound));
 		sources.stream()
 			.flatMap((source) -> properties(source, FOREIGN_ROOT))
@@ -140,7 +152,7 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 			properties(source, PropertyNames.ROOT).filter((property) -> isUnknown(property, known))
 				.forEach((property) -> {
 					ConfigurationPropertyName name = property.getName();
-					if (isSystemProperties(source) || known.isGroup(name) || !isBound.test(PropertyNames.owner(name))) {
+					if (isSystemProperties(source) || known.isGroup(name) || !isBound.test(known.owner(name))) {
 						warnings.add("Property '" + name + "' has no effect: there is no such property. "
 								+ advice(name, known));
 					}
@@ -183,15 +195,15 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 		return known.similarTo(PropertyNames.variable(name));
 	}
 
-	private static InvalidConfigurationException failure(Set<ConfigurationProperty> unknown, PropertyNames known) {
+	private RuntimeException failure(Set<ConfigurationProperty> unknown, PropertyNames known) {
 		ConfigurationProperty first = unknown.iterator().next();
 		String action = unknown.stream()
 			.map(ConfigurationProperty::getName)
 			.map((name) -> advice(name, known))
 			.collect(Collectors.joining(". "));
 		String guess = similarTo(first.getName(), known).map((meant) -> " (did you mean '" + meant + "'?)").orElse("");
-		InvalidConfigurationException failure = new InvalidConfigurationException(first.getName().toString(),
-				shownValue(first), "there is no such property" + guess, action);
+		RuntimeException failure = this.violation.of(first.getName().toString(), shownValue(first),
+				"there is no such property" + guess, action);
 		failure.initCause(new UnboundConfigurationPropertiesException(unknown));
 		return failure;
 	}

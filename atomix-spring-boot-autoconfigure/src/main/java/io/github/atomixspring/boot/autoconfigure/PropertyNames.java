@@ -52,8 +52,8 @@ final class PropertyNames {
 	static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("atomix");
 
 	/**
-	 * The groups that have a class of their own. The classes are given by name because
-	 * their packages depend on this one.
+	 * The groups that have a class of their own. The classes are given by name, relative
+	 * to the package of the root class, because their packages depend on this one.
 	 */
 	static final Map<ConfigurationPropertyName, String> GROUPS = Map.ofEntries(
 			group("bucket4j", "bucket4j.AtomixBucket4jProperties"), group("limits", "limit.AtomixLimitsProperties"),
@@ -70,30 +70,36 @@ final class PropertyNames {
 
 	private final Map<ConfigurationPropertyName, Class<?>> types = new LinkedHashMap<>();
 
+	private final Class<?> root;
+
 	/**
 	 * Finds the names.
+	 * @param root the class that is bound to {@link #ROOT}
 	 * @param sources provide the keys of maps, such as the names of declared primitives
 	 */
-	PropertyNames(Iterable<ConfigurationPropertySource> sources) {
+	PropertyNames(Class<?> root, Iterable<ConfigurationPropertySource> sources) {
+		this.root = root;
 		List<ConfigurationPropertySource> all = new ArrayList<>();
 		sources.forEach(all::add);
 		// The binder cannot list this source, so it also visits groups without values.
 		all.add((name) -> null);
 		Binder binder = new Binder(all);
-		binder.bind(ROOT, Bindable.of(AtomixProperties.class), new Collector());
+		binder.bind(ROOT, Bindable.of(this.root), new Collector());
 		GROUPS.keySet().forEach((prefix) -> addGroup(binder, prefix));
 	}
 
 	private static Map.Entry<ConfigurationPropertyName, String> group(String name, String className) {
-		return Map.entry(ROOT.append(name), PropertyNames.class.getPackageName() + "." + className);
+		return Map.entry(ROOT.append(name), className);
 	}
 
 	/**
 	 * Returns the class of properties that a name belongs to.
 	 */
-	static Class<?> owner(ConfigurationPropertyName name) {
-		return ClassUtils.resolveClassName(GROUPS.getOrDefault(name.chop(2), AtomixProperties.class.getName()),
-				PropertyNames.class.getClassLoader());
+	Class<?> owner(ConfigurationPropertyName name) {
+		String group = GROUPS.get(name.chop(2));
+		return (group != null)
+				? ClassUtils.resolveClassName(this.root.getPackageName() + "." + group, this.root.getClassLoader())
+				: this.root;
 	}
 
 	private void addGroup(Binder binder, ConfigurationPropertyName prefix) {
@@ -227,8 +233,8 @@ final class PropertyNames {
 		return Collection.class.isAssignableFrom(type) || type.isArray();
 	}
 
-	private static boolean isOwnClass(Class<?> type) {
-		return !type.isEnum() && type.getName().startsWith(PropertyNames.class.getPackageName());
+	private boolean isOwnClass(Class<?> type) {
+		return !type.isEnum() && type.getName().startsWith(this.root.getPackageName());
 	}
 
 	/**

@@ -198,7 +198,7 @@ class ReplicaConfiguration {
 	SharedClusterDetector atomixSharedClusterDetector(AtomixReplica replica, AtomixProperties properties,
 			Environment environment) {
 		return new SharedClusterDetector(replica, environment.getProperty("spring.application.name", "application"),
-				properties.getCluster().getSharedWith());
+				properties.getCluster().getSharedWith(), AtomixLifecycle.PHASE + 1);
 	}
 
 	@Bean

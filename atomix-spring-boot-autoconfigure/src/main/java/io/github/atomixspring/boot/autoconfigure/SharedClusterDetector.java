@@ -56,16 +56,19 @@ final class SharedClusterDetector implements SmartLifecycle {
 
 	private final NodeProblem problem;
 
+	private final int phase;
+
 	private volatile @Nullable Runnable leave;
 
 	/**
 	 * Creates a detector.
 	 * @param expected the other applications that share the cluster on purpose
 	 */
-	SharedClusterDetector(Atomix node, String application, List<String> expected) {
+	SharedClusterDetector(Atomix node, String application, List<String> expected, int phase) {
 		this.node = node;
 		this.application = application;
 		this.expected = List.copyOf(expected);
+		this.phase = phase;
 		this.problem = new NodeProblem(node, logger, ChronoUnit.FOREVER.getDuration());
 	}
 
@@ -126,7 +129,7 @@ final class SharedClusterDetector implements SmartLifecycle {
 
 	@Override
 	public int getPhase() {
-		return AtomixLifecycle.PHASE + 1;
+		return this.phase;
 	}
 
 }

@@ -48,7 +48,7 @@ final class SharedClusterWarnings implements SmartInitializingSingleton {
 
 	private static final String NAME = "atomix.cluster.name";
 
-	private static final String DEFAULT_NAME = new AtomixProperties().getCluster().getName();
+	private static final String DEFAULT_NAME = "atomix";
 
 	private static final List<String> TEST_PACKAGES = List.of("org.junit.", "org.testng.", "org.springframework.test.",
 			"org.springframework.boot.test.", "io.cucumber.");

@@ -30,6 +30,7 @@ import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds up the start of an application until its replica has found a cluster by its
@@ -57,12 +58,11 @@ final class StartupWait {
 	 * thread is interrupted. The time begins anew after the archive was read, which takes
 	 * as long as its size demands.
 	 * @param replica a replica with a registry that was started
-	 * @param properties say for how long
+	 * @param configured how long to wait, or null for somewhat longer than the lease
 	 * @throws RegistrySetupException if the archive is refused
 	 */
-	static void await(AtomixReplica replica, RegistryProperties properties) {
-		Duration timeout = Objects.requireNonNullElse(properties.getStartupTimeout(),
-				properties.getLease().plus(BEYOND_LEASE));
+	static void await(AtomixReplica replica, @Nullable Duration configured, Duration lease) {
+		Duration timeout = Objects.requireNonNullElse(configured, lease.plus(BEYOND_LEASE));
 		Scheduler scheduler = Schedulers.of(replica);
 		long start = scheduler.nanoTime();
 		while (!timeout.isZero() && replica.session().state() != SessionState.CONNECTED) {

@@ -82,7 +82,8 @@ class MisspelledPropertiesTests {
 		this.environment.getPropertySources()
 			.replace(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, new SystemEnvironmentPropertySource(
 					StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, Map.of(variable, value)));
-		return new MisspelledProperties(this.environment).find((type) -> true);
+		return new MisspelledProperties(this.environment, AtomixProperties.class, InvalidConfigurationException::new)
+			.find((type) -> true);
 	}
 
 }

@@ -63,9 +63,7 @@ class StartupWaitTests {
 				List.of(), false, Duration.ZERO, false, 1, 0)));
 		given(replica.persistenceStatus()).willReturn(
 				Optional.of(new PersistenceStatus("jdbc", State.RESTORING, problem, null, Duration.ZERO, 0, 1, 0)));
-		RegistryProperties properties = new RegistryProperties();
-		properties.setStartupTimeout(Duration.ofMillis(190));
-		StartupWait.await(replica, properties);
+		StartupWait.await(replica, Duration.ofMillis(190), Duration.ofSeconds(30));
 		return polls.get();
 	}
 

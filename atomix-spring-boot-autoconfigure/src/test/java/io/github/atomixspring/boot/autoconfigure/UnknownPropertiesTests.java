@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
-import java.lang.reflect.Constructor;
 import java.util.List;
 import java.util.Map;
 
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.beans.BeanUtils;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -37,7 +35,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.OverridingClassLoader;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
-import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -135,11 +132,14 @@ class UnknownPropertiesTests {
 	void everyClassOfPropertiesIsChecked() {
 		ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
 		scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
-		assertThat(scanner.findCandidateComponents(getClass().getPackageName())
+		assertThat(scanner.findCandidateComponents(AtomixProperties.class.getPackageName())
 			.stream()
 			.map((definition) -> definition.getBeanClassName())
 			.filter((name) -> name.matches(".*\\.Atomix\\w+Properties")))
-			.containsExactlyInAnyOrderElementsOf(PropertyNames.GROUPS.values());
+			.containsExactlyInAnyOrderElementsOf(PropertyNames.GROUPS.values()
+				.stream()
+				.map((name) -> AtomixProperties.class.getPackageName() + "." + name)
+				.toList());
 	}
 
 	@Test
@@ -160,10 +160,9 @@ class UnknownPropertiesTests {
 			}
 
 		};
-		Constructor<?> constructor = withoutSql.loadClass(PropertyNames.class.getName())
-			.getDeclaredConstructor(Iterable.class);
-		Object names = BeanUtils.instantiateClass(constructor, List.of());
-		Map<ConfigurationPropertyName, Class<?>> types = ReflectionTestUtils.invokeMethod(names, "types");
+		Map<ConfigurationPropertyName, Class<?>> types = new PropertyNames(
+				withoutSql.loadClass(AtomixProperties.class.getName()), List.of())
+			.types();
 		assertThat(types).containsKey(ConfigurationPropertyName.of("atomix.fencing.initialize-schema"))
 			.doesNotContainKey(ConfigurationPropertyName.of("atomix.fencing.enable"));
 	}
