@@ -17,6 +17,8 @@
 package io.github.atomixspring.boot.autoconfigure;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.diagnostics.MisspelledProperties;
+import io.github.atomixspring.internal.spring.node.ShutdownNotice;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;

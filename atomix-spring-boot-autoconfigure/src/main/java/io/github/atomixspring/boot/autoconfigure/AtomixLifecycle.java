@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.spring.node.ReplicaHolder;
+import io.github.atomixspring.internal.spring.node.StartupWait;
+import io.github.atomixspring.internal.spring.node.TrainingRun;
 
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;

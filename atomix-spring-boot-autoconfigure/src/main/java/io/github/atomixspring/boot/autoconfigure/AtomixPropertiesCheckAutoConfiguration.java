@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import io.github.atomixspring.internal.spring.diagnostics.MisspelledProperties;
 import io.github.atomixspring.internal.spring.legacy.MovedLoggers;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

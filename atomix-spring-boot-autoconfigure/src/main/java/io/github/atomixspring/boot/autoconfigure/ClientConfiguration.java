@@ -18,6 +18,7 @@ package io.github.atomixspring.boot.autoconfigure;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
+import io.github.atomixspring.internal.spring.diagnostics.SharedClusterWarnings;
 import io.github.atomixspring.registry.ClusterRegistry;
 import org.jspecify.annotations.Nullable;
 

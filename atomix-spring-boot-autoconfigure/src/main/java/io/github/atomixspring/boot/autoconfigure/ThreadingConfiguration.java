@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import io.github.atomixspring.internal.spring.node.CandidateKeepAlive;
 import io.github.atomixspring.spring.election.LeaderElections;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnThreading;

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
+import io.github.atomixspring.internal.spring.node.TestDefaults;
 import io.github.atomixspring.spring.testing.ChildJvm;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;

@@ -23,6 +23,7 @@ import java.util.List;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.spring.node.StartupWait;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.session.SessionState;

@@ -44,8 +44,9 @@ class JdbcRegistryRuntimeHints implements RuntimeHintsRegistrar {
 				.withMethod("evictConnection", TypeReference.listOf(Connection.class), ExecutableMode.INVOKE));
 		if (ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", classLoader)) {
 			hints.reflection()
-				.registerType(TypeReference.of("io.github.atomixspring.internal.spring.RegistryPool"), (type) -> type
-					.withMethod("evictConnection", TypeReference.listOf(Connection.class), ExecutableMode.INVOKE));
+				.registerType(TypeReference.of("io.github.atomixspring.internal.spring.jdbc.RegistryPool"),
+						(type) -> type.withMethod("evictConnection", TypeReference.listOf(Connection.class),
+								ExecutableMode.INVOKE));
 		}
 	}
 

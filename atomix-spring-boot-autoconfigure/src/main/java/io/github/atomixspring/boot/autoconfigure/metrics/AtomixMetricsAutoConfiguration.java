@@ -20,6 +20,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesConfiguration;
+import io.github.atomixspring.internal.spring.actuate.GaugeRemoval;
 import io.github.atomixspring.spring.metrics.AtomixMetrics;
 import io.github.atomixspring.spring.metrics.LimitMetrics;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure.diagnostics;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.cluster.ClusterConfigurationException;
+import io.github.atomixspring.internal.spring.diagnostics.SpringBootVersionCheck;
 import io.github.atomixspring.map.DistributedMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

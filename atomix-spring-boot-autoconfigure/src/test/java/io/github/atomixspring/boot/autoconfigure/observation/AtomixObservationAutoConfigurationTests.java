@@ -17,6 +17,7 @@
 package io.github.atomixspring.boot.autoconfigure.observation;
 
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
+import io.github.atomixspring.internal.spring.actuate.ObservedSession;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationOutcome;
 import io.github.atomixspring.primitive.PrimitiveType;
