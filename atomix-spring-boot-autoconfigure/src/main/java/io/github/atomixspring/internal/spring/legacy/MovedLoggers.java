@@ -19,6 +19,8 @@ package io.github.atomixspring.internal.spring.legacy;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -52,7 +54,15 @@ public final class MovedLoggers implements BeanFactoryPostProcessor, PriorityOrd
 			"storage");
 
 	private static final Map<String, String> RENAMED = Map.of("spring.annotation", "internal.spring.guard",
-			"spring.guard", "internal.spring.guard", "spring.registration", "internal.spring.RetryingRegistration");
+			"spring.guard", "internal.spring.guard", "spring.registration", "internal.spring.RetryingRegistration",
+			"boot.autoconfigure.diagnostics", "internal.spring.diagnostics.UnguardedMethodsWarning",
+			"boot.autoconfigure.diagnostics.UnguardedMethodsWarning",
+			"internal.spring.diagnostics.UnguardedMethodsWarning");
+
+	/**
+	 * The auto-configuration, or a class in it that may have moved.
+	 */
+	private static final Pattern AUTO_CONFIGURATION = Pattern.compile("boot(?:\\.autoconfigure)?((?:\\.[A-Z]\\w+)?)");
 
 	@Override
 	public int getOrder() {
@@ -75,6 +85,11 @@ public final class MovedLoggers implements BeanFactoryPostProcessor, PriorityOrd
 	private static Stream<String> presentNames(String former) {
 		if (RENAMED.containsKey(former)) {
 			return Stream.of(ROOT + RENAMED.get(former));
+		}
+		Matcher boot = AUTO_CONFIGURATION.matcher(former);
+		if (boot.matches()) {
+			return Stream.of("spring.diagnostics", "spring.node")
+				.map((present) -> ROOT + INTERNAL + present + boot.group(1));
 		}
 		String name = (former.startsWith(INTERNAL)) ? former.substring(INTERNAL.length()) : former;
 		String first = name.split("\\.", 2)[0];

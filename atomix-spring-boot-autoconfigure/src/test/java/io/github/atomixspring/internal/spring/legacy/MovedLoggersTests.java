@@ -54,11 +54,13 @@ class MovedLoggersTests {
 		this.logging.setLogLevel(ROOT + "spring.annotation", LogLevel.OFF);
 		this.logging.setLogLevel(ROOT + "storage", LogLevel.OFF);
 		this.logging.setLogLevel(ROOT + "internal.storage", LogLevel.ERROR);
+		this.logging.setLogLevel(ROOT + "boot.autoconfigure.StartupWait", LogLevel.OFF);
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(AtomixPropertiesCheckAutoConfiguration.class))
 			.withInitializer((context) -> context.getBeanFactory()
 				.registerSingleton(LoggingApplicationListener.LOGGING_SYSTEM_BEAN_NAME, this.logging))
 			.run((context) -> {
+				assertThat(level("internal.spring.node.StartupWait")).isEqualTo(LogLevel.OFF);
 				assertThat(level("internal.registry")).isEqualTo(LogLevel.OFF);
 				assertThat(level("internal.net.tls.TlsEngines")).isEqualTo(LogLevel.OFF);
 				assertThat(level("internal.session.SessionClient")).isEqualTo(LogLevel.OFF);
