@@ -16,10 +16,16 @@
 
 package io.github.atomixspring.internal.spring.diagnostics;
 
-import java.util.LinkedHashMap;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.boot.logging.LogLevel;
@@ -27,6 +33,9 @@ import org.springframework.boot.logging.LoggerConfiguration;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PropertiesLoaderUtils;
 
 /**
  * Keeps Apache Ratis quiet unless somebody has said what it shall log: it tells more than
@@ -39,32 +48,7 @@ import org.springframework.core.Ordered;
  */
 class RatisLogLevels implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
 
-	private static final String RATIS = "org.apache.ratis";
-
-	private static final Map<String, LogLevel> LEVELS = levels();
-
-	private static Map<String, LogLevel> levels() {
-		Map<String, LogLevel> levels = new LinkedHashMap<>();
-		levels.put(RATIS, LogLevel.WARN);
-		// They warn again and again of a member that is away, just stops or just stepped
-		// down, the last two with stack traces.
-		levels.put(RATIS + ".grpc.server.GrpcLogAppender", LogLevel.ERROR);
-		levels.put(RATIS + ".grpc.server.GrpcServerProtocolService", LogLevel.ERROR);
-		levels.put(RATIS + ".grpc.GrpcUtil", LogLevel.ERROR);
-		levels.put(RATIS + ".server.leader.LogAppenderDaemon", LogLevel.ERROR);
-		levels.put(RATIS + ".thirdparty.io.grpc.internal.ManagedChannelImpl", LogLevel.ERROR);
-		// It dumps its internal state for each follower when it steps down. Members
-		// report a missing leader and unreachable members themselves.
-		levels.put(RATIS + ".server.impl.LeaderStateImpl", LogLevel.ERROR);
-		// They warn of each pause from 300 ms on. A pause that ends the leadership or
-		// endangers locks is still logged, by the server or the session.
-		levels.put(RATIS + ".util.JvmPauseMonitor", LogLevel.ERROR);
-		levels.put(RATIS + ".server.impl.FollowerState", LogLevel.ERROR);
-		// They warn of messages that cross a handover of the leadership, or a stop.
-		levels.put(RATIS + ".server.RaftServer$Division", LogLevel.ERROR);
-		levels.put(RATIS + ".server.impl.LeaderElection", LogLevel.ERROR);
-		return levels;
-	}
+	private static final Resource LEVELS = new ClassPathResource("ratis-log-levels.properties", RatisLogLevels.class);
 
 	/**
 	 * After logging was configured.
@@ -87,12 +71,24 @@ class RatisLogLevels implements ApplicationListener<ApplicationEnvironmentPrepar
 		if (root == null || !List.of(LogLevel.INFO, LogLevel.WARN).contains(root.getEffectiveLevel())) {
 			return;
 		}
-		LEVELS.entrySet()
+		levels().entrySet()
 			.stream()
 			.filter((entry) -> entry.getValue().compareTo(root.getEffectiveLevel()) > 0)
 			.filter((entry) -> !isConfigured(logging, entry.getKey()))
 			.toList()
 			.forEach((entry) -> logging.setLogLevel(entry.getKey(), entry.getValue()));
+	}
+
+	private static Map<String, LogLevel> levels() {
+		try {
+			Map<String, LogLevel> levels = new TreeMap<>();
+			PropertiesLoaderUtils.loadProperties(LEVELS)
+				.forEach((logger, level) -> levels.put((String) logger, LogLevel.valueOf((String) level)));
+			return levels;
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("The log levels of Ratis cannot be read from " + LEVELS, ex);
+		}
 	}
 
 	private static boolean isConfigured(LoggingSystem logging, String logger) {
@@ -105,6 +101,18 @@ class RatisLogLevels implements ApplicationListener<ApplicationEnvironmentPrepar
 			name = name.substring(0, Math.max(0, Math.max(name.lastIndexOf('.'), name.lastIndexOf('$'))));
 		}
 		return false;
+	}
+
+	/**
+	 * Includes the levels in a native image.
+	 */
+	static class Hints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+			hints.resources().registerResource(LEVELS);
+		}
+
 	}
 
 }
