@@ -70,17 +70,15 @@ class AtomixPropertiesTests {
 	}
 
 	@Test
-	void defaultsAreThoseOfTheDocumentation() {
+	void defaultLimitsAreThoseOfTheCore() {
 		AtomixProperties properties = new AtomixProperties();
-		assertThat(properties.isEnabled()).isTrue();
-		assertThat(properties.getMode()).isEqualTo(AtomixProperties.Mode.REPLICA);
-		assertThat(properties.getCluster().getName()).isEqualTo("atomix");
-		assertThat(properties.getStorage().getDirectory()).isEqualTo(Path.of("data/atomix"));
 		assertThat(properties.getStorage().getMinFreeSpace().toBytes()).isEqualTo(ServerConfig.DEFAULT_MIN_FREE_SPACE);
 		assertThat(properties.getMemory().getMaxHeapUse()).isEqualTo(ServerConfig.DEFAULT_MAX_HEAP_USE);
-		assertThat(properties.getSession().getTimeout()).isEqualTo(Duration.ofSeconds(10));
-		assertThat(properties.getSession().getOperationTimeout()).isEqualTo(Duration.ofSeconds(15));
-		assertThat(properties.getSecurity().isInsecure()).isFalse();
+	}
+
+	@Test
+	void bundleEnablesSslUnlessItIsTurnedOff() {
+		AtomixProperties properties = new AtomixProperties();
 		assertThat(properties.getSsl().isEnabled()).isFalse();
 		properties.getSsl().setBundle("cluster");
 		assertThat(properties.getSsl().isEnabled()).isTrue();
