@@ -16,7 +16,11 @@
 
 package io.github.atomixspring.boot;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
@@ -63,6 +67,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 /**
  * The house rules of Spring Boot for auto-configuration, and the layers of this module.
@@ -292,6 +297,37 @@ class ArchitectureTests {
 			.dependOnClassesThat()
 			.haveNameMatching(".*\\.JobQueue(\\$.*)?")
 			.check(CLASSES);
+	}
+
+	@Test
+	void autoConfigurationKeepsOnlyApiWiringAndWhatReadsProperties() {
+		classes().that()
+			.resideInAPackage("..boot.autoconfigure..")
+			// These features keep their package-private parts beside their
+			// auto-configurations.
+			.and()
+			.resideOutsideOfPackages("..config", "..console", "..health", "..tasks")
+			.and()
+			.areTopLevelClasses()
+			.and()
+			.areNotPublic()
+			.and()
+			.haveNameNotMatching(".*\\.(package-info|AtomixThreads|ProxyKind|PropertySource)")
+			.should()
+			.haveNameMatching(".*(Configuration|Condition|Registrar|AotProcessor|RuntimeHints|FailureAnalyzer)")
+			.orShould()
+			.dependOnClassesThat()
+			.haveNameMatching("io.github.atomixspring.boot.*(Properties(\\$.*)?|InvalidConfigurationException)")
+			.check(CLASSES);
+	}
+
+	@Test
+	void noClassNamesGrpc() throws IOException {
+		try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
+			assertThat(files.filter(Files::isRegularFile)).isNotEmpty()
+				.filteredOn((file) -> contentOf(file.toFile()).toLowerCase(Locale.ROOT).contains("grpc"))
+				.isEmpty();
+		}
 	}
 
 	@Test

@@ -15,7 +15,9 @@
  */
 
 /**
- * Auto-configuration of an Atomix node and of what builds on it.
+ * Auto-configuration of an Atomix node and of what builds on it. It holds
+ * auto-configurations, properties, and the classes that turn properties into beans; other
+ * helpers belong below {@code internal.spring}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure;

@@ -15,7 +15,8 @@
  */
 
 /**
- * The actuator endpoint of an Atomix node.
+ * The actuator endpoint of an Atomix node. Its operations and responses belong here, as
+ * do the endpoint for tasks and the info contributor.
  */
 @NullMarked
 package io.github.atomixspring.spring.actuate;

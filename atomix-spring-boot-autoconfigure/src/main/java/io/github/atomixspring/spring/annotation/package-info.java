@@ -16,7 +16,8 @@
 
 /**
  * Annotations for locked, limited and leader-only methods, for listeners and for the
- * injection of primitives, and the post-processors that apply them.
+ * injection of primitives, and the post-processors that apply them. The advice that runs
+ * around a method belongs in {@code internal.spring.guard}.
  */
 @NullMarked
 package io.github.atomixspring.spring.annotation;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Spring's caches over distributed maps.
+ * Spring's caches over distributed maps. Local caches that share their evictions belong
+ * here too, as does the encoding of keys and values.
  */
 @NullMarked
 package io.github.atomixspring.spring.cache;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Service discovery and registration for Spring Cloud.
+ * Service discovery and registration for Spring Cloud. The adapters between its
+ * interfaces and a distributed group belong here.
  */
 @NullMarked
 package io.github.atomixspring.spring.discovery;

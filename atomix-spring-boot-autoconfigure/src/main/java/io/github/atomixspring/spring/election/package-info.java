@@ -15,7 +15,8 @@
  */
 
 /**
- * Leader elections for Spring applications.
+ * Leader elections for Spring applications. Candidacies, their listeners and the beans
+ * that run only on the leader belong here.
  */
 @NullMarked
 package io.github.atomixspring.spring.election;

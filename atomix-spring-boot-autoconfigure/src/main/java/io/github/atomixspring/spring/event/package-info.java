@@ -15,7 +15,8 @@
  */
 
 /**
- * Application events for leadership changes and from other instances.
+ * Application events for leadership changes and from other instances. Only the types of
+ * events belong here, not the code that publishes them.
  */
 @NullMarked
 package io.github.atomixspring.spring.event;

@@ -16,7 +16,7 @@
 
 /**
  * Fencing: the database rejects the transactions of a former holder of a lock or
- * leadership.
+ * leadership. The table of tokens and its check in each transaction belong here.
  */
 @NullMarked
 package io.github.atomixspring.spring.fencing;

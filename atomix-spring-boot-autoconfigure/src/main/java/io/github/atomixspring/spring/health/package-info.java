@@ -15,7 +15,8 @@
  */
 
 /**
- * The health of an Atomix node.
+ * The health of an Atomix node. The public indicators for the cluster, the registry and
+ * the session belong here.
  */
 @NullMarked
 package io.github.atomixspring.spring.health;

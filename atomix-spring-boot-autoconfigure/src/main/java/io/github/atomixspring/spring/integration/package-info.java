@@ -15,7 +15,8 @@
  */
 
 /**
- * Spring Integration over the primitives: locks, metadata and leadership.
+ * Spring Integration over the primitives: locks, metadata and leadership. Only the
+ * adapters to its interfaces belong here.
  */
 @NullMarked
 package io.github.atomixspring.spring.integration;

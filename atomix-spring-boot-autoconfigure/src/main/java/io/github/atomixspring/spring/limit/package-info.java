@@ -15,7 +15,8 @@
  */
 
 /**
- * Rate and concurrency limits that all instances share.
+ * Rate and concurrency limits that all instances share. The counting of permits belongs
+ * here, and the annotations are in {@code spring.annotation}.
  */
 @NullMarked
 package io.github.atomixspring.spring.limit;

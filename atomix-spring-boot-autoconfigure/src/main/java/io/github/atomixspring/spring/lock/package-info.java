@@ -15,7 +15,8 @@
  */
 
 /**
- * The locks under which methods of an application run.
+ * The locks under which methods of an application run. Only what the application sees of
+ * them belongs here, and the advice is in {@code internal.spring.guard}.
  */
 @NullMarked
 package io.github.atomixspring.spring.lock;

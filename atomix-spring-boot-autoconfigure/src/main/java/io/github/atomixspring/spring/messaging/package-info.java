@@ -16,6 +16,8 @@
 
 /**
  * Methods that listen to topics and task queues, and application events for all nodes.
+ * The containers that call the listeners belong here, with their retries and error
+ * handlers.
  */
 @NullMarked
 package io.github.atomixspring.spring.messaging;

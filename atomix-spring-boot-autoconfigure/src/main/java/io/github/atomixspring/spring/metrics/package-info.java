@@ -15,7 +15,8 @@
  */
 
 /**
- * Micrometer meters of a node.
+ * Micrometer meters of a node. The meters of caches, jobs and tasks belong beside those
+ * features instead.
  */
 @NullMarked
 package io.github.atomixspring.spring.metrics;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Micrometer observations of the operations of a node.
+ * Micrometer observations of the operations of a node. Their context, their conventions
+ * and their documentation belong here.
  */
 @NullMarked
 package io.github.atomixspring.spring.observation;

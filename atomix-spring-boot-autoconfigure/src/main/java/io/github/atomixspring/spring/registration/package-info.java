@@ -15,7 +15,8 @@
  */
 
 /**
- * Deprecated support classes that applications do not need.
+ * Deprecated support classes that applications do not need. They stay for compatibility,
+ * and nothing new belongs here.
  */
 @NullMarked
 package io.github.atomixspring.spring.registration;

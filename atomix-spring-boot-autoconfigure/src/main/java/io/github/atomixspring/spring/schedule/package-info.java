@@ -16,6 +16,7 @@
 
 /**
  * Scheduled jobs that run on only one instance of the cluster each time they are due.
+ * Their declaration, their stored state, their runs and their monitoring belong here.
  */
 @NullMarked
 package io.github.atomixspring.spring.schedule;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Locks of ShedLock over a distributed map.
+ * Locks of ShedLock over a distributed map. Only the adapter to that library belongs
+ * here.
  */
 @NullMarked
 package io.github.atomixspring.spring.shedlock;

@@ -15,7 +15,8 @@
  */
 
 /**
- * The HTTP statuses of rejected calls and of an unavailable cluster.
+ * The HTTP statuses of rejected calls and of an unavailable cluster. The exception
+ * handlers for Spring MVC and WebFlux belong here.
  */
 @NullMarked
 package io.github.atomixspring.spring.web;

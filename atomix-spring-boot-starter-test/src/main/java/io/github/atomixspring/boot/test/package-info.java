@@ -16,7 +16,8 @@
 
 /**
  * Tests with a real node, with a cluster of several members in one process, and with
- * leadership that the test grants and revokes.
+ * leadership that the test grants and revokes. The annotations, fixtures and stubs for
+ * the tests of an application belong here.
  */
 @NullMarked
 package io.github.atomixspring.boot.test;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration of the actuator endpoint of an Atomix node.
+ * Auto-configuration of the actuator endpoint of an Atomix node. Only settings and wiring
+ * belong here, and the endpoint itself is in {@code spring.actuate}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.actuate;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration for Bucket4j.
+ * Auto-configuration for Bucket4j. Only settings and wiring belong here, and the proxy
+ * manager itself is in {@code spring.bucket4j}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.bucket4j;

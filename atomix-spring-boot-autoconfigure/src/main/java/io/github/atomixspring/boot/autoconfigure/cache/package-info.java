@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration of Spring's caches.
+ * Auto-configuration of Spring's caches. Only settings and wiring belong here, and the
+ * caches themselves are in {@code spring.cache}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.cache;

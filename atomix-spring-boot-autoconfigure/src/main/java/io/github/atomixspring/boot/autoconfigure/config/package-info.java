@@ -16,7 +16,8 @@
 
 /**
  * Configuration that is kept in the cluster: its import into an application, and its
- * refresh on change.
+ * refresh on change. The import runs before any bean exists, so it binds its own
+ * properties and starts its own client.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.config;

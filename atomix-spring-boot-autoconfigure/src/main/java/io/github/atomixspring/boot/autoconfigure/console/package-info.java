@@ -15,7 +15,8 @@
  */
 
 /**
- * The console: a web page that shows the cluster.
+ * The console: a web page that shows the cluster. Its routes, its queries and its
+ * operations belong here, beside its properties.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.console;

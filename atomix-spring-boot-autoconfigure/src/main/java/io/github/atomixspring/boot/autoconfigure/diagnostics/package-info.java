@@ -15,7 +15,8 @@
  */
 
 /**
- * Failure analyzers that explain why an application with Atomix did not start.
+ * Failure analyzers that explain why an application with Atomix did not start. The checks
+ * that find a mistake belong in {@code internal.spring.diagnostics}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.diagnostics;

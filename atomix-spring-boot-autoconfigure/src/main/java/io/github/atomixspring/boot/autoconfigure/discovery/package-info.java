@@ -15,7 +15,9 @@
  */
 
 /**
- * Auto-configuration for service discovery and registration with Spring Cloud.
+ * Auto-configuration for service discovery and registration with Spring Cloud. Only
+ * settings and wiring belong here, and the clients and the service registry are in
+ * {@code spring.discovery}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.discovery;

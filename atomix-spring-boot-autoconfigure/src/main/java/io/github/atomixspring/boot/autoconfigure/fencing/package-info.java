@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration for fencing in the database.
+ * Auto-configuration for fencing in the database. Only settings and wiring belong here,
+ * and the fences themselves are in {@code spring.fencing}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.fencing;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration of the health of an Atomix node.
+ * Auto-configuration of the health of an Atomix node. Indicators that are not API belong
+ * here, and the public ones in {@code spring.health}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.health;

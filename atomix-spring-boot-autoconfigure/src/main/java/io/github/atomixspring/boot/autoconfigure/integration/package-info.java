@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration for Spring Integration.
+ * Auto-configuration for Spring Integration. Only settings and wiring belong here, and
+ * the adapters themselves are in {@code spring.integration}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.integration;

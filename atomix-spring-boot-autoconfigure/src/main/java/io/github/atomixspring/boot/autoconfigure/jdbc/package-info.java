@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration for a registry in a database.
+ * Auto-configuration for a registry in a database. It chooses the database and creates
+ * the tables, also for the archive and the outbox.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.jdbc;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration for the budget of rate limits.
+ * Auto-configuration for the budget of rate limits. Only settings and wiring belong here,
+ * and the limits themselves are in {@code spring.limit}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.limit;

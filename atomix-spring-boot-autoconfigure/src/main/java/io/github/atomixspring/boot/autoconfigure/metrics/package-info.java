@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration of the meters of a node.
+ * Auto-configuration of the meters of a node. Only settings and wiring belong here, and
+ * the meters themselves are in {@code spring.metrics}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.metrics;

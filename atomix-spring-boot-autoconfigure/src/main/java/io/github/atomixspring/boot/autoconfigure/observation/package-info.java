@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration of the observations of a node.
+ * Auto-configuration of the observations of a node. Only settings and wiring belong here,
+ * and the observations themselves are in {@code spring.observation}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.observation;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration for scheduled jobs of the cluster.
+ * Auto-configuration for scheduled jobs of the cluster. Only settings and wiring belong
+ * here, and the jobs themselves are in {@code spring.schedule}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.schedule;

@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration of the locks of ShedLock.
+ * Auto-configuration of the locks of ShedLock. Only settings and wiring belong here, and
+ * the lock provider itself is in {@code spring.shedlock}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.shedlock;

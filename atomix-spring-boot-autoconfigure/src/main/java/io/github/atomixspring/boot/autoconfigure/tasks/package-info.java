@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration for the monitoring of task queues.
+ * Auto-configuration for the monitoring of task queues. Their meters and web responses
+ * belong here, and their listeners in {@code spring.messaging}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.tasks;

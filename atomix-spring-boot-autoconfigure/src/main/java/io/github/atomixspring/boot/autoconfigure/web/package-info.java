@@ -15,7 +15,8 @@
  */
 
 /**
- * Auto-configuration for the HTTP statuses of exceptions.
+ * Auto-configuration for the HTTP statuses of exceptions. Only settings and wiring belong
+ * here, and the exception handlers are in {@code spring.web}.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.web;

@@ -15,7 +15,8 @@
  */
 
 /**
- * The runtime hints of the annotations.
+ * The runtime hints of the annotations. The annotations refer to these classes, so
+ * nothing here may refer to an annotation.
  */
 @NullMarked
 package io.github.atomixspring.internal.spring.aot;

@@ -15,7 +15,8 @@
  */
 
 /**
- * What the annotations for leader elections share.
+ * What the annotations for leader elections share. It resolves the names of elections,
+ * and calls the methods that listen to them.
  */
 @NullMarked
 package io.github.atomixspring.internal.spring.election;

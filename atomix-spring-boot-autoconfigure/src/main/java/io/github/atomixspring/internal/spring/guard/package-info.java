@@ -15,7 +15,8 @@
  */
 
 /**
- * The advice for methods that run only under a lock, on the leader or within a limit.
+ * The advice for methods that run only under a lock, on the leader or within a limit. The
+ * annotations and their post-processors are in {@code spring.annotation}.
  */
 @NullMarked
 package io.github.atomixspring.internal.spring.guard;

@@ -15,7 +15,8 @@
  */
 
 /**
- * The injection of primitives into beans.
+ * The injection of primitives into beans. It resolves the injection points, both at run
+ * time and ahead of time.
  */
 @NullMarked
 package io.github.atomixspring.internal.spring.injection;

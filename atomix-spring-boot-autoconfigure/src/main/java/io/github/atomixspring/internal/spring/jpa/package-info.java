@@ -15,8 +15,8 @@
  */
 
 /**
- * Keeps JPA entities current under locks. Internal: public only for the other packages of
- * this module.
+ * Keeps JPA entities current under locks. The refresh of entities and the warnings about
+ * stale ones belong here.
  */
 @NullMarked
 package io.github.atomixspring.internal.spring.jpa;
