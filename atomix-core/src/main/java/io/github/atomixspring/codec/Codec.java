@@ -22,6 +22,26 @@ package io.github.atomixspring.codec;
  * <p>
  * A codec must be thread-safe. It always decodes to the type for which it was created,
  * and never to a type that the bytes name.
+ * <p>
+ * A stored value that cannot be decoded only fails the operations that read it.
+ * {@code put}, {@code remove} and {@code replace} return the previous value. If they
+ * cannot decode it, the write has still taken effect, and they throw an
+ * {@code UnreadableResultException} with its bytes.
+ *
+ * <h2>How keys and values are compared</h2>
+ * <p>
+ * The cluster compares encoded bytes, and never calls your {@code equals}. The stored
+ * bytes can differ from those that this instance would write for the same object. That
+ * happens if a newer version of your application stored it with one more field, or if it
+ * contains a {@code HashSet}. Atomix allows for that:
+ * <ul>
+ * <li>A value that you have read still works as the expected value of {@code replace},
+ * {@code remove} and {@code compareAndSet}, and as the argument of {@code containsValue}.
+ * If the bytes differ, this takes one more call to the cluster.
+ * <li>A key that you got from an iteration or an event always finds its entry.
+ * <li>A key that you create yourself finds the entry if the two differ only in unset
+ * fields.
+ * </ul>
  *
  * @param <T> the type of the values
  * @since 0.1.0

@@ -29,6 +29,22 @@ import tools.jackson.databind.JavaType;
  * Two codecs of this class are equal if they are of the same kind and for the same
  * declared type. To add Jackson modules, use {@link JsonCodecs}.
  *
+ * <h2>When the declared type changes</h2>
+ * <p>
+ * A value that was written as another type is converted if it stays the same text or
+ * number:
+ * <ul>
+ * <li>The string {@code "17"} is read as the {@code Long} 17, and the other way around.
+ * <li>A {@code UUID} or an enum constant is read as a {@code String} with its text, and
+ * the other way around.
+ * <li>A record is read as a {@code String} with its JSON.
+ * <li>{@code "abc"}, {@code "017"}, 1.5 and records cannot be read as a {@code Long}.
+ * <li>The number 1 cannot be read as an enum, a {@code Boolean} or an {@code Instant}.
+ * </ul>
+ * <p>
+ * For this, numbers, strings of up to 512 bytes and simple JSON values are stored with
+ * nine more bytes, which name their encoding.
+ *
  * @since 0.1.0
  */
 public final class Codecs {

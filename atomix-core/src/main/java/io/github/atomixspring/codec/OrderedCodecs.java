@@ -26,6 +26,18 @@ import java.util.Objects;
  * The codecs that keep the order of values.
  * <p>
  * Two codecs of this class are equal if they are for the same type.
+ * <p>
+ * Whole numbers are encoded big-endian in the full width of their type, with the sign bit
+ * inverted. Among byte arrays, a prefix comes before the longer array.
+ * <p>
+ * For a key type that this class does not cover, implement {@link OrderedCodec}, or
+ * convert each key to a type that it covers:
+ *
+ * <pre>
+ * OrderedCodec&lt;Version&gt; codec = OrderedCodecs.longs().mapped(Version::toLong, Version::ofLong);
+ * DistributedNavigableMap&lt;Version, String&gt; notes = atomix.navigableMap("notes",
+ *         MapOptions.of(codec, Codecs.strings()));
+ * </pre>
  *
  * @since 0.1.0
  */

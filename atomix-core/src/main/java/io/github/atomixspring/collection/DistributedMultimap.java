@@ -33,6 +33,12 @@ import io.github.atomixspring.primitive.Registration;
  * values does not exist. Single operations are linearizable and take one round trip. An
  * operation that reads or writes more than about 512 KiB of values is split into parts,
  * each of which is atomic.
+ * <p>
+ * By default, values keep the order in which they were put. {@link MultimapOptions} can
+ * set another {@link ValueOrder}, which must be the same on all instances.
+ * <p>
+ * An instance that has not learned that the multimap was destroyed creates it again, with
+ * the options that it knows.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values

@@ -44,6 +44,64 @@ import org.jspecify.annotations.Nullable;
  * {@code addAll} adds all elements or none, in one round trip, up to about 512 KiB;
  * larger ones are split. {@code drainTo} takes one round trip for each MiB. Iterators go
  * from head to tail, fetch pages, are weakly consistent, and support {@code remove()}.
+ * <ul>
+ * <li>If {@code addAll} is split, only the first parts may be added.
+ * <li>{@code removeAll}, {@code retainAll} and {@code removeIf} read the queue in pages,
+ * and remove the matches of each page in one step.
+ * <li>{@code remove(element)} and {@code contains(element)} look through the whole queue.
+ * <li>{@code contains}, {@code containsAll} and {@code remove} throw
+ * {@code NullPointerException} for null. For an object of another type, they throw
+ * {@code ClassCastException} or {@code CodecException}.
+ * <li>Listeners get {@code REMOVED} when an element is taken, reserved or removed.
+ * </ul>
+ * <p>
+ * A queue has no capacity limit and no time to live, unless you set them in
+ * {@code QueueOptions}. A rolling update can change their values.
+ * {@code remainingCapacity()} uses the capacity that its own instance has configured. The
+ * time to live starts when an element enters the queue, and keeps running if the element
+ * returns to the queue.
+ * <p>
+ * An element that cannot be decoded is removed like any other, because it would otherwise
+ * block the queue. The caller gets an {@code UnreadableResultException} with its bytes.
+ * <p>
+ * An instance that has not learned that the queue was destroyed creates it again, with
+ * the options that it knows.
+ *
+ * <h2>Waiting for an element</h2>
+ * <p>
+ * When an element arrives for a waiting instance, the cluster reserves it, and the
+ * instance collects it with one more call. If the wait or the session has ended by then,
+ * the element returns to its place. In the meantime, other consumers may take the
+ * elements behind it. A consumer that polls again on the same instance does not overtake
+ * its reserved element.
+ * <p>
+ * A wait in {@code take} or {@code poll(timeout)} can end in these ways:
+ * <ul>
+ * <li>If the time runs out, the method returns null. If the request is still under way,
+ * the method waits for its answer, which is the element, null, or an
+ * {@code UnknownOutcomeException}.
+ * <li>If the thread is interrupted, the method throws {@code InterruptedException}. If an
+ * element arrives anyway, the method returns it, and the thread stays interrupted.
+ * <li>If the future is canceled, a late element returns to the queue. But if the answer
+ * with the element is lost and the session ends, the element is gone without an
+ * exception.
+ * <li>If the queue object is closed, the method throws {@code PrimitiveClosedException},
+ * unless an element was on its way.
+ * <li>If the session expires, the method keeps waiting in the next session, or throws
+ * {@code UnknownOutcomeException} if an answer was on its way.
+ * </ul>
+ *
+ * <h2>Waiting for room</h2>
+ * <p>
+ * If the queue object is closed, {@code put} and {@code offer(element, timeout)} throw
+ * {@code PrimitiveClosedException}, and the element was not put. If the session expires,
+ * they throw {@code UnknownOutcomeException}, and the element may have been put.
+ *
+ * <h2>Stopping and destroying</h2>
+ * <p>
+ * If the instance is stopped, all waiting methods throw {@code PrimitiveClosedException},
+ * or {@code UnknownOutcomeException} if an answer was on its way. If any instance calls
+ * {@code destroy()}, they continue with the new, empty queue.
  *
  * @param <E> the type of the elements
  * @since 0.1.0

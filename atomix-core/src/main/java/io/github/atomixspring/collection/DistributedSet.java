@@ -38,6 +38,12 @@ import io.github.atomixspring.primitive.Registration;
  * and take one round trip, up to about 512 KiB of elements. Larger ones are split into
  * parts, each of which is atomic. A larger {@code retainAll} reads the set in pages and
  * removes the elements that are not retained.
+ * <p>
+ * Adding an element again does not extend its time to live. If you need that, use a map.
+ * <p>
+ * {@code contains}, {@code containsAll} and {@code remove} throw
+ * {@code NullPointerException} for null. For an object of another type, they throw
+ * {@code ClassCastException} or {@code CodecException}.
  *
  * @param <E> the type of the elements
  * @since 0.1.0

@@ -28,6 +28,29 @@ import io.github.atomixspring.primitive.Registration;
  * elect another leader. Candidacies belong to the session of the instance. When the
  * session expires, the instance automatically campaigns again in its new session, at the
  * end of the queue.
+ * <ul>
+ * <li>{@code isLeader} may become true a moment after {@code campaign} has returned, when
+ * the instance learns that it has won.
+ * <li>{@code anoint}, {@code evict} and {@code destroy} do not wait for the old leader,
+ * which usually learns of the change within milliseconds. If the old leader is
+ * unreachable, it may consider itself the leader for up to the session timeout.
+ * <li>After {@code anoint}, the old leader goes to the end of the queue.
+ * <li>Candidates enter again in each new session until they resign or are evicted, or the
+ * election is destroyed.
+ * <li>{@code close()} removes the candidates that were entered through this object, and
+ * {@code destroy()} removes all candidates of all instances.
+ * </ul>
+ * <p>
+ * If the instance reconnects with the same session before another leader is elected, the
+ * leadership continues in the same term. An observer that is too slow can miss changes
+ * among the waiting candidates, but never a change of the leader.
+ * <p>
+ * An election has at most 10,000 candidates, but plan for hundreds. Each change is sent
+ * to every instance with a candidate or an observer, so <em>n</em> candidates that enter
+ * at once cause about <em>n</em>&sup2;/2 events.
+ * <p>
+ * In a Spring application, inject an election with {@code @Primitive}, or declare it
+ * under {@code atomix.elections}.
  *
  * @since 0.1.0
  */
@@ -39,6 +62,12 @@ public interface DistributedLeaderElection extends DistributedPrimitive {
 	 * times out, the candidacy is withdrawn. If the candidate still belongs to an earlier
 	 * session with the same node id, for example after a crash, this method waits until
 	 * that session has ended.
+	 * <p>
+	 * The cluster recognizes an instance by its {@code atomix.node.id}, so keep these IDs
+	 * unique.
+	 * <p>
+	 * This method throws a {@code CommandRejectedException} if the candidate resigned or
+	 * was evicted, or the election was destroyed, before the candidate was registered.
 	 * @param candidate the name of the candidate, unique in this election: 1 to 256
 	 * characters, not blank
 	 * @return the state of the election once the candidate is registered

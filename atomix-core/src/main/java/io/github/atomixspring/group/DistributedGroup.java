@@ -37,6 +37,82 @@ import io.github.atomixspring.primitive.Registration;
  * rejoin automatically.
  * <p>
  * The leader of the group is the live member whose latest join came first.
+ * <p>
+ * Here, <em>member</em>, <em>leader</em> and <em>partition</em> refer to the group, not
+ * to the cluster.
+ * <ul>
+ * <li>{@code isLeader()} may become true a moment after {@code join} has returned.
+ * <li>If the leader loses contact with the cluster, its {@code isLeader()} becomes false
+ * before another member is elected. Its listeners see no leader in the meantime.
+ * <li>If you {@code remove} the leader, another member is elected before the old one
+ * knows.
+ * </ul>
+ *
+ * <h2>Failures</h2>
+ * <p>
+ * When an instance shuts down gracefully, its members leave or become {@code DEAD} at
+ * once. When it is killed or unreachable, they do so after the session timeout. The
+ * election of a new Raft leader does not affect them. After a restart, the cluster
+ * recognizes an instance by its {@code atomix.node.id}, so keep these IDs unique.
+ * <p>
+ * {@code close()} removes the members that joined through this object, and
+ * {@code destroy()} removes all members of all instances.
+ *
+ * <h2>Sharing out work</h2>
+ * <p>
+ * {@code partitions(n, replicas)} divides all keys into <em>n</em> partitions, and
+ * assigns these to the live members by rendezvous hashing. Each partition has a primary
+ * member, and further members as backups. When a member comes or goes, only its own
+ * partitions move.
+ *
+ * <pre>
+ * GroupPartitions partitions = workers.partitions(64, 2);
+ * Partition partition = partitions.table().partitionOf(customerId);
+ * boolean mine = partition.primary().filter(me.id()::equals).isPresent();
+ * </pre>
+ * <p>
+ * {@code partitions.addListener} reports each partition that moves. As an alternative,
+ * {@code view().ring()} is a consistent hash ring with 256 points for each member, and
+ * its {@code owner(key)} names the member for a key.
+ * <p>
+ * All instances compute the same assignment, but one may learn of a change a moment
+ * before another. Where two members must never act at once, also use a lock or the term
+ * of the leader.
+ *
+ * <h2>Messages between members</h2>
+ * <p>
+ * Producers and consumers meet at a channel, which has a name and the types of the
+ * message and the reply. A consumer must be a member, but a producer need not be.
+ *
+ * <pre>
+ * GroupChannel&lt;String, Integer&gt; stockLookup = GroupChannel.of("stock-lookup", String.class, Integer.class);
+ * me.consume(stockLookup, (message) -&gt; message.reply(localStock.getOrDefault(message.content(), 0)));
+ *
+ * GroupProducer&lt;String, Integer&gt; producer = workers.producer(stockLookup,
+ *         ProducerOptions.random().withExecution(Execution.REQUEST_REPLY));
+ * int available = producer.send("tea").reply();
+ * </pre>
+ * <p>
+ * Delivery is at least once. If a consumer or its session is lost before it has settled a
+ * message, the message is delivered again, with the same {@code message.id()}. An
+ * instance that has only lost its session or missed events does not call the handler
+ * again for the message that it is working on. The messages for a member are dropped when
+ * the member leaves or is removed.
+ * <p>
+ * If unsettled messages pile up for a dead member, remove it, or set a member expiration.
+ *
+ * <h2>Limits</h2>
+ * <ul>
+ * <li>Members: 10,000.
+ * <li>The IDs, instance names and metadata of all members together: 1,048,576 characters,
+ * with 32 added for each member.
+ * <li>Partitions: 10,000.
+ * <li>One message or reply: 1 MiB.
+ * <li>All replies to one broadcast: 2 MiB. Further replies fail.
+ * <li>Unsettled messages of one consumer: 10,000.
+ * <li>Unsettled messages of one group: 64 MiB, with 64 bytes added for each message.
+ * <li>Waiting {@code send} calls in one group: 100,000.
+ * </ul>
  *
  * @since 0.1.0
  */

@@ -49,6 +49,26 @@ import io.github.atomixspring.primitive.Registration;
  * time runs out, it throws {@link io.github.atomixspring.primitive.UnavailableException}.
  * If a thread ends without releasing the lock, the lock stays held until this object is
  * closed or the session ends.
+ * <p>
+ * Use a lease if a thread can end without {@code unlock()}.
+ * <ul>
+ * <li>A wait survives the failure of other instances.
+ * <li>{@code lock()} keeps waiting when it is interrupted, and preserves the interrupt
+ * flag.
+ * <li>{@code close()} releases the lock if this instance holds it, and ends the waits of
+ * this instance. You do not need to close a lock.
+ * <li>{@code destroy()} takes the lock away from any holder. Waiting callers queue up
+ * again.
+ * <li>After an {@code UnavailableException} or an {@code UnknownOutcomeException}, the
+ * thread does not hold the lock. If the cluster grants the lock late, Atomix cleans that
+ * up in the background.
+ * <li>{@code @Locked} and {@code atomix.lock(name)} use the same lock for the same name.
+ * <li>If <code>&#64;Locked("order-#{#id}")</code> also uses your lock, do not keep the
+ * result of {@code atomix.lock("order-7")} in a field. Call that method each time
+ * instead. When a name contains an expression, {@code @Locked} closes the lock object
+ * once nobody holds it, waits for it or listens to it. An object that you kept then
+ * throws {@code PrimitiveClosedException}.
+ * </ul>
  *
  * @since 0.1.0
  */

@@ -20,6 +20,14 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * One acquisition of a lock through the async API. Use it to check and release the lock.
+ * <p>
+ * Any thread may release the lock.
+ *
+ * <pre>
+ * try (LockHandle handle = lock.async().lock().join()) {
+ *     this.index.add(product, handle.fencingToken());
+ * }
+ * </pre>
  *
  * @since 0.1.0
  */

@@ -35,6 +35,9 @@ import io.github.atomixspring.primitive.Registration;
  * <p>
  * Single operations are linearizable. Keys are never null and are compared by their
  * encoded bytes.
+ * <p>
+ * An addition that throws {@code UnknownOutcomeException} has counted once or not at all.
+ * {@code CounterMapOptions} sets the default read consistency.
  *
  * @param <K> the type of the keys
  * @since 0.1.0

@@ -47,6 +47,37 @@ import org.jspecify.annotations.Nullable;
  * {@code putAll} is one atomic command up to about 512 KiB. Larger ones are split into
  * parts, each of which is atomic. If only some parts were written, it throws
  * {@link io.github.atomixspring.primitive.UnknownOutcomeException}.
+ * <p>
+ * {@code compute} and {@code merge} ignore the read consistency of the options, and
+ * always read the latest value. The entries that they write get the default time to live
+ * of the map.
+ *
+ * <h2>Large maps</h2>
+ * <ul>
+ * <li>{@code keySet()}, {@code values()} and {@code entrySet()} are live views. Their
+ * iterators read pages of up to 500 entries or about 1 MiB.
+ * <li>{@code size()}, {@code containsValue()} and {@code clear()} are one operation each.
+ * <li>{@code clear()} sends a {@code REMOVED} event for each entry, and the cluster does
+ * nothing else meanwhile. With hundreds of thousands of entries, that can make sessions
+ * expire. Use {@code destroy()} instead, which sends one {@code RESYNC}.
+ * </ul>
+ *
+ * <h2>Differences from the JDK</h2>
+ * <ul>
+ * <li>{@code equals}, {@code hashCode}: They read the whole map from the cluster. So does
+ * the {@code hashCode} of a record that has the map as a component. Do not use such a
+ * record as a key of a {@code HashMap}. Do not make it an {@code ApplicationListener}
+ * either, because Spring calls {@code hashCode} on listeners. The record is fine as any
+ * other kind of bean.
+ * <li>{@code toString()}: It shows the type and the name, not the content, so that
+ * logging does not call the cluster.
+ * <li>{@code Serializable}: A map does not implement it.
+ * <li>Null is not allowed as a key or a value. As in {@code ConcurrentHashMap},
+ * {@code get(null)} throws and {@code remove(key, null)} returns false.
+ * {@code containsValue(null)} throws too.
+ * <li>{@code Map.Entry} from an iterator: The entry has the value from the time when it
+ * was read. {@code setValue} writes to the cluster.
+ * </ul>
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values

@@ -35,6 +35,17 @@ import java.util.concurrent.ConcurrentNavigableMap;
  * They fetch pages when iterating, and are weakly consistent. {@code clear()} on a view
  * removes its range atomically, and {@code size()} makes the cluster count the entries in
  * the range.
+ * <p>
+ * Views have no async API. Writing outside the range of a view throws
+ * {@code IllegalArgumentException}. {@code containsValue(null)} of a range or descending
+ * view returns false, while that of the map throws.
+ * <p>
+ * If {@code pollFirstEntry} or {@code pollLastEntry} throws an
+ * {@code UnknownOutcomeException}, the entry may be gone.
+ * <p>
+ * A navigable map can have a near cache. It shares no data with a map of the same name. A
+ * key codec that does not preserve the order is refused with
+ * {@code IllegalArgumentException}.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values

@@ -40,6 +40,13 @@ import org.jspecify.annotations.Nullable;
  * the node permanent.
  * <p>
  * Single operations are linearizable. Values are compared by their encoded bytes.
+ * <p>
+ * {@code .} and {@code ..} are ordinary names. After a {@link NoSuchPathException} or a
+ * {@link NodeHasChildrenException}, nothing was changed.
+ * <p>
+ * Even with concurrent writes, every node always has a parent. The events for created
+ * ancestors come before the event for the node. {@code TreeOptions} sets the default read
+ * consistency.
  *
  * @param <V> the type of the values
  * @since 0.1.0

@@ -109,6 +109,18 @@ public record MapOptions<K, V>(Codec<K> keyCodec, Codec<V> valueCodec, @Nullable
 	 * to date by events, and reloaded if events were missed. If the map has more entries
 	 * than the cache may hold, the cache keeps those that are read. Reads that explicitly
 	 * ask for linearizable consistency still go to the cluster.
+	 * <p>
+	 * Iteration and the methods {@code getAll}, {@code size} and {@code containsValue}
+	 * always ask the cluster. Each instance decides for itself whether it has a near
+	 * cache.
+	 * <ul>
+	 * <li>If this instance has written or read a value, a read sees that value or a newer
+	 * one. With several partitions, this holds within each partition.
+	 * <li>While the copy is being loaded or reloaded, a read gets the value from the
+	 * cluster. Once the copy is loaded, it also answers for keys that do not exist.
+	 * <li>If this instance cannot reach the cluster, a read sees the copy, until the
+	 * instance learns that its session has expired.
+	 * </ul>
 	 * @param maxEntries the maximum number of entries, which must be positive
 	 * @return the options
 	 */

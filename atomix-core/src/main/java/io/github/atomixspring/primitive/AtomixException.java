@@ -25,6 +25,27 @@ import org.jspecify.annotations.Nullable;
  * The base class of the exceptions of this library. Exceptions about the ownership of
  * locks and permits extend {@link IllegalMonitorStateException} instead, as the contract
  * of {@link java.util.concurrent.locks.Lock} requires.
+ * <p>
+ * After an {@link UnknownOutcomeException}, a write may have taken effect. After an
+ * {@code UnreadableResultException}, it has taken effect, so do not repeat it. After the
+ * following exceptions, it has not:
+ * <ul>
+ * <li>{@code UnavailableException}: The cluster or its database was unreachable, or a
+ * read got no answer. Try again.
+ * <li>{@code InsufficientMemoryException}, {@code InsufficientStorageException}: The
+ * instances are short of heap or disk space. Both extend {@code UnavailableException}.
+ * Make room, and try again.
+ * <li>{@code LimitExceededException}: The call exceeds a limit on size or number.
+ * <li>{@code CommandRejectedException}: The cluster refused the operation. Correct the
+ * call, or finish the upgrade.
+ * <li>{@code ConfigurationMismatchException}: The primitive exists with other options,
+ * such as with a default time to live where this instance has none. Use the same options
+ * on all instances, apart from limits.
+ * <li>{@code PrimitiveClosedException}: The primitive was closed, or the instance is
+ * stopping. Get the primitive again.
+ * <li>{@code CodecException}: A key or value cannot be encoded or decoded as the declared
+ * type. Other entries are not affected. Correct the type.
+ * </ul>
  *
  * @since 0.1.0
  */

@@ -20,6 +20,16 @@ package io.github.atomixspring.primitive;
  * Thrown when a primitive exists in the cluster with a different configuration than the
  * requested one. The operation had no effect. Use the same configuration on all
  * instances.
+ * <p>
+ * Instances may differ in the {@linkplain DistributedPrimitive limits of a primitive},
+ * such as a capacity.
+ * <p>
+ * You cannot add or remove a default time to live or a member expiration, because one
+ * instance would then delete what another means to keep. The count of a latch, the
+ * parties of a barrier and the order of a multimap are fixed too. An instance that
+ * differs in one of these gets a {@code ConfigurationMismatchException}, which names both
+ * configurations. Use a new name for the primitive, or call {@code destroy()}, which
+ * deletes its data, once no instance with the old options is left.
  *
  * @since 0.1.0
  */

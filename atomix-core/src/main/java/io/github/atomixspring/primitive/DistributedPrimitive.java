@@ -57,6 +57,39 @@ package io.github.atomixspring.primitive;
  * runs faster than real time and stands still while the cluster has no Raft leader.
  * </ul>
  *
+ * <h2>Listeners and threads</h2>
+ * <ul>
+ * <li>Once {@code addListener} has returned, the listener sees every write that begins
+ * later. {@code registration.close()} removes it.
+ * <li>All instances get the events in the same order, without duplicates.
+ * <li>If too many events are waiting, a listener gets one {@code RESYNC} in their place.
+ * Lock grants, lost locks, tasks and changes of a leader are never dropped in this way.
+ * <li>In the async API, functions such as the one that you pass to {@code merge} run on
+ * the callback executor too, and may block there. Only low-level hooks, such as an
+ * {@code OperationObserver}, can run on an internal thread.
+ * </ul>
+ *
+ * <h2>Changing a limit</h2>
+ * <p>
+ * The cluster stores the limits of a primitive, and a rolling update can change them.
+ * While the running instances disagree, one value holds for all of them:
+ * <ul>
+ * <li>For the capacity of a queue or a task queue, the greatest holds. A queue with more
+ * content than its capacity keeps it, and refuses more.
+ * <li>For the time to live of a queue, and the member expiration of a group, the longest
+ * holds. A change applies to elements that are added afterward, and to members that die
+ * afterward.
+ * <li>For the permits of a semaphore, the smallest number holds. Holders keep their
+ * permits. The new number replaces what {@code increasePermits} and {@code reducePermits}
+ * have changed.
+ * </ul>
+ * <p>
+ * An instance counts from when it obtains a task queue, or first uses another primitive,
+ * until it stops. Its log says if another value holds than its own. The default time to
+ * live of a map or a set can change too, and each instance writes with its own.
+ * <p>
+ * {@link ConfigurationMismatchException} lists the options that cannot change.
+ *
  * @since 0.1.0
  */
 public interface DistributedPrimitive extends AutoCloseable {
@@ -78,6 +111,8 @@ public interface DistributedPrimitive extends AutoCloseable {
 	 * not wait for the cluster, and does not delete the replicated data. Closing twice
 	 * has no effect; any other use of a closed object throws
 	 * {@link PrimitiveClosedException}. Getting the name again returns a new object.
+	 * <p>
+	 * You rarely need this method, because all primitives are closed at shutdown.
 	 */
 	@Override
 	void close();

@@ -18,6 +18,9 @@ package io.github.atomixspring.primitive;
 
 /**
  * How up to date the result of a read must be.
+ * <p>
+ * The options of a primitive set the default for all of its reads on this instance.
+ * Writes are always linearizable.
  *
  * @since 0.1.0
  */
@@ -33,6 +36,13 @@ public enum ReadConsistency {
 	 * The read may be stale, and can be answered by any member that has seen everything
 	 * that this node has written and read before. It may miss the latest writes of other
 	 * instances, but never returns older data than an earlier read.
+	 * <p>
+	 * The read needs no network call on an instance that holds the data, and one call on
+	 * a spare or a client.
+	 * <p>
+	 * A sequential read is normally at most 0.5 s behind, and less while the cluster is
+	 * busy. That delay is half of {@code atomix.raft.election-timeout}, because that
+	 * property also sets how often idle instances contact each other.
 	 */
 	SEQUENTIAL
 

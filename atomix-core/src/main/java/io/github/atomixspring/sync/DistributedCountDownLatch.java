@@ -31,6 +31,10 @@ import io.github.atomixspring.primitive.DistributedPrimitive;
  * <p>
  * {@link #destroy()} resets the latch: its next use creates it again with its full count,
  * and current waiters wait for the new latch.
+ * <p>
+ * If {@code countDown()} throws {@code UnknownOutcomeException}, it has counted once or
+ * not at all. Where that matters, check {@code getCount()}, or record the finished steps
+ * as keys of a map, which you can safely write twice.
  *
  * @since 0.1.0
  */

@@ -39,6 +39,17 @@ import io.github.atomixspring.primitive.DistributedPrimitive;
  * waiting instance has expired, the wait ends with an
  * {@link io.github.atomixspring.primitive.UnknownOutcomeException}. Then either the
  * others have passed, or the barrier is broken.
+ * <p>
+ * Because of that check, {@code await(timeout)} can take one call longer than its
+ * timeout, or up to the operation timeout longer if the cluster does not answer. If the
+ * party had passed, an interrupt only sets the interrupt flag.
+ * <p>
+ * There is no barrier action. Let the party for which {@code await()} returns 0 do that
+ * work.
+ * <p>
+ * An instance that is stopped while it waits breaks the barrier at once.
+ * {@code destroy()} breaks the barrier for the parties that are waiting, and starts over.
+ * The number of parties stays until then, and is at most 2,147,483,647.
  *
  * @since 0.1.0
  */

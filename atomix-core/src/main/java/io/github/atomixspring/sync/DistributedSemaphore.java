@@ -49,6 +49,18 @@ import io.github.atomixspring.primitive.Registration;
  * added enough, and blocks all requests behind it, as in {@code java.util.concurrent}. A
  * request for zero permits succeeds immediately, and a negative number causes an
  * {@link IllegalArgumentException}.
+ * <ul>
+ * <li>The first operation stores the number of permits in the cluster. Two numbers for
+ * one name within an instance cause an {@code IllegalArgumentException}.
+ * <li>Permits can be released even after the acquiring thread has ended. A thread that
+ * has lost its permits never releases those that another thread has acquired since.
+ * <li>After a {@link PermitsLostException}, your work may have exceeded the limit.
+ * <li>A wait survives the failure of other instances.
+ * <li>{@code destroy()} takes all permits away from their holders. Waiting callers queue
+ * up again.
+ * <li>A semaphore has at most 2,147,483,647 permits, and 100,000 holders and waiters
+ * together.
+ * </ul>
  *
  * @since 0.1.0
  */

@@ -30,6 +30,20 @@ import io.github.atomixspring.value.DistributedValue;
  * <p>
  * It must not be used by several threads, or after the function that received it has
  * returned. Its methods then throw {@link IllegalStateException}.
+ * <ul>
+ * <li>Each read is one call to the cluster, and {@code getAll} reads up to 1 MiB in one
+ * call. Writes stay on your instance until the commit, which is one more call.
+ * <li>Reads see the earlier writes of the transaction, and reading a key twice gives the
+ * same answer.
+ * <li>Only reads cause conflicts, including the read of a key that did not exist. A key
+ * that you only write never causes a conflict.
+ * <li>Listeners get the events of a transaction with no others in between. A key that you
+ * write twice sends one event.
+ * <li>A time to live starts at the commit.
+ * <li>A transaction cannot iterate, ask for a size, clear, destroy, or wait for a lock.
+ * <li>After a {@code STALE_GUARD}, the function does not run again, because a lost lock
+ * never comes back.
+ * </ul>
  *
  * @since 0.1.0
  */

@@ -33,6 +33,9 @@ import io.github.atomixspring.primitive.DistributedPrimitive;
  * <p>
  * As long as its range has ids left, an instance returns them without calling the
  * cluster, even while the cluster is unreachable.
+ * <p>
+ * The next range is fetched when half of the current one is used.
+ * {@link IdGeneratorOptions} sets the size of a range.
  *
  * @since 0.1.0
  */

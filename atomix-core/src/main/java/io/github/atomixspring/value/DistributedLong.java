@@ -31,6 +31,11 @@ import io.github.atomixspring.primitive.Registration;
  * functions run on the calling thread and are retried until no other write has
  * intervened, so they must be free of side effects. Additions keep the time to live of
  * the number; any other write without a time to live removes it.
+ * <p>
+ * If an increment returns normally, it was applied exactly once, even if instances crash.
+ * If it throws {@code UnknownOutcomeException}, it was applied once or not at all. If a
+ * cluster without persistence loses its data, a counter starts over and repeats its
+ * numbers.
  *
  * @since 0.1.0
  */

@@ -35,6 +35,11 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>
  * The annotation can be repeated; a call then needs a permit from each limit.
  * Placeholders are resolved again on a Spring Cloud refresh.
+ * <p>
+ * While a deployment or a refresh changes the limit, calls under the old and the new
+ * value are counted separately.
+ * <p>
+ * Each call costs two writes to the cluster, which do not wait for your database.
  *
  * @since 0.1.0
  */
@@ -47,6 +52,9 @@ public @interface ClusterConcurrencyLimit {
 
 	/**
 	 * Name of the limit, which methods can share. Supports placeholders.
+	 * <p>
+	 * The name cannot contain expressions, because each name stays in the cluster for
+	 * good.
 	 * @return the name
 	 */
 	String name();
@@ -82,6 +90,8 @@ public @interface ClusterConcurrencyLimit {
 	 * Whether calls run without a permit while the cluster is unavailable. By default
 	 * they fail with {@link io.github.atomixspring.primitive.UnavailableException} or
 	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException}.
+	 * <p>
+	 * This works like {@link RateLimited#failOpen()}.
 	 * @return whether to let such calls through
 	 */
 	boolean failOpen() default false;

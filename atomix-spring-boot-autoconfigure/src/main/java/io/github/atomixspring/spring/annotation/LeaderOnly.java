@@ -54,6 +54,12 @@ import org.springframework.core.annotation.AliasFor;
  * security, but before {@code @Transactional} begins a transaction. As with all Spring
  * proxies, calls from within the same object are not intercepted. With
  * {@code atomix.enabled=false} the annotation has no effect.
+ * <p>
+ * The leader of your election has nothing to do with the Raft leader, which the cluster
+ * elects for its own purposes.
+ * <p>
+ * The {@linkplain io.github.atomixspring.spring.annotation package} has the rules that
+ * this annotation shares with {@link Locked}.
  *
  * @since 0.1.0
  */
@@ -74,6 +80,8 @@ public @interface LeaderOnly {
 	 * Name of the election. Supports placeholders <code>${...}</code> and SpEL
 	 * expressions <code>#{...}</code>. Defaults to {@code atomix.leader.election}, or
 	 * else to the name of the application.
+	 * <p>
+	 * Without {@code spring.application.name}, that name is {@code application}.
 	 * @return the name of the election
 	 */
 	@AliasFor("value")
@@ -93,6 +101,10 @@ public @interface LeaderOnly {
 	 * {@link io.github.atomixspring.spring.election.LeadershipLostException}. A future or
 	 * reactive type that the method has returned is canceled and fails with this
 	 * exception.
+	 * <p>
+	 * The exception of the method is the cause of the one that the caller gets. If the
+	 * method returns normally, the caller gets its result. The interrupt flag is cleared
+	 * when the call ends.
 	 * @return whether to interrupt the call
 	 */
 	boolean interruptOnRevocation() default false;

@@ -65,6 +65,61 @@ import org.springframework.core.annotation.AliasFor;
  * been applied, but before {@code @Transactional} and {@code @Cacheable}. As with all
  * Spring proxies, calls from within the same object are not intercepted. With
  * {@code atomix.enabled=false} the annotation has no effect.
+ * <p>
+ * For work that should stay on one instance for a long time, use {@link LeaderOnly}. The
+ * {@linkplain io.github.atomixspring.spring.annotation package} has the rules that these
+ * annotations share.
+ *
+ * <h2>Transactions</h2>
+ * <p>
+ * If the method is called inside a transaction, but has the propagation
+ * {@code REQUIRES_NEW} or {@code NOT_SUPPORTED}, the lock is released when the method has
+ * returned.
+ * <p>
+ * If one transaction makes several calls under the same lock, the lock is acquired once,
+ * and the calls share one fencing token. With several transaction managers,
+ * {@code @Locked} uses the innermost Spring transaction.
+ *
+ * <h2>What the caller gets</h2>
+ * <ul>
+ * <li>If the lock was not free within {@code maxWait}, the caller gets a
+ * {@code LockNotAcquiredException}, unless the call is skipped.
+ * <li>If the thread was interrupted while it waited, the caller gets an
+ * {@code InterruptedException} if the method declares it, and otherwise a
+ * {@code LockNotAcquiredException}, even with {@code SKIP}. The thread stays interrupted.
+ * <li>If the cluster is unreachable, the caller gets an {@code UnavailableException} or
+ * {@code UnknownOutcomeException}. The method was not called, and the lock is not held.
+ * <li>If the lock was lost while the method ran, the caller gets a
+ * {@code LockLostException}, after the method has returned. The work may have overlapped
+ * with that of another holder.
+ * <li>If the lock was lost before the commit, and fencing is on, the caller gets a
+ * {@code StaleTokenException}. The transaction is rolled back.
+ * <li>If the method ran inside its caller's transaction, and the lock was lost while that
+ * transaction was committing, the caller gets the method's result. A warning is logged.
+ * <li>If the method threw an exception, the caller gets that exception. If the lock was
+ * lost too, the {@code LockLostException} is attached as a suppressed exception.
+ * </ul>
+ *
+ * <h2>Futures and reactive types</h2>
+ * <ul>
+ * <li>With a future, the lock is released when the future completes or is canceled, even
+ * if its task is still running.
+ * <li>With a reactive type, the lock is released when the publisher ends or the
+ * subscription is canceled. Canceling also ends a wait.
+ * <li>{@code HeldLock.current()} works until the method returns. Reactor operators find
+ * the lock with {@code context.get(HeldLock.class)}.
+ * <li>An inner call under the same lock waits until {@code maxWait} runs out, even if it
+ * comes from a {@code REQUIRES_NEW} transaction.
+ * <li>The rules for transactions also apply to reactive transactions. A method that
+ * returns a future keeps the lock until both the future and the transaction have ended.
+ * <li>Within one transaction, do not call an ordinary {@code @Locked} method and then one
+ * that returns a future under the same lock. The second call fails with
+ * {@code LockNotAcquiredException}.
+ * <li>A plain {@code Future} does not signal its completion, so the application does not
+ * start if a {@code @Locked} method has that return type.
+ * <li>A returned {@code Stream} or {@code Iterator} is read after the lock has been
+ * released.
+ * </ul>
  *
  * @since 0.1.0
  */
@@ -86,6 +141,9 @@ public @interface Locked {
 	 * expressions <code>#{...}</code>, as in <code>order-#{#id}</code>. In an expression,
 	 * <code>#id</code> is the argument for the parameter {@code id}, and <code>#p0</code>
 	 * is the first argument.
+	 * <p>
+	 * A name can combine both: <code>stock-${shop.region}-#{#item.sku()}</code> is one
+	 * lock for each region and article.
 	 * @return the name of the lock
 	 */
 	@AliasFor("value")
@@ -95,6 +153,9 @@ public @interface Locked {
 	 * Maximum time to wait for the lock, such as {@code 500ms} or {@code 5s}. Supports
 	 * placeholders. Zero does not wait. Defaults to
 	 * {@code atomix.session.operation-timeout}.
+	 * <p>
+	 * Even with {@code maxWait = "0"}, a call waits for the cluster's answer, so it never
+	 * misses a free lock. The same holds for any {@code maxWait} below one second.
 	 * @return the maximum time to wait
 	 */
 	String maxWait() default "";
@@ -121,6 +182,47 @@ public @interface Locked {
 	 * made current is rejected with an optimistic locking failure. Outside a transaction,
 	 * the {@code EntityManager} returns its connection to the pool while the call waits
 	 * for the lock. Turn this off if the lock protects no entities.
+	 * <p>
+	 * The refresh also covers {@code findById} of a repository, entities that you pass as
+	 * arguments, all persistence units, and Spring Integration's {@code LockRegistry}.
+	 * <p>
+	 * This is what happens under the lock to something that was loaded before:
+	 * <ul>
+	 * <li>An entity, or an initialized proxy or collection: It is the same Java object,
+	 * with the current state and {@code @Version}. Your changes are saved, and lazy
+	 * loading works, also after the call.
+	 * <li>An entity or collection that you have already changed: Your changes are
+	 * combined with those of other holders. Saving is rejected if both have changed the
+	 * same attribute or element, or if the entity has a {@code @Version} that is no
+	 * longer current.
+	 * <li>An embedded object or a JSON value that has changed in the database, or an
+	 * iterator over a collection that has: The entity gets new content. A change through
+	 * your old reference is rejected, so get the object from the entity again.
+	 * <li>An entity whose row has been deleted since, also by a soft delete: It is no
+	 * longer found, and a change to it is rejected. An entity whose foreign key still
+	 * points to it keeps that reference.
+	 * <li>An entity that cannot be read when the lock is acquired, for example because
+	 * row-level security needs a tenant that your method sets: It is read again when a
+	 * transaction begins, and when you find or query it. Until then, a change to it is
+	 * rejected if its row has changed.
+	 * <li>A collection that is mapped as an array, and that has changed in the database:
+	 * It stays as it is, and a change to its entity is rejected.
+	 * <li>An entry of the second-level cache: It is not used, neither by the
+	 * {@code @Locked} method nor by its {@code EntityManager} afterward.
+	 * </ul>
+	 * <p>
+	 * The refresh reads in a short transaction of its own, or behind a savepoint in
+	 * yours, so a query that fails does not affect your work. {@code @PostLoad} callbacks
+	 * are called on temporary copies of the entities.
+	 * <p>
+	 * With open-in-view, a request normally keeps its database connection from its first
+	 * query to its end. Because the connection is returned for the wait, waiting requests
+	 * do not drain the pool. The {@code EntityManager} gets another connection afterward.
+	 * <p>
+	 * Settings that you made on the database session do not carry over to the new
+	 * connection. In three cases, the {@code EntityManager} keeps its connection during
+	 * the wait: behind an {@code AbstractRoutingDataSource}, if it has loaded an entity
+	 * with a {@code Blob} or {@code Clob}, and in a call inside a transaction.
 	 * @return whether entities are refreshed
 	 */
 	boolean refreshEntities() default true;

@@ -35,6 +35,16 @@ import org.springframework.core.annotation.AliasFor;
  * leadership listeners} share, in the order given by {@code @Order}, and should return
  * quickly. An exception is logged. Each call is later followed by a call of the
  * {@link OnLeadershipRevoked @OnLeadershipRevoked} methods for the same term.
+ * <p>
+ * If the instance loses contact with the cluster, and reconnects before another one is
+ * elected, the method is called again, and {@code term()} is unchanged. While a slow
+ * callback delays the others, {@code isLeader()} stays accurate.
+ * <p>
+ * {@code LeaderElections.addListener(election, listener)} registers the same callbacks in
+ * code.
+ * <p>
+ * After the callbacks, a {@code LeadershipGrantedEvent} or {@code LeadershipRevokedEvent}
+ * is published, in order and on a separate thread.
  *
  * @since 0.1.0
  */

@@ -25,8 +25,13 @@ package io.github.atomixspring.spring.annotation;
 public enum Otherwise {
 
 	/**
-	 * Skip the method. The call returns null, or an empty {@code Optional}, stream,
-	 * future or reactive type.
+	 * Skip the method. The call returns null, or an empty {@code Optional}, collection,
+	 * map, stream, future or reactive type.
+	 * <p>
+	 * A method that returns a primitive type such as {@code int} cannot be skipped, so
+	 * the application does not start. In Kotlin, a function with a non-null result logs a
+	 * warning at startup. A {@code suspend} function that returns {@code Int} or a
+	 * similar type throws instead of being skipped.
 	 */
 	SKIP,
 

@@ -38,6 +38,45 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>
  * The annotation can be repeated; a call then needs a permit from each limit.
  * Placeholders are resolved again on a Spring Cloud refresh.
+ * <p>
+ * The exception message shows the name without the values of its expressions, because
+ * they may be personal data.
+ * <p>
+ * The {@linkplain io.github.atomixspring.spring.annotation package} has the rules that
+ * this annotation shares with {@link Locked}.
+ *
+ * <h2>Several limits on one method</h2>
+ * <p>
+ * Atomix checks the limits whose names have expressions first. Apart from that, it checks
+ * shorter periods before longer ones. A user who has reached their own limit therefore
+ * cannot use up a total limit. If the total limit rejects a call, the user's permit is
+ * not wasted: this instance keeps it for that user's next call.
+ *
+ * <h2>Changing a limit at run time</h2>
+ * <p>
+ * The bean does not need {@code @RefreshScope} for a Spring Cloud refresh.
+ * <p>
+ * If only the limit changes, the permits that were already taken still count. A new name
+ * or period starts at zero. If a new value is invalid, the method keeps its old values,
+ * and a warning says why.
+ *
+ * <h2>Accuracy and cost</h2>
+ * <p>
+ * The period is a sliding window.
+ * <p>
+ * Permits become free again in groups of {@code limit / 20}. With 100 calls a minute, a
+ * group has five permits, and all five are free one minute after the last of them was
+ * used. The permits may become free later than that, by up to 1% of the period or 25 ms,
+ * whichever is longer.
+ * <p>
+ * The window is measured in the cluster's own time, so neither a wrong clock nor the
+ * failure of an instance lets more calls through. Waiting calls are served in order on
+ * each instance, but not in order across instances.
+ * <p>
+ * A block costs one or two reads and one write in the cluster. To measure the period, an
+ * instance also writes a timer into the cluster while it fetches permits. It writes at
+ * most 100 timers in a period and at most 40 in a second, however many names there are.
+ * With persistence, these writes reach your database in the background, in batches.
  *
  * @since 0.1.0
  */
@@ -100,6 +139,12 @@ public @interface RateLimited {
 	 * Whether calls run without a permit while the cluster is unavailable. By default
 	 * they fail with {@link io.github.atomixspring.primitive.UnavailableException} or
 	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException}.
+	 * <p>
+	 * When calls are let through, a warning is logged, health shows it, and the calls are
+	 * counted as {@code bypassed}. The first calls of an outage may wait for the cluster,
+	 * up to {@code atomix.session.operation-timeout}. Once the session of the instance is
+	 * suspended, new calls pass at once. If a method has several limits, each has its own
+	 * setting.
 	 * @return whether to let such calls through
 	 */
 	boolean failOpen() default false;

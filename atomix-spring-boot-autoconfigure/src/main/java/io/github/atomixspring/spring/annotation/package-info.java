@@ -18,6 +18,82 @@
  * Annotations for locked, limited and leader-only methods, for listeners and for the
  * injection of primitives, and the post-processors that apply them. The advice that runs
  * around a method belongs in {@code internal.spring.guard}.
+ *
+ * <h2>Rules for annotated methods</h2>
+ * <p>
+ * These rules apply to {@code @Locked}, {@code @LeaderOnly}, {@code @RateLimited} and
+ * {@code @ClusterConcurrencyLimit}.
+ * <ul>
+ * <li>Mistakes fail the startup, with a message that names the method and says what to
+ * do. Such mistakes include annotations on private, static or final methods, and in final
+ * classes such as records. They also include names, durations, parameters and return
+ * types that cannot work.
+ * <li>A duration without a unit means milliseconds, and logs a warning at startup.
+ * <li>Expressions in names also see beans and the environment, as in
+ * <code>"reports-#{environment['spring.application.name']}"</code>.
+ * <li>On a class, an annotation applies to all methods that are neither private nor
+ * static. An annotation on a method takes precedence. Inherited methods that cannot be
+ * intercepted, such as final methods of a Spring class, are left out.
+ * </ul>
+ *
+ * <h2>Combinations with other annotations</h2>
+ * <ul>
+ * <li>With {@code @Async}: The thread that does the work checks the leadership and waits
+ * for the lock.
+ * <li>With method security: A denied call does not ask for the lock.
+ * <li>{@code @LeaderOnly} and {@code @Locked}: Only the leader asks for the lock. It may
+ * have lost the leadership by the time it gets the lock.
+ * <li>{@code @Locked} and {@code @Cacheable}: The cache is read under the lock, so even a
+ * cache hit waits. A skipped call caches nothing.
+ * <li>A limit and {@code @Cacheable}: A cache hit takes a permit too, so the cache cannot
+ * be used to bypass a limit. A skipped call caches nothing. To count only cache misses,
+ * put the limit on the bean that the cached method calls.
+ * <li>With {@code @Transactional}: A skipped call begins no transaction. The transaction
+ * commits before the lock is released.
+ * <li>{@code @LeaderOnly} and Spring's {@code @Retryable} or {@code @ConcurrencyLimit}:
+ * The order is not defined. If it matters, put Spring's annotation on a method of the
+ * calling bean.
+ * </ul>
+ *
+ * <h2>Your own annotations</h2>
+ * <p>
+ * To reuse a set of attributes, compose your own annotation with {@code @AliasFor}:
+ *
+ * <pre>
+ * &#64;Locked(maxWait = "0", otherwise = Otherwise.SKIP)
+ * &#64;Retention(RetentionPolicy.RUNTIME)
+ * &#64;interface SkipIfRunning {
+ *
+ *     &#64;AliasFor(annotation = Locked.class, attribute = "lock")
+ *     String value();
+ *
+ * }
+ * </pre>
+ * <p>
+ * If a method has several annotations of one kind, such as {@code @Locked} and
+ * {@code @SkipIfRunning}, all of them apply. Locks are acquired in the order of their
+ * declaration, with direct annotations before composed ones. If two annotations have the
+ * same lock name, only the first applies, and a warning is logged. On an overriding
+ * method, annotations of one kind replace the inherited ones of that kind.
+ *
+ * <h2>Kotlin coroutines</h2>
+ * <ul>
+ * <li>Waiting: The call suspends, and blocks no thread. Cancellation ends the wait.
+ * <li>Holding: The lock is held across suspensions and threads, until the function ends.
+ * For a {@code Flow}, it is held while the flow is collected.
+ * <li>The token: {@code HeldLock.current()} and {@code Leadership.current()} follow the
+ * coroutine and its children. In a {@code Flow}, declare a parameter such as
+ * {@code lock: HeldLock? = null}, which is filled in.
+ * <li>Cancellation: The caller continues at once. The lock is released when the function
+ * has left its {@code finally} blocks. The lock of a {@code Flow} is released at once.
+ * <li>{@code interruptOnRevocation} of {@code @LeaderOnly}: The function is canceled, and
+ * the caller gets a {@code LeadershipLostException}.
+ * <li>Skipped calls: They return null or an empty value, so declare the return type as
+ * nullable if it has no empty value.
+ * <li>Reentrancy: There is none, as with a {@code Mutex}. An inner call under the same
+ * lock waits until {@code maxWait} runs out.
+ * <li>Fencing: It applies to a {@code TransactionTemplate} that the function uses.
+ * </ul>
  */
 @NullMarked
 package io.github.atomixspring.spring.annotation;

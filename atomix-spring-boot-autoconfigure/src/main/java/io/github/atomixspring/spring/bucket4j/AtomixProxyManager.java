@@ -58,6 +58,24 @@ import org.springframework.util.Assert;
  * Bucket4j refills a bucket by the clock of the caller. If an instance finds a bucket
  * whose timestamp is in its future, it continues from that timestamp, so that one fast
  * clock does not stop the refill for the other instances.
+ * <p>
+ * Clocks that are 30 s apart add at most 30 s of refill, and never more than the capacity
+ * at once.
+ * <ul>
+ * <li>Each request costs a read, and also a write if it changes the bucket. Requests for
+ * one bucket take turns. For a busy bucket, reuse the object that {@code getProxy}
+ * returns, and use Bucket4j's {@code Optimizations}.
+ * <li>With persistence, buckets survive a restart like other rate limits, and do not wait
+ * for the database. If you change {@code atomix.bucket4j.map}, each write waits for it,
+ * unless you add that name to {@code atomix.persistence.async}.
+ * <li>A bucket is removed one minute after it has all its tokens again.
+ * </ul>
+ * <p>
+ * Buckets have their own budget, {@code atomix.bucket4j.max-buckets}. The default is as
+ * many as fit into 10% of the heap, at 500 bytes each. A key of more than 100 characters
+ * uses more of the budget. Once the budget is used up, no new bucket is stored, and
+ * requests that need a new bucket are rejected. With
+ * {@code atomix.bucket4j.when-full=permit}, those requests are let through instead.
  *
  * @since 0.1.0
  */

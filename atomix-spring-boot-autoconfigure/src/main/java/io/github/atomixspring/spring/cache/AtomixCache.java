@@ -77,6 +77,91 @@ import org.springframework.util.Assert;
  * {@linkplain AtomixCacheManager.Builder#failFast fails fast}. The first operations of an
  * outage may wait for the operation timeout.
  *
+ * <h2>Outages</h2>
+ * <p>
+ * An instance repeats its failed evictions five times a second. If their keys take more
+ * than 256 KB, which is about 1,500 short keys, it clears the whole cache instead. With
+ * {@code sync = true}, each caller loads for itself during an outage.
+ * <p>
+ * When the lease has ended in a database outage, no operation waits. In other outages,
+ * the first operations wait for the cluster, up to
+ * {@code atomix.session.operation-timeout} (15 s by default). Further lookups do not wait
+ * once the cluster has been silent for three seconds. Puts and evictions stop waiting
+ * when the session of the instance is suspended too.
+ * <p>
+ * There are two ways to handle the failures yourself. With both, failed evictions are
+ * still repeated.
+ * <ul>
+ * <li>If you have a {@code CacheErrorHandler}, it gets the failures of
+ * {@code @CacheEvict} and {@code @CachePut}.
+ * <li>With {@code atomix.cache.fail-fast=true}, all cache operations and annotated
+ * methods fail at once while the session is suspended or not yet open. A
+ * {@code CacheErrorHandler} then gets the failed lookups too.
+ * </ul>
+ * <p>
+ * A shared cache never waits for the database, so it is faster than a map, and keeps
+ * working while the database is briefly down. The database may therefore lack the last
+ * evictions. So that no old value comes back, a cluster that is restored from the
+ * database starts with empty caches, unless its last instance stopped gracefully.
+ *
+ * <h2>Loading a value once</h2>
+ * <p>
+ * A miss costs three more calls to the cluster, and a hit costs nothing extra. If the
+ * method returns a {@code CompletableFuture} or a {@code Mono}, waiting blocks no thread.
+ * <ul>
+ * <li>The load takes longer than {@code load-timeout} (1 minute): Waiting callers get a
+ * {@code CacheLoadTimeoutException}. The load continues, and its value is cached if it
+ * arrives within an hour.
+ * <li>The method asks for the value that it is loading: The method is called again, on
+ * the same thread.
+ * <li>The value cannot be cached: The caller gets the value. The waiting callers then
+ * load it one after another.
+ * </ul>
+ * <p>
+ * With {@code sync = true}, the name of the cache can have at most 212 characters. That
+ * includes the prefix from {@code atomix.cache.prefix}, which is {@code cache:} by
+ * default.
+ *
+ * <h2>Consistency</h2>
+ * <ul>
+ * <li>Caches with {@code read-consistency: sequential} or a near cache may lag briefly.
+ * <li>The result of {@code invalidate} tells whether the cache had entries shortly before
+ * it was cleared.
+ * <li>With {@code transaction-aware: true}, puts, evictions and clears wait for the
+ * commit of the current transaction, and are dropped after a rollback. They are not part
+ * of the transaction, so they are lost if the instance dies right after the commit.
+ * Lookups and {@code sync = true} loads do not wait for the commit.
+ * </ul>
+ *
+ * <h2>Keys</h2>
+ * <p>
+ * The type is part of the key, so {@code 1}, {@code 1L} and {@code "1"} are three
+ * different keys. For records and enums, the class name is part of the key.
+ * <p>
+ * Sets, maps and objects of ordinary classes are refused as keys, with a warning. If a
+ * method has a {@code Set} or {@code Map} parameter, the warning already appears at
+ * startup. You get a {@code CodecException} instead of the warning if you call the
+ * {@code Cache} yourself, set {@code atomix.cache.fail-fast}, or have your own
+ * {@code CacheResolver}.
+ * <p>
+ * To use such keys, set {@code key-type} for the cache: all of its keys must then be of
+ * that type, and are compared by their JSON. A hidden field of such a key is not stored.
+ * Without {@code key-type}, all components of a record are stored, whatever their
+ * annotations are.
+ * <p>
+ * In a native image, records in keys and the types of values need reflection hints, such
+ * as {@code @RegisterReflectionForBinding}.
+ *
+ * <h2>Size</h2>
+ * <p>
+ * The size of an entry is counted as the size of its key and its value, plus 330 bytes. A
+ * single cache can use 80% of {@code max-size}. With several caches, each can use 80% of
+ * what the others leave free. The size of a cache is only an estimate. About once a
+ * second, an instance that writes to the cache counts the entries. It assumes that all
+ * entries are as large as the ones that it writes itself.
+ * <p>
+ * The limits of a {@link DistributedMap} apply to a cache too.
+ *
  * @since 0.1.0
  */
 public class AtomixCache extends AbstractValueAdaptingCache {

@@ -25,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@link CacheMeterBinder} for {@link AtomixCache}. It counts the operations of this
  * instance and never calls the cluster, so that a scrape does not have to wait.
+ * <p>
+ * Each cache that you configure by name has the meters {@code cache.gets},
+ * {@code cache.puts}, {@code cache.removals}, {@code cache.loads},
+ * {@code cache.rejections} and {@code cache.bypasses}. {@code cache.bypasses} counts the
+ * operations that went on without the cluster. There is no meter for the size.
  *
  * @since 0.1.0
  */

@@ -34,6 +34,36 @@ import org.springframework.util.function.SingletonSupplier;
  * Creates the codecs of cached values. Beyond what the application's codecs can store,
  * they store {@code Page} and {@code Slice} of Spring Data, and {@code User} and
  * {@code SimpleGrantedAuthority} of Spring Security.
+ * <p>
+ * Whether the result of a method is cached depends on its return type:
+ * <ul>
+ * <li>A record or an ordinary class: Yes.
+ * <li>Spring Data's {@code Page} or {@code Slice}, or Spring Security's
+ * {@code UserDetails}: Yes, also inside other values. The objects must be of Spring's own
+ * classes, such as {@code PageImpl} and {@code User}.
+ * <li>A sealed type, or different types in one cache: Yes. Each value is stored with its
+ * type.
+ * <li>Any other interface or abstract class: Yes, but an instance can only read a cached
+ * value after the method has returned an object of the same class on that instance. A
+ * warning at startup names the method.
+ * <li>A type that cannot be created from JSON, such as a page of projections: No. A
+ * warning at startup names the method. Declare a {@code Codec} bean, which converts the
+ * type to bytes and back.
+ * <li>{@code ResponseEntity}: No. A warning at startup names the method. Cache the body
+ * instead.
+ * </ul>
+ * <p>
+ * Null is cached too. With {@code cache-null-values: false}, a method that returns null
+ * fails, so add {@code unless = "#result == null"} to it.
+ *
+ * <h2>Declaring the value type</h2>
+ * <p>
+ * Set {@code atomix.cache.caches.<name>.value-type} if no annotated method uses the
+ * cache, or if the cache should use your {@code Codec} bean for that type.
+ * <p>
+ * A cache without a known type only takes strings, numbers, booleans, characters, UUIDs,
+ * dates and times. For anything else it throws a {@code CodecException}, which names the
+ * property to set.
  *
  * @since 0.1.0
  */

@@ -41,6 +41,78 @@ import org.springframework.util.ClassUtils;
  * <p>
  * Annotations need a {@link CoherentCacheResolver} or a {@link CoherentCacheRouting},
  * which the auto-configuration gives them.
+ * <p>
+ * The wrapped manager keeps its settings and meters. The cache annotations and
+ * {@code /actuator/caches} go through the wrapper, even if they refer to the wrapped
+ * manager by name. At startup, the wrapper waits up to three seconds for the cluster.
+ *
+ * <h2>What each operation does</h2>
+ * <ul>
+ * <li>{@code @Cacheable}, {@code get} with a loader, and a Caffeine {@code CacheLoader}
+ * store the value, unless the key was evicted during the load. Nothing happens on the
+ * other instances.
+ * <li>{@code @CachePut} stores the value, unless the key was evicted in the meantime. It
+ * evicts the key on the other instances.
+ * <li>{@code put} and {@code putIfAbsent} do the same, except that an instance that
+ * already has the same value keeps it. {@code putIfAbsent} is a {@code get} followed by a
+ * {@code put}, and is not atomic.
+ * <li>Expiry and eviction by size work as configured in Caffeine, and do not affect the
+ * other instances.
+ * </ul>
+ * <p>
+ * A cache hit does not call the cluster. The only extra work is reading the clock. That
+ * lets an instance notice that it was frozen, for example by a long garbage collection,
+ * and may have missed evictions.
+ * <p>
+ * An instance clears its whole cache if it receives an eviction for a record or enum key
+ * that it does not recognize. That happens if it has never cached a key of that class, or
+ * if its version of the record has different components.
+ * <p>
+ * Prefer {@code get(key, valueLoader)} to {@code get} followed by {@code put}, because it
+ * needs no call to the cluster.
+ * <p>
+ * Some code calls {@code get} and then {@code put}, as Spring Security does. Such code
+ * normally loads a value once on each instance, because a {@code put} of the same value
+ * evicts nothing. Atomix compares values by a SHA-256 hash of their fields, not by
+ * {@code equals}. If the value differs with each load, for example by a timestamp, the
+ * instances keep evicting each other's entries. The same happens if Atomix cannot read
+ * the fields. Atomix logs this problem once for each cache.
+ *
+ * <h2>Inside a transaction</h2>
+ * <ul>
+ * <li>If a {@code put} follows a cache miss for the same key, its value is stored after
+ * the commit. Any other put stores nothing, and the next read loads the committed value.
+ * <li>A transaction sends one message for each cache, with all keys to evict. If that
+ * message would exceed 256 KB, which is about 4,000 short keys, the whole cache is
+ * cleared instead.
+ * </ul>
+ *
+ * <h2>Failures</h2>
+ * <ul>
+ * <li>An instance shuts down gracefully: Evictions on the other instances do not wait for
+ * it, unless the cluster was unavailable when it stopped.
+ * <li>An eviction cannot reach the cluster: {@code evictIfPresent} and {@code invalidate}
+ * throw {@code UnavailableException} or {@code UnknownOutcomeException}, while other
+ * calls succeed. If you have a {@code CacheErrorHandler}, it gets these exceptions from
+ * {@code @CacheEvict} and {@code @CachePut}, unless the eviction waits for a commit.
+ * <li>Another instance does not confirm an eviction within
+ * {@code atomix.cache.local.timeout}: The call throws {@code UnknownOutcomeException},
+ * and the cache is cleared on all instances.
+ * </ul>
+ *
+ * <h2>Several cache managers</h2>
+ * <p>
+ * If you have several cache managers, do not set {@code atomix.cache.local.enabled}.
+ * Instead, declare a {@code CoherentCacheManager} bean around each of your local
+ * managers.
+ * <p>
+ * Annotations always reach a wrapped manager through its wrapper. It does not matter
+ * whether they find it as the default, through a {@code CachingConfigurer}, or by the
+ * attributes {@code cacheManager} and {@code cacheResolver}.
+ * <p>
+ * If you do set {@code atomix.cache.local.enabled}, Atomix logs a warning when
+ * annotations use a manager that is not wrapped. That happens, for example, when a
+ * {@code CachingConfigurer} creates its manager without {@code @Bean}.
  *
  * @since 0.1.0
  */

@@ -201,6 +201,17 @@ public class LeaderElections implements SmartLifecycle {
 	 * listeners of the revocation event have returned and running work has ended; this
 	 * method does not wait for that. One second later this instance becomes a candidate
 	 * again, at the end of the queue.
+	 * <p>
+	 * To choose the next leader, call {@code DistributedLeaderElection.promote} with the
+	 * name of its candidate before you step down. That name consists of the ID of the
+	 * instance, a hyphen, and eight characters that change at each start. For example,
+	 * the instance {@code b} may have the candidate {@code b-5e8a93c5}.
+	 * {@code leadership().candidates()} of the election lists the names.
+	 * <p>
+	 * You can also call {@code election.anoint(candidate)} on any instance. That makes
+	 * the candidate the leader at once, without waiting for the running methods of the
+	 * old leader. The Actuator endpoint offers the same operation, but takes the ID of
+	 * the instance instead of the name of the candidate.
 	 * @param election the name of the election
 	 */
 	public void stepDown(String election) {

@@ -34,6 +34,8 @@ import org.springframework.util.Assert;
  * {@link #current()} instead. A long-running method should call {@link #ensureLeader()}
  * between its steps, and pass {@link #term()} as a fencing token to the resources that it
  * writes to.
+ * <p>
+ * Reactor operators find the leadership with {@code context.get(Leadership.class)}.
  *
  * @since 0.1.0
  */

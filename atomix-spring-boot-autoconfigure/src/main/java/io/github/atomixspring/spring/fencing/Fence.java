@@ -31,6 +31,25 @@ import org.springframework.util.Assert;
  * {@code atomix.fencing.enabled}, each transaction that the thread begins stores the
  * token in a table, and is rolled back if the table already has a greater one. Annotated
  * methods bind their fences automatically.
+ * <p>
+ * When a transaction begins and when it commits, Atomix also checks whether this instance
+ * still has the lock. If it does not, Atomix throws a {@link StaleTokenException}.
+ * <ul>
+ * <li>A transaction that the caller began before the lock is fenced starting with the
+ * call of the locked method. Data that the transaction read before the lock, or reads at
+ * {@code REPEATABLE_READ}, may be stale.
+ * <li>A {@code REQUIRES_NEW} transaction inside a fenced transaction, or one on a second
+ * pool of the same database, is fenced through the outer transaction. The inner
+ * transaction commits only if the outer one is still open.
+ * <li>With several data sources, each database needs the table. To fence only some of the
+ * transaction managers, list them in {@code atomix.fencing.transaction-managers}.
+ * <li>A transaction on a routing data source is fenced, but Atomix only manages the table
+ * in the database that the data source uses when no routing key is set. You must create
+ * and clean up the tables in its other databases yourself.
+ * <li>A transaction on a {@code LazyConnectionDataSourceProxy} in front of a routing data
+ * source is fenced starting with its first statement, in the database that the routing
+ * key chooses at that moment.
+ * </ul>
  *
  * @param kind what the token belongs to, such as {@value #LOCK}
  * @param name the name, which is unique within its kind

@@ -45,6 +45,37 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The database table that stores the greatest token of each fence, for one data source.
+ * <p>
+ * The table has one row for each lock, job or election. The column {@code NAME} holds the
+ * beginning of the name of that lock, job or election, followed by a hash of the full
+ * name and of {@code atomix.cluster.name}.
+ * <p>
+ * Every hour, the rows of locks that have not been used for
+ * {@code atomix.fencing.retention} (7 days) are deleted. A holder that was frozen for
+ * even longer is still rejected, because its clock tells it that the lock is lost. Only a
+ * machine that was suspended for that long, with its clocks stopped too, could still
+ * write.
+ *
+ * <h2>Waiting for a row</h2>
+ * <p>
+ * A fenced transaction begins by locking its row in the fencing table. What happens to a
+ * frozen holder depends on where it stopped:
+ * <ul>
+ * <li>Before its transaction: The transaction is rejected before your code runs.
+ * <li>Inside its transaction: The next holder waits for the row. The frozen transaction
+ * is rolled back when it wakes up.
+ * <li>During the commit: The next holder waits, and sees what was committed. The frozen
+ * transaction is committed, and its caller still gets a {@code LockLostException}.
+ * </ul>
+ * <p>
+ * The wait for the row fails after the timeout of the waiting transaction, or after a
+ * minute if that transaction has no timeout. The lock timeout of the database also ends
+ * the wait. On H2, only that lock timeout applies.
+ * <p>
+ * If you instead end the connections of a frozen process by hand, as with
+ * {@code pg_terminate_backend}, begin with the transaction that started last. An inner
+ * {@code REQUIRES_NEW} transaction is fenced only while its outer transaction locks the
+ * row. If you ended the outer transaction first, the inner one could still commit.
  *
  * @since 0.1.0
  */

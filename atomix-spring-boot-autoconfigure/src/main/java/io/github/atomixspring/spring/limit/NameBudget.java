@@ -43,6 +43,10 @@ import org.springframework.util.Assert;
  * <p>
  * The budget counts the entries of one map. Instances that add names at the same moment
  * can exceed it by the number of their writes in flight.
+ * <p>
+ * A name is one entry of the map {@code atomix:rate-windows}, and expires one period
+ * after its last permit. If {@code limit} is 300,000 or less, the entry takes at most 300
+ * bytes of heap, however long the name is.
  *
  * @since 0.1.0
  */

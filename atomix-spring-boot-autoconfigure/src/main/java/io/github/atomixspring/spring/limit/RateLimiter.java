@@ -39,6 +39,9 @@ import org.springframework.util.Assert;
  * Limits the rate of calls across the whole cluster, separately for each name. A limiter
  * fetches a block of permits only when it has none left, so each limiter adds at most one
  * block to the {@link Rate}. Create it once, and share it between threads.
+ * <p>
+ * Inject the beans {@code Atomix} and {@link NameBudget}, and create the limiter with
+ * {@code new RateLimiter(atomix, Rate.of(limit, period), budget)}.
  *
  * @since 0.1.0
  */

@@ -27,6 +27,14 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
  * Counts the calls that limits have permitted and rejected on this node.
+ * <p>
+ * The counter {@code atomix.limit.calls} has these tags:
+ * <ul>
+ * <li>{@code type}: {@code rate} or {@code concurrency}.
+ * <li>{@code name}: The name of the limit, with its expressions not evaluated.
+ * <li>{@code outcome}: {@code permitted}, {@code rejected}, or {@code bypassed} for a
+ * call that {@code failOpen} has let through.
+ * </ul>
  *
  * @since 0.1.0
  */
