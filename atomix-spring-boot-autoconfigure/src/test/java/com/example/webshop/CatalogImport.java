@@ -34,7 +34,6 @@ class CatalogImport {
 		this.index = index;
 	}
 
-	// tag::latch[]
 	void supplierImported() {
 		this.atomix.countDownLatch("imported-suppliers", 3).countDown();
 	}
@@ -44,9 +43,7 @@ class CatalogImport {
 			this.index.rebuild();
 		}
 	}
-	// end::latch[]
 
-	// tag::barrier[]
 	void finishRound() throws InterruptedException, BrokenBarrierException, TimeoutException {
 		DistributedCyclicBarrier importers = this.atomix.cyclicBarrier("importers", 3);
 		boolean arrivedLast = importers.await(Duration.ofMinutes(5)) == 0;
@@ -54,6 +51,5 @@ class CatalogImport {
 			this.index.rebuild();
 		}
 	}
-	// end::barrier[]
 
 }

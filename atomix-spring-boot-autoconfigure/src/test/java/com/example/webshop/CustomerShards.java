@@ -47,23 +47,19 @@ class CustomerShards {
 	}
 
 	boolean isMine(DistributedGroup workers, LocalGroupMember me, String customerId) {
-		// tag::partitions[]
 		GroupPartitions partitions = workers.partitions(64, 2);
 		Partition partition = partitions.table().partitionOf(customerId);
 		boolean mine = partition.primary().filter(me.id()::equals).isPresent();
-		// end::partitions[]
 		return mine;
 	}
 
 	int askForStock(DistributedGroup workers, LocalGroupMember me, Map<String, Integer> localStock) {
-		// tag::messages[]
 		GroupChannel<String, Integer> stockLookup = GroupChannel.of("stock-lookup", String.class, Integer.class);
 		me.consume(stockLookup, (message) -> message.reply(localStock.getOrDefault(message.content(), 0)));
 
 		GroupProducer<String, Integer> producer = workers.producer(stockLookup,
 				ProducerOptions.random().withExecution(Execution.REQUEST_REPLY));
 		int available = producer.send("tea").reply();
-		// end::messages[]
 		return available;
 	}
 

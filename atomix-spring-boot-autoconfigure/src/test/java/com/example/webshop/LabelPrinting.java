@@ -14,7 +14,6 @@
  * limitations under the License.
  */
 
-// tag::all[]
 package com.example.webshop;
 
 import io.github.atomixspring.spring.annotation.Primitive;
@@ -42,4 +41,3 @@ class LabelPrinting {
 	}
 
 }
-// end::all[]

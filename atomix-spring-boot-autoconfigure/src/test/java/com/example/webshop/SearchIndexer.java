@@ -87,11 +87,9 @@ class SearchIndexer {
 
 	void addWithHandle(Product product) {
 		DistributedLock lock = this.atomix.lock("search-index");
-		// tag::handle[]
 		try (LockHandle handle = lock.async().lock().join()) {
 			this.index.add(product, handle.fencingToken());
 		}
-		// end::handle[]
 	}
 
 }

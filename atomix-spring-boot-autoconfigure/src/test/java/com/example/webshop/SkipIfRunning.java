@@ -24,7 +24,6 @@ import io.github.atomixspring.spring.annotation.Otherwise;
 
 import org.springframework.core.annotation.AliasFor;
 
-// tag::meta[]
 @Locked(maxWait = "0", otherwise = Otherwise.SKIP)
 @Retention(RetentionPolicy.RUNTIME)
 @interface SkipIfRunning {
@@ -33,4 +32,3 @@ import org.springframework.core.annotation.AliasFor;
 	String value();
 
 }
-// end::meta[]

@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/reference/primitives.md}.
+ * Tests for the typical uses of sets, queues and multimaps.
  */
 @ExtendWith(SingleMember.class)
 class CollectionsSnippetsTests {
@@ -71,21 +71,17 @@ class CollectionsSnippetsTests {
 	@Test
 	void queue() throws InterruptedException {
 		Atomix atomix = this.atomix;
-		// tag::queue[]
 		DistributedQueue<String> jobs = atomix.queue("jobs", String.class);
 		jobs.put("invoice 7");
 		String job = jobs.take();
-		// end::queue[]
 		assertThat(job).isEqualTo("invoice 7");
 	}
 
 	@Test
 	void queueOptions() throws InterruptedException {
 		Atomix atomix = this.atomix;
-		// tag::queue-options[]
 		DistributedQueue<String> uploads = atomix.queue("uploads", QueueOptions.of(Codecs.strings()).withCapacity(100));
 		boolean accepted = uploads.offer("photo.jpg", Duration.ofSeconds(5));
-		// end::queue-options[]
 		assertThat(accepted).isTrue();
 		assertThat(uploads.remainingCapacity()).isEqualTo(99);
 	}
@@ -93,24 +89,20 @@ class CollectionsSnippetsTests {
 	@Test
 	void multimap() {
 		Atomix atomix = this.atomix;
-		// tag::multimap[]
 		DistributedMultimap<String, String> subscribers = atomix.multimap("subscribers", String.class, String.class);
 		subscribers.put("news", "alice");
 		subscribers.put("news", "bob");
 		List<String> readers = subscribers.get("news");
-		// end::multimap[]
 		assertThat(readers).containsExactly("alice", "bob");
 	}
 
 	@Test
 	void multimapOptions() {
 		Atomix atomix = this.atomix;
-		// tag::multimap-options[]
 		DistributedMultimap<String, String> ranking = atomix.multimap("ranking",
 				MultimapOptions.of(Codecs.strings(), Codecs.strings()).withValueOrder(ValueOrder.NATURAL));
 		ranking.putAll("level 1", List.of("carol", "alice", "bob"));
 		String first = ranking.get("level 1").get(0);
-		// end::multimap-options[]
 		assertThat(first).isEqualTo("alice");
 	}
 

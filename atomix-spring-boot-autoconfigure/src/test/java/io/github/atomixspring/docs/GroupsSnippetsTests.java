@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/reference/primitives.md}.
+ * Tests for the typical uses of groups.
  */
 @ExtendWith(SingleMember.class)
 class GroupsSnippetsTests {
@@ -71,12 +71,10 @@ class GroupsSnippetsTests {
 	@Test
 	void persistent() {
 		Atomix atomix = this.atomix;
-		// tag::persistent[]
 		DistributedGroup shards = atomix.group("shards",
 				GroupOptions.defaults().withMemberExpiration(Duration.ofMinutes(10)));
 		LocalGroupMember shard = shards.join("shard-1", Map.of("disk", "ssd"));
 		boolean alive = shards.member("shard-1").map(GroupMember::isAlive).orElse(false);
-		// end::persistent[]
 		assertThat(alive).isTrue();
 		shard.leave();
 	}

@@ -344,7 +344,6 @@ class LeaderOnlySnippetsTests {
 			this.elections = elections;
 		}
 
-		// tag::hand-over[]
 		void handOver(String instanceId) {
 			DistributedLeaderElection election = this.atomix.election("shop");
 			election.leadership()
@@ -355,7 +354,6 @@ class LeaderOnlySnippetsTests {
 				.ifPresent(election::promote);
 			this.elections.stepDown("shop");
 		}
-		// end::hand-over[]
 
 	}
 

@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/guides/locks.md}.
+ * The examples of {@code docs/details/locks.md}.
  */
 @ExtendWith(SingleMember.class)
 class LocksSnippetsTests {

@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/reference/primitives.md}.
+ * Tests for the typical uses of navigable maps, counter maps and trees.
  */
 @ExtendWith(SingleMember.class)
 class MapFamilySnippetsTests {
@@ -49,14 +49,12 @@ class MapFamilySnippetsTests {
 	void navigable() {
 		Atomix atomix = this.atomix;
 		Instant noon = Instant.parse("2026-11-25T12:00:00Z");
-		// tag::navigable[]
 		DistributedNavigableMap<Instant, String> reminders = atomix.navigableMap("reminders", Instant.class,
 				String.class);
 		reminders.put(noon, "lunch");
 		reminders.put(noon.minusSeconds(60), "close the editor");
 		Map.Entry<Instant, String> due = reminders.floorEntry(noon);
 		Map.Entry<Instant, String> taken = reminders.headMap(noon, true).pollFirstEntry();
-		// end::navigable[]
 		assertThat(due).isEqualTo(Map.entry(noon, "lunch"));
 		assertThat(taken.getValue()).isEqualTo("close the editor");
 		assertThat(reminders.keySet()).containsExactly(noon);
@@ -65,11 +63,9 @@ class MapFamilySnippetsTests {
 	@Test
 	void order() {
 		Atomix atomix = this.atomix;
-		// tag::order[]
 		OrderedCodec<Version> codec = OrderedCodecs.longs().mapped(Version::toLong, Version::ofLong);
 		DistributedNavigableMap<Version, String> notes = atomix.navigableMap("notes",
 				MapOptions.of(codec, Codecs.strings()));
-		// end::order[]
 		notes.put(new Version(1, 10), "ten");
 		notes.put(new Version(1, 9), "nine");
 		assertThat(notes.lastEntry()).isEqualTo(Map.entry(new Version(1, 10), "ten"));
@@ -78,12 +74,10 @@ class MapFamilySnippetsTests {
 	@Test
 	void counter() {
 		Atomix atomix = this.atomix;
-		// tag::counter[]
 		DistributedCounterMap<String> visits = atomix.counterMap("visits", String.class);
 		long number = visits.incrementAndGet("/start");
 		long today = visits.addAndGet("/start", 10);
 		boolean reset = visits.replace("/start", today, 0);
-		// end::counter[]
 		assertThat(number).isEqualTo(1);
 		assertThat(today).isEqualTo(11);
 		assertThat(reset).isTrue();
@@ -92,13 +86,11 @@ class MapFamilySnippetsTests {
 	@Test
 	void tree() {
 		Atomix atomix = this.atomix;
-		// tag::tree[]
 		DistributedTree<String> settings = atomix.tree("settings", String.class);
 		settings.createRecursive("/servers/a/port", "8080");
 		settings.set("/servers/a", "the first one");
 		String port = settings.get("/servers/a/port").map(TreeNode::value).orElse("80");
 		Map<String, TreeNode<String>> servers = settings.getChildren("/servers");
-		// end::tree[]
 		assertThat(port).isEqualTo("8080");
 		assertThat(servers).containsOnlyKeys("a");
 	}

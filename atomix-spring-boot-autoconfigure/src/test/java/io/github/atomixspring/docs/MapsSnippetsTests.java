@@ -95,12 +95,10 @@ class MapsSnippetsTests {
 	@Test
 	void options() {
 		Atomix atomix = this.atomix;
-		// tag::options[]
 		MapOptions<String, Price> options = MapOptions.of(Codecs.strings(), Codecs.json(Price.class))
 			.withTimeToLive(Duration.ofMinutes(10))
 			.withReadConsistency(ReadConsistency.SEQUENTIAL);
 		DistributedMap<String, Price> quotes = atomix.map("quotes", options);
-		// end::options[]
 		quotes.put("tea", TEN);
 		assertThat(quotes.get("tea")).isEqualTo(TEN);
 	}
@@ -110,13 +108,11 @@ class MapsSnippetsTests {
 		Atomix atomix = this.atomix;
 		atomix.map("exchange-quotes", MapOptions.of(Codecs.strings(), Codecs.json(Price.class)).withNearCache(5_000))
 			.put("tea", TEN);
-		// tag::near-cache[]
 		MapOptions<String, Price> options = MapOptions.of(Codecs.strings(), Codecs.json(Price.class))
 			.withNearCache(5_000);
 		DistributedMap<String, Price> quotes = atomix.map("exchange-quotes", options);
 		Price quote = quotes.get("tea");
 		Price latest = quotes.get("tea", ReadConsistency.LINEARIZABLE);
-		// end::near-cache[]
 		assertThat(quote).isEqualTo(TEN);
 		assertThat(latest).isEqualTo(TEN);
 	}

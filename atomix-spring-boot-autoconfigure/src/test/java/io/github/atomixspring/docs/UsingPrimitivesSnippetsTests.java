@@ -57,11 +57,9 @@ class UsingPrimitivesSnippetsTests {
 	@Test
 	void async() {
 		DistributedMap<String, Integer> stock = this.atomix.map("async-stock", String.class, Integer.class);
-		// tag::async[]
 		CompletableFuture<Integer> left = stock.async()
 			.put("tea", 5)
 			.thenCompose((old) -> stock.async().merge("tea", -1, Integer::sum));
-		// end::async[]
 		assertThat(left).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(4);
 	}
 

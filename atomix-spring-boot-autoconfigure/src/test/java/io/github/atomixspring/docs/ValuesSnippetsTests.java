@@ -96,11 +96,9 @@ class ValuesSnippetsTests {
 	@Test
 	void ids() {
 		Atomix atomix = this.atomix;
-		// tag::ids[]
 		DistributedIdGenerator ids = atomix.idGenerator("orders");
 		long first = ids.nextId();
 		long second = ids.nextId();
-		// end::ids[]
 		assertThat(second).isGreaterThan(first);
 	}
 
