@@ -27,7 +27,6 @@ import org.springframework.integration.leader.Context;
 @Configuration(proxyBeanMethods = false)
 class FeedCandidateConfiguration {
 
-	// tag::initiator[]
 	@Bean
 	AtomixLeaderInitiator feedInitiator(Atomix atomix, SupplierFeed feed) {
 		return new AtomixLeaderInitiator(atomix, new AbstractCandidate("importer", "supplier-feed") {
@@ -44,6 +43,5 @@ class FeedCandidateConfiguration {
 
 		});
 	}
-	// end::initiator[]
 
 }

@@ -14,7 +14,6 @@
  * limitations under the License.
  */
 
-// tag::all[]
 package com.example.webshop;
 
 import java.time.YearMonth;
@@ -47,4 +46,3 @@ class InvoiceService {
 	}
 
 }
-// end::all[]

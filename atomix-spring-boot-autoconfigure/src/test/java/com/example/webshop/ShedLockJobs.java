@@ -14,7 +14,6 @@
  * limitations under the License.
  */
 
-// tag::all[]
 package com.example.webshop;
 
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
@@ -42,4 +41,3 @@ class ShedLockJobs {
 	}
 
 }
-// end::all[]

@@ -216,8 +216,8 @@ class WebshopTests {
 
 	@Test
 	void listenersGetTasksAndEvents() {
-		this.runner.withUserConfiguration(MailQueue.class, ReminderMails.class, ProductPages.class).run((context) -> {
-			context.getBean(MailQueue.class).sendLater(MAIL);
+		this.runner.withUserConfiguration(ReminderMails.class, ProductPages.class).run((context) -> {
+			context.getBean(Atomix.class).taskQueue("receipts", Mail.class).submit(MAIL);
 			await().untilAsserted(() -> then(this.gateway).should().send(MAIL));
 			ProductPages pages = context.getBean(ProductPages.class);
 			pages.renderedPages().put("tea", "<h1>Tea</h1>");

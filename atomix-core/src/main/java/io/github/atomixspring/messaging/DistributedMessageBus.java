@@ -29,6 +29,22 @@ import org.jspecify.annotations.Nullable;
  * replying, the sender gets a {@link ConsumerLostException}, and the message is not
  * delivered to another one. The cluster keeps a message only until the consumer has
  * replied.
+ * <p>
+ * Inject a bus with {@code @Primitive}, get it from {@code atomix.messageBus(name)}, or
+ * declare it under {@code atomix.message-buses}.
+ * <ul>
+ * <li>Sender and handler must name the same types. You can also send a subtype of a
+ * sealed type to a handler of that sealed type, unless the subtype is an enum. For
+ * generic types, {@code register} and {@code send} also take codecs for the message and
+ * the reply.</li>
+ * <li>Messages are encoded like stored values. If the JSON leaves out a field, for
+ * example because of {@code @JsonIgnore}, the message is sent without that field. Atomix
+ * logs this once.</li>
+ * <li>If too many events pile up for an instance, no request is lost. A {@code send}
+ * whose reply was dropped ends with {@link ConsumerLostException}.</li>
+ * <li>A message or a reply has at most 1 MiB. A bus has at most 100,000 consumers, and at
+ * most 10,000 messages that have no reply yet.</li>
+ * </ul>
  *
  * @since 0.1.0
  */

@@ -31,6 +31,17 @@ import io.github.atomixspring.primitive.Registration;
  * one may then still be working on it; use {@link Task#fencingToken()} to reject its
  * writes. Tasks are pushed to consumers, without polling. A consumer never has more tasks
  * than its parallelism.
+ * <p>
+ * Inject a queue with {@code @Primitive}, get it from
+ * {@code atomix.taskQueue(name, type)}, or declare it under {@code atomix.task-queues}.
+ * <p>
+ * The consumers that have room for another task take turns. No task is lost if too many
+ * events pile up for an instance. {@code cancel} and {@code submitAndAwait} never wait
+ * for the commit of a transaction, because they return a result. {@code destroy()} drops
+ * all tasks, but the consumers stay registered.
+ * <p>
+ * A task has at most 1 MiB. A queue has at most 100,000 consumers, and at most 100,000
+ * tasks for which {@code submitAndAwait} is waiting.
  *
  * @param <T> the type of the tasks
  * @since 0.1.0
@@ -68,6 +79,9 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * interrupted, but the task is not retried. This takes effect at once, also in a
 	 * transaction, and includes a task that the calling thread has submitted for after
 	 * its commit.
+	 * <p>
+	 * While the cluster is below feature level 4, this method throws a
+	 * {@code CommandRejectedException}.
 	 * @param key the key of the task
 	 * @return true if the call was in time, so that the task has never been delivered and
 	 * never will be. False if it has been delivered before, or if there is no such task
@@ -123,6 +137,11 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * Adds a consumer, whose handler is called on the callback executor. It is registered
 	 * again automatically in a new session; the tasks that it had in the old session are
 	 * delivered again.
+	 * <p>
+	 * A handler that you pass to {@code consume} has no {@code maxAttempts}. Check
+	 * {@code deliveryCount()} yourself, and call {@code retryAfter} or
+	 * {@code deadLetter}. To drop an unreadable task, or to move it elsewhere with
+	 * {@code copyTo}, override the handler's method {@code handle(UnreadableTask)}.
 	 * @param options how the consumer takes tasks
 	 * @param handler processes the tasks
 	 * @return the registration, once the cluster has recorded it. Closing it removes the

@@ -29,6 +29,12 @@ import io.github.atomixspring.primitive.Registration;
  * subscription exactly once. Whenever messages may have been missed,
  * {@link TopicListener#onResync()} is called. Messages are not stored for later
  * subscribers.
+ * <p>
+ * Inject a topic with {@code @Primitive}, get it from {@code atomix.topic(name, type)},
+ * or declare it under {@code atomix.topics}.
+ * <p>
+ * A message has at most 1 MiB. A topic has at most 10,000 messages for which
+ * {@code publishAndAwait} is waiting.
  *
  * @param <T> the type of the messages
  * @since 0.1.0
@@ -48,6 +54,11 @@ public interface DistributedTopic<T> extends DistributedPrimitive {
 	 * at the time of the commit have received it. The wait for an instance ends when the
 	 * message has arrived there and is queued for its listeners, when the instance
 	 * unsubscribes, or when its session ends.
+	 * <p>
+	 * This method does not wait for a listener to return, unless the listener was added
+	 * with {@link #subscribeLeased}. Nor does it wait for an instance that is told that
+	 * it has missed messages. If you need to know that the work was done, use a task
+	 * queue or the message bus.
 	 * @throws InterruptedException if the thread is interrupted. If that happens during
 	 * the wait, the message is still published
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the session of
@@ -80,6 +91,12 @@ public interface DistributedTopic<T> extends DistributedPrimitive {
 	 * Subscribes a listener for which publishers wait. Its first call is
 	 * {@link TopicListener#onResync()}, which is also called after it has failed on a
 	 * message.
+	 * <p>
+	 * Use {@code subscribeLeased} to keep a local copy of some data up to date. Only read
+	 * the copy while {@code isCurrent()} of the subscription is true. If the instance
+	 * loses contact with the cluster, {@code isCurrent()} becomes false before publishers
+	 * stop waiting for that instance. It stays false until {@code onResync()} is called.
+	 * Local caches use this to never serve an evicted value.
 	 * @param listener the listener, which must not wait for a message of this topic
 	 * @return the subscription
 	 */

@@ -21,6 +21,10 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A task that was handed to a consumer.
+ * <p>
+ * Instead of {@link #fail()}, you can call {@link #retryAfter} to choose the pause
+ * yourself, or {@link #deadLetter} to give up. On the last attempt of a
+ * {@code @TaskListener}, {@code retryAfter} gives up too. None of these calls blocks.
  *
  * @param <T> the type of the tasks
  * @since 0.1.0
@@ -56,6 +60,9 @@ public interface Task<T> {
 	 * Returns whether this instance can be sure that the task has not been given to
 	 * another consumer, and has not been completed or failed yet. Makes no call to the
 	 * cluster.
+	 * <p>
+	 * An instance that is out of contact may still be working on a task when another
+	 * instance gets that task. This method returns false before that happens.
 	 * @return whether this consumer certainly still holds the task
 	 */
 	boolean isHeld();

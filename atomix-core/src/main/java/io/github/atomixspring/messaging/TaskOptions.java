@@ -68,6 +68,8 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 
 	/**
 	 * Returns options for a task that is due at an instant.
+	 * <p>
+	 * Tasks for the same instant keep the order in which they were submitted.
 	 * @param time the earliest time of the delivery, by the clock of this instance. If it
 	 * has passed, the task is due at once
 	 * @return the options
@@ -80,6 +82,9 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 	 * Returns these options with a key. The task replaces any task of the queue that has
 	 * the same key, as if that had been {@linkplain DistributedTaskQueue#cancel(String)
 	 * canceled} first.
+	 * <p>
+	 * If the earlier task is running, its replacement may run at the same time. A key is
+	 * free again when its task is done.
 	 * @param newKey the key, of at most 256 characters
 	 * @return the options
 	 */
@@ -96,6 +101,50 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 	 * In a transaction, {@code submit} writes a row to the table {@code ATOMIX_OUTBOX},
 	 * and nothing waits for the cluster. Where no row can be written, the task is sent
 	 * from memory after the commit, and a warning says that it can be lost.
+	 * <p>
+	 * These cases can occur:
+	 * <ul>
+	 * <li><b>The transaction commits:</b> The task is submitted, with the content that it
+	 * had when you called {@code submit}. A delay counts from that call.</li>
+	 * <li><b>The transaction is rolled back, also to an earlier savepoint:</b> The task
+	 * is not submitted.</li>
+	 * <li><b>The call is in a {@code REQUIRES_NEW} transaction:</b> The inner transaction
+	 * decides.</li>
+	 * <li><b>There is no transaction:</b> The task is submitted at once, and failures are
+	 * thrown. An {@code EntityManager} that is only open for the view is no
+	 * transaction.</li>
+	 * <li><b>Several calls use one key:</b> The later call wins, also on another
+	 * instance. If the transactions of two threads overlap, either may win.</li>
+	 * <li><b>A task falls due while its cancellation is still in the outbox:</b> A
+	 * {@code @TaskListener} has the outbox forwarded before it begins a task with a key,
+	 * so the task does not run. It waits for up to ten seconds if the database is
+	 * unreachable.</li>
+	 * </ul>
+	 * <p>
+	 * A call with a key that takes effect at once first waits for the rows of its queue,
+	 * so that it comes after them. It overtakes those rows if the queue is full, if the
+	 * database is unreachable, or after three seconds. If the order of your calls matters
+	 * in those cases, make all of them in transactions.
+	 * <p>
+	 * The future of {@code async().submit(task, options.afterCommit())} completes after
+	 * the transaction has ended, so do not wait for it inside the transaction. Without
+	 * that option, or in a reactive transaction, the future does not wait for the commit.
+	 * <p>
+	 * While the cluster or its database is unavailable, a call that is sent from memory
+	 * is repeated in the background for {@code atomix.session.operation-timeout} (15 s).
+	 * Up to 16 MiB of calls can wait. They keep their order on each instance, but a call
+	 * can then arrive after a later one that another instance has made, or that goes
+	 * through the outbox.
+	 * <p>
+	 * A reactive transaction that is rolled back or canceled sends nothing. To find that
+	 * transaction, Atomix wraps Reactor's operators in applications that have a reactive
+	 * transaction manager, and that use a task queue or inject {@code Atomix} or
+	 * {@code ClusterJobs}. It also finds the transaction of a {@code suspend} function
+	 * with {@code @Transactional}. It does not find it in other coroutines, such as the
+	 * block of {@code executeAndAwait}, or in a callback that directly follows a
+	 * {@code Sinks} publisher. Make a call there with a {@code Mono.fromRunnable} that is
+	 * part of the chain. A rollback of a reactive {@code NESTED} transaction does not
+	 * undo its calls.
 	 * @return the options
 	 */
 	public TaskOptions afterCommit() {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of delayed tasks in {@code docs/guides/messaging.md}.
+ * The examples of delayed tasks in {@code docs/guides/tasks.md}.
  */
 @ExtendWith(SingleMember.class)
 class DelayedTasksSnippetsTests {

@@ -65,8 +65,8 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.timeout;
 
 /**
- * The examples of {@code docs/guides/jobs.md}, and those of jobs in
- * {@code docs/start/migrating.md}.
+ * The examples of {@code docs/guides/jobs.md} and {@code docs/details/jobs.md}, and those
+ * of jobs in {@code docs/start/migrating.md}.
  */
 @ExtendWith(SingleMember.class)
 class JobsSnippetsTests {

@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/start/migrating.md}.
+ * The examples of {@code docs/start/migrating-others.md}.
  */
 @ExtendWith(SingleMember.class)
 class MigratingSnippetsTests {

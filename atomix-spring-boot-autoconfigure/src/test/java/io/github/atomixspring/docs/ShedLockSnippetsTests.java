@@ -20,8 +20,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.shedlock.AtomixShedLockAutoConfiguration;
-import io.github.atomixspring.spring.shedlock.AtomixLockProvider;
-import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.Test;
@@ -32,11 +30,10 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/integrations/spring-integration.md}.
+ * The setup of ShedLock in {@code docs/integrations/spring-integration.md}.
  */
 @ExtendWith(SingleMember.class)
 class ShedLockSnippetsTests {
@@ -48,15 +45,6 @@ class ShedLockSnippetsTests {
 			.withUserConfiguration(Scheduling.class)
 			.withBean(Reports.class)
 			.run((context) -> await().until(() -> context.getBean(Reports.class).written() > 0));
-	}
-
-	@Test
-	void provider() {
-		Atomix atomix = SingleMember.atomix();
-		// tag::provider[]
-		LockProvider lockProvider = new AtomixLockProvider(atomix, "shop-jobs");
-		// end::provider[]
-		assertThat(lockProvider).hasToString("AtomixLockProvider over map 'shop-jobs'");
 	}
 
 	@EnableScheduling

@@ -73,17 +73,13 @@ class SpringCloudSnippetsTests {
 			ServiceRegistry<AtomixRegistration> serviceRegistry = context.getBean(AtomixServiceRegistry.class);
 			AtomixRegistration registration = context.getBean(AtomixRegistration.class);
 			await().until(() -> discoveryClient.getServices().contains("orders"));
-			// tag::status[]
 			serviceRegistry.setStatus(registration, "OUT_OF_SERVICE");
-			// end::status[]
 			await().until(() -> discoveryClient.getServices().isEmpty());
-			// tag::register[]
 			AtomixRegistration printer = AtomixRegistration.builder("printer", "10.0.0.9")
 				.port(631)
 				.metadata(Map.of("floor", "2"))
 				.build();
 			serviceRegistry.register(printer);
-			// end::register[]
 			await().until(() -> discoveryClient.getInstances("printer").size() == 1);
 		});
 	}
@@ -100,7 +96,6 @@ class SpringCloudSnippetsTests {
 		assertThat(properties.getDiscount()).isEqualTo(10);
 	}
 
-	// tag::properties[]
 	@ConfigurationProperties("shop")
 	public static class ShopProperties {
 
@@ -115,6 +110,5 @@ class SpringCloudSnippetsTests {
 		}
 
 	}
-	// end::properties[]
 
 }

@@ -23,7 +23,6 @@ import io.github.atomixspring.value.DistributedLong;
 
 import org.springframework.stereotype.Service;
 
-// tag::all[]
 @Service
 class AtomixInvoices {
 
@@ -47,4 +46,3 @@ class AtomixInvoices {
 	}
 
 }
-// end::all[]

@@ -52,7 +52,7 @@ public class AtomixOrders {
 	}
 
 	public void paid(long orderId) {
-		this.reminders.cancel("order-" + orderId);
+		this.reminders.cancelAfterCommit("order-" + orderId);
 	}
 
 	public void subscribe(long tenantId, String cron, ZoneId zone) {

@@ -39,6 +39,26 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 /**
  * {@link Endpoint @Endpoint} that shows task queues, and retries or deletes their tasks.
  * It is read-only unless its access is set to {@code unrestricted}.
+ * <p>
+ * These are the requests to {@code /actuator/atomixtasks}:
+ * <ul>
+ * <li><b>{@code GET}:</b> Counts the {@code pending}, {@code delayed}, {@code running}
+ * and {@code dead} tasks of each queue.</li>
+ * <li><b>{@code GET /mails}:</b> Lists up to 100 dead tasks of the queue {@code mails}.
+ * The parameters {@code state} and {@code offset} select other tasks.</li>
+ * <li><b>{@code POST /mails/retry} with {@code {"id": 17}}:</b> Delivers a dead or
+ * delayed task now. A dead task starts again with its first attempt.</li>
+ * <li><b>{@code POST /mails/delete} with {@code {"id": 17}}:</b> Deletes a task that is
+ * not running.</li>
+ * <li><b>{@code POST /mails/retry-dead}, {@code POST /mails/delete-dead}:</b> Do the same
+ * with all dead tasks.</li>
+ * <li><b>{@code POST /mails/forget}:</b> Removes a queue that has no listener, with all
+ * its tasks.</li>
+ * </ul>
+ * <p>
+ * A {@code POST} needs {@code management.endpoint.atomixtasks.access=unrestricted} and
+ * the content type {@code application/json}. Its answer says how many tasks were
+ * {@code changed}.
  *
  * @since 0.1.0
  */

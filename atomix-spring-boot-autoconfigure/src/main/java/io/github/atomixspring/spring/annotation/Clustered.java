@@ -42,6 +42,41 @@ import org.springframework.aot.hint.annotation.Reflective;
  * records, that can be written and read as JSON. They must neither extend
  * {@code ApplicationEvent} nor have type parameters, and their class must have the same
  * name on all instances.
+ * <p>
+ * Reactive transactions are not detected, so the event goes out at once.
+ * <p>
+ * On the other instances, listeners are called on the thread
+ * {@code atomix.cluster-events}, one event after another, and their exceptions are
+ * logged. A listener that blocks holds up all later events. All of these instances see
+ * the same order. Events from one thread arrive in the order in which they were
+ * published. The publishing instance may see its own events and those of others in a
+ * different order than everyone else. If that matters, use a topic. If a listener
+ * responds to an event by publishing another one, remember that the listener runs on
+ * every instance, so every instance publishes that second event.
+ * <p>
+ * Outside a transaction, {@code publishEvent} can fail in three ways:
+ * <ul>
+ * <li>After an {@code UnavailableException}, the local listeners were not called, and the
+ * other instances did not get the event.</li>
+ * <li>After an {@code UnknownOutcomeException}, the local listeners were not called, but
+ * the other instances may have got the event.</li>
+ * <li>After the exception of a local listener, the local listeners were called up to the
+ * one that threw, and the other instances got the event.</li>
+ * </ul>
+ * <p>
+ * If an instance lacks the class or cannot read the event, it logs the problem and
+ * ignores the event. For safety, an instance only deserializes event classes that have
+ * {@code @Clustered}.
+ * <p>
+ * An instance only subscribes to the events of others if one of its beans could receive
+ * them. That is the case if a listener's parameter has a {@code @Clustered} type, or any
+ * type that is not final, such as an interface or {@code Object}. For a parameter of the
+ * type {@code RemoteEvent<T>}, this rule applies to {@code T}. Listeners for Spring's own
+ * events do not cause a subscription. Neither do listeners that you add to the context in
+ * code.
+ * <p>
+ * With {@code atomix.cluster-events.enabled=false} or {@code atomix.enabled=false},
+ * events stay on their instance.
  *
  * @since 0.1.0
  */

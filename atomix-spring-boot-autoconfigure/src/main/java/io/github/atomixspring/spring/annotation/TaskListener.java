@@ -81,6 +81,8 @@ public @interface TaskListener {
 	/**
 	 * Number of tasks that this instance processes at the same time, from 1 to 1,000.
 	 * Supports placeholders.
+	 * <p>
+	 * A task whose method blocks keeps counting toward this number.
 	 * @return the number
 	 */
 	String concurrency() default "1";
@@ -99,6 +101,10 @@ public @interface TaskListener {
 	 * Supports placeholders. After that, the task stays in the dead-letter queue of its
 	 * task queue until an operator retries or deletes it. An attempt also counts if its
 	 * instance has crashed, or could not read the task. By default there is no limit.
+	 * <p>
+	 * While the cluster is below feature level 4, a failed task is delivered again
+	 * without its backoff, and a task that has used up its attempts stays in the queue
+	 * until the level rises.
 	 * @return the number, at least 1
 	 */
 	String maxAttempts() default "";
@@ -126,6 +132,9 @@ public @interface TaskListener {
 	 * it, is moved to the {@linkplain #deadLetters() dead-letter queue}. If there is
 	 * none, the task is logged and dropped. The same applies to a task that cannot be
 	 * read as the parameter type of the method. By default there is no limit.
+	 * <p>
+	 * This attribute and {@link #deadLetters()} cannot be combined with
+	 * {@link #maxAttempts()} or a backoff.
 	 * @return the number, at least 1
 	 * @deprecated in favor of {@link #maxAttempts()}, which keeps the task and its
 	 * failure

@@ -40,6 +40,10 @@ import org.springframework.core.annotation.AliasFor;
  * <p>
  * The method is called through the proxy of its bean, so other annotations apply. The
  * bean must be a singleton. With {@code atomix.enabled=false} the method is never called.
+ * <p>
+ * The method may be a suspending function of Kotlin. A message that an advice skips or
+ * rejects is not delivered again. A method that blocks gets no further messages until it
+ * returns, and misses messages if it is too slow.
  *
  * @since 0.1.0
  */

@@ -31,6 +31,38 @@ import org.springframework.context.SmartLifecycle;
  * deregisters the instance before anything else is stopped, so that it gets no requests
  * that it would not answer. An application without a web server is registered if its port
  * is configured.
+ * <p>
+ * These events decide whether an instance is listed:
+ * <ul>
+ * <li><b>The web server has started:</b> The instance is registered as soon as the
+ * cluster is available. The startup does not wait for that.</li>
+ * <li><b>The application stops, or its context is paused:</b> The instance is removed
+ * from the list first. The shutdown then waits up to 5 s, so that the other instances can
+ * learn of the removal.</li>
+ * <li><b>The instance dies or becomes unreachable:</b> It disappears after the session
+ * timeout, 10 s by default. It reappears when it is back.</li>
+ * <li><b>The instance restarts before its old session has expired:</b> The newer
+ * registration counts.</li>
+ * <li><b>The answer to a registration is lost:</b> The registration is repeated, and any
+ * duplicate is removed.</li>
+ * <li><b>The calling instance cannot reach the cluster:</b> It keeps using the last list
+ * that it knew. {@code probe()} fails, so the health of its discovery client is
+ * {@code DOWN}.</li>
+ * </ul>
+ * <p>
+ * An instance announces the value of {@code server.address}. If that property is not set
+ * or is a wildcard address, the instance announces the host name of its first network
+ * interface that is not loopback, as chosen by {@code spring.cloud.inetutils}. To
+ * announce the IP address instead, set {@code atomix.discovery.prefer-ip-address}.
+ * <ul>
+ * <li>A separate management port is not registered as a service. Announce it with
+ * {@code atomix.discovery.metadata[management.port]}.</li>
+ * <li>An application without a web server is registered if you set
+ * {@code atomix.discovery.port}, and {@code spring-boot-web-server} is on the class
+ * path.</li>
+ * <li>The {@code enabled} properties under {@code spring.cloud.discovery} and
+ * {@code spring.cloud.service-registry} work as usual.</li>
+ * </ul>
  *
  * @since 0.1.0
  */

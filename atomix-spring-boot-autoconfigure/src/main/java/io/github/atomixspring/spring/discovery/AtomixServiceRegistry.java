@@ -40,6 +40,22 @@ import org.springframework.util.Assert;
  * A {@link ServiceRegistry} whose registrations are ephemeral members of a group: they
  * last as long as the session of this node, and are made again automatically in its next
  * session. All methods may be called from any thread.
+ * <p>
+ * The status {@code OUT_OF_SERVICE} hides an instance without removing it, and {@code UP}
+ * brings it back. Send a POST with {@code {"status": "OUT_OF_SERVICE"}} to
+ * {@code /actuator/serviceregistry}, or call {@link #setStatus} with the
+ * {@code AtomixRegistration} bean. With
+ * {@code atomix.discovery.initial-status=out-of-service}, an instance starts hidden.
+ * <p>
+ * You can register a service that does not run Atomix. It stays listed until you call
+ * {@code deregister}, or until the session of the registering instance ends. For example,
+ * pass {@code AtomixRegistration.builder("printer", "10.0.0.9").port(631).build()} to
+ * {@link #register}.
+ * <p>
+ * Atomix stores each registration as a member of the group {@code discovery}, so the
+ * limits of groups apply. Members of that group that are not registrations are ignored.
+ * With persistence, registrations do not wait for the database, as long as you use the
+ * group neither for persistent members nor for messages.
  *
  * @since 0.1.0
  */

@@ -51,6 +51,10 @@ import org.springframework.util.Assert;
  * instance, even if callbacks and events are still pending. When the initiator is
  * stopped, the candidate and the listeners get up to ten seconds to react before another
  * leader can be elected.
+ * <p>
+ * The initiator starts after the web server, and stops before it. If {@code onGranted}
+ * ignores the interrupt, {@code onRevoked} is delayed. The ID of the candidate is only
+ * for your own use. The cluster knows the candidate by another name.
  *
  * @since 0.1.0
  */

@@ -51,6 +51,10 @@ import org.springframework.util.Assert;
  * <p>
  * The registry keeps no state for a lock that no thread of this instance holds or waits
  * for. A lock object that was obtained earlier remains usable.
+ * <p>
+ * {@code LockRegistryLeaderInitiator} works with this {@code LockRegistry}, but only
+ * notices a lost lock at its next heartbeat. The roles of {@link LeaderEventBridge}
+ * notice it at once.
  *
  * @since 0.1.0
  */

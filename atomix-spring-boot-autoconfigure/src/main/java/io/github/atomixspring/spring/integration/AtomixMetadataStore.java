@@ -50,6 +50,8 @@ import org.springframework.util.Assert;
  * sees all later changes; one that is added earlier sees them from the moment it
  * connects. If changes may have been missed, for example after the session has ended, a
  * warning is logged.
+ * <p>
+ * An expired entry is reported to listeners as removed.
  *
  * @since 0.1.0
  */

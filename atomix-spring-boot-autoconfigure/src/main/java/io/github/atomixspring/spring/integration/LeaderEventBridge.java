@@ -30,6 +30,13 @@ import org.springframework.util.Assert;
  * are started when this instance is elected, and stopped when its leadership ends. If the
  * instance shuts down or steps down, they are stopped before another leader can be
  * elected.
+ * <p>
+ * After a crash, another instance takes over after the session timeout.
+ * <ul>
+ * <li>{@code Context.isLeader()} is accurate at any time.</li>
+ * <li>{@code Context.yield()} stops the endpoints and lets the next candidate lead. A
+ * second later, this instance is a candidate again, at the end of the queue.</li>
+ * </ul>
  *
  * @since 0.1.0
  */

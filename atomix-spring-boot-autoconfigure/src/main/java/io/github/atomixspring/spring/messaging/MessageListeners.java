@@ -49,6 +49,16 @@ import org.springframework.util.Assert;
  * <p>
  * While this bean is running and has listeners, it keeps the process alive, since the
  * threads of the node are daemon threads.
+ * <p>
+ * An {@code @EventListener} method only keeps the process alive if its parameter type has
+ * {@code @Clustered}. Beans with listener methods are created at startup, even with lazy
+ * initialization.
+ * <p>
+ * The wait for running calls lasts up to {@code atomix.listeners.shutdown-timeout} (20 s)
+ * or {@code spring.lifecycle.timeout-per-shutdown-phase}, whichever is shorter. After
+ * that, their tasks go to other instances, even if they are still running here. If a
+ * listener method stops its own container or the application, the shutdown does not wait
+ * for that method to return. The method's task is delivered again elsewhere.
  *
  * @since 0.1.0
  */

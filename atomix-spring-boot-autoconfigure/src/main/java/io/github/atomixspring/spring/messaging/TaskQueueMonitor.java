@@ -42,6 +42,15 @@ import org.springframework.context.SmartLifecycle;
  * Counts the tasks of the queues that have a listener in this application, for meters and
  * health. It asks the cluster only on demand, at most once a second for each queue. While
  * it is running, it also looks for queues without a listener every ten seconds.
+ * <p>
+ * For each queue that has a listener in the application, the gauge {@code atomix.tasks}
+ * counts the tasks by {@code queue} and {@code state}. Set an alert on
+ * {@code state="dead"}. All instances report the numbers of the whole cluster, so take
+ * their maximum, not their sum. The health component {@code atomix/tasks} lists the
+ * queues with {@code dead} tasks, and always stays {@code UP}.
+ * <p>
+ * If a queue has tasks but no listener, the health component lists it under
+ * {@code withoutListener}, and the gauge {@code atomix.tasks.listeners} is 0 for it.
  *
  * @since 0.1.0
  */

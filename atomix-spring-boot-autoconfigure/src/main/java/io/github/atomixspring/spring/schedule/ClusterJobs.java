@@ -74,6 +74,29 @@ import org.springframework.util.function.SingletonSupplier;
  * <p>
  * As with Spring's own scheduling, no run begins before the application context is
  * refreshed, or after it has begun to close.
+ * <p>
+ * The instances that have a job take turns, run by run. If the instance whose turn it is
+ * has died or is busy, the next one takes the run 250 ms later. Instances that lack the
+ * job or are shutting down get no turn. A run costs five writes to the cluster, however
+ * many jobs there are.
+ * <p>
+ * An instance has one timer for all jobs, and uses three threads for short runs. If runs
+ * last longer than 25 ms, it adds threads, and executes up to
+ * {@code atomix.jobs.max-concurrent-runs} runs at a time. The default is 64, or the
+ * number of annotated jobs if you have more. Further runs wait, or start on another
+ * instance. Lower the maximum if runs would exhaust your connection pool.
+ * <p>
+ * If thousands of schedules are due in the same second, other jobs do not wait behind
+ * them. Each handler, each annotated method and each registered callback gets a free
+ * thread in turn. Up to an eighth of the threads is also kept for those that have no run
+ * in progress.
+ * <p>
+ * A thread ends after it has run an annotated method, so no other run sees the
+ * thread-locals of that method. Registered jobs and handlers share their threads, as in a
+ * pool, and should clear the thread-locals that they set.
+ * <p>
+ * With {@code spring.threads.virtual.enabled=true}, the threads are virtual, and the same
+ * maximum applies. Jobs and handlers keep an application without a web server alive.
  *
  * @since 0.1.0
  */
@@ -207,6 +230,28 @@ public class ClusterJobs
 	 * The call takes effect at once, even in a database transaction. With
 	 * {@code atomix.outbox.submit-after-commit=true}, it behaves as
 	 * {@link #scheduleAfterCommit} does.
+	 * <p>
+	 * The schedule has to repeat, so {@link JobSchedule#once()} is refused. These cases
+	 * can occur:
+	 * <ul>
+	 * <li><b>You save the same schedule again, for example at each start:</b> Nothing
+	 * changes. If only the argument, the handler or an option other than
+	 * {@code initialDelay} differs, the next tick stays as it is.</li>
+	 * <li><b>You change or delete a schedule during a run:</b> That run goes on with its
+	 * old argument. Runs that are claimed after the call has returned see the
+	 * change.</li>
+	 * <li><b>An annotated or registered job has the same name:</b> {@code schedule} and
+	 * {@code unschedule} throw {@code IllegalStateException}. If the stored schedule was
+	 * there first, it keeps running, the other job does not run, and health reports
+	 * that.</li>
+	 * <li><b>You leave out the time zone:</b> The zone of the JVM that saves the schedule
+	 * is stored with it.</li>
+	 * <li><b>You save it in {@code @PostConstruct}:</b> The start waits for the
+	 * cluster.</li>
+	 * </ul>
+	 * <p>
+	 * A stored schedule with a small argument and a full history takes about 7 KB of heap
+	 * on each instance, and up to 4 KB more once a run has failed.
 	 * @param name the name of the job, as in {@link ClusterScheduled#name()}
 	 * @param schedule when the job runs
 	 * @param handler the name of a {@link JobHandler} bean, which this instance need not
@@ -225,6 +270,10 @@ public class ClusterJobs
 	 * database transaction commits, as
 	 * {@link io.github.atomixspring.messaging.TaskOptions#afterCommit()} does for a task.
 	 * Without a transaction, it takes effect at once.
+	 * <p>
+	 * The call is written as a row to the outbox table. If the cluster has reached its
+	 * limit of schedules, the rows wait in the outbox. If the name turns out to belong to
+	 * a job of another instance's code, the row is dropped, and an error is logged.
 	 * @param name the name of the job, as in {@link ClusterScheduled#name()}
 	 * @param schedule when the job runs
 	 * @param handler the name of a {@link JobHandler} bean
@@ -370,6 +419,9 @@ public class ClusterJobs
 	/**
 	 * Returns the latest runs of a job, and the scheduled runs that were missed or
 	 * skipped between them.
+	 * <p>
+	 * The history has up to {@code atomix.jobs.history-size} entries, 100 by default.
+	 * That of a stored schedule has at most 10.
 	 * @return the entries, the newest first
 	 */
 	public List<JobExecution> history(String name) {

@@ -30,7 +30,7 @@ import org.springframework.scheduling.support.CronExpression;
 /**
  * Makes a method a cluster-wide scheduled job: each scheduled run happens on only one
  * instance, and a run that was {@linkplain #missed() missed}, for example during an
- * outage, is caught up.
+ * outage, is caught up. Each time at which the job is due is called a tick.
  * <p>
  * The schedule comes either from {@link Scheduled @Scheduled} on the same method, or from
  * one of {@link #cron()}, {@link #fixedRate()} and {@link #fixedDelay()}. Without
@@ -40,6 +40,53 @@ import org.springframework.scheduling.support.CronExpression;
  * <p>
  * String attributes support placeholders and expressions. Durations are written as
  * {@code 5m} or {@code PT5M}.
+ * <p>
+ * The method must belong to a singleton or {@code @RefreshScope} bean. The job also runs
+ * without {@code @EnableScheduling}, and then logs a warning if it has
+ * {@code @Scheduled}. No job runs in a test that has only
+ * {@code @AutoConfigureTestLeadership}.
+ * <p>
+ * In Kotlin, the method can be a {@code suspend} function. It resumes on the thread of
+ * the run, and a timeout or a shutdown cancels it. Inside {@code withContext} with
+ * another dispatcher, {@code JobRun.current()} is empty and transactions are not fenced.
+ * With {@code @Scheduled}, Spring requires {@code kotlinx-coroutines-reactor}.
+ * <p>
+ * Jobs work together with other Spring features as follows:
+ * <ul>
+ * <li><b>{@code @Transactional}, {@code @Observed} and other advice:</b> The advice
+ * applies, because each run goes through the proxy of the bean. If an advice returns
+ * without calling the method, the run is recorded as {@code SKIPPED}.</li>
+ * <li><b>{@code @Locked} and rate limits:</b> Locks and limits apply. A run that they
+ * reject counts as failed. With {@code otherwise = SKIP}, the run of a handler is
+ * recorded as {@code SKIPPED}, and an annotated job fails the start.</li>
+ * <li><b>{@code @LeaderOnly} or {@code @Async} on an annotated job:</b> The application
+ * does not start. Remove these annotations from the job.</li>
+ * <li><b>Several {@code @Scheduled} on one method:</b> All cron expressions form one job.
+ * Every {@code fixedRate} or {@code fixedDelay} becomes a separate job, which has its own
+ * history and is paused separately. The first job has the plain name. Each further name
+ * contains the position of the annotation, as in {@code report~2}. Runs of the method
+ * never overlap.</li>
+ * <li><b>Tracing and metrics:</b> Each run is a {@code tasks.scheduled.execution}
+ * observation, as in Spring.</li>
+ * <li><b>{@code TaskDecorator}, {@code ErrorHandler}:</b> Runs use the decorator and the
+ * handler of your {@code TaskScheduler}, or of the scheduler that
+ * {@code @Scheduled(scheduler = ...)} names. A run uses the threads of Atomix, and does
+ * not wait for the pool of that scheduler.</li>
+ * <li><b>A custom scheduler class or executor, such as that of Spring Security:</b> That
+ * scheduler or executor executes the runs. The time that a run waits in its queue counts
+ * toward the {@code timeout}.</li>
+ * <li><b>A Spring Cloud refresh:</b> Jobs of {@code @ConfigurationProperties} and
+ * {@code @RefreshScope} beans go on, and their placeholders are resolved again.</li>
+ * <li><b>A {@code @Lazy} bean:</b> Its jobs begin when the bean is created.</li>
+ * <li><b>An overriding method:</b> The method must repeat {@code @Scheduled}, which is
+ * not inherited. Otherwise the method never runs, and a warning says so.</li>
+ * <li><b>{@code NoOpTaskScheduler}:</b> This instance does not run jobs that have
+ * {@code @Scheduled}, and logs a warning for each.</li>
+ * <li><b>{@code atomix.enabled=false}:</b> {@code @ClusterScheduled} has no effect. A
+ * method with {@code @Scheduled} runs on every instance, and a method without it never
+ * runs. There is no {@code ClusterJobs} bean, so inject it as an {@code ObjectProvider}
+ * if your application must also start that way.</li>
+ * </ul>
  *
  * @since 0.1.0
  * @see ClusterJobs
@@ -62,6 +109,8 @@ public @interface ClusterScheduled {
 	 * the characters {@code _$.:-}. It must not begin with {@code .}, {@code :} or
 	 * {@code -}. If several beans have the same class, a colon and the name of the bean
 	 * are appended.
+	 * <p>
+	 * Adding a second bean of the class therefore renames the job of the first.
 	 * @return the name, by default the qualified name of the method
 	 */
 	@AliasFor("value")
@@ -71,6 +120,9 @@ public @interface ClusterScheduled {
 	 * A {@link CronExpression}, or {@code -} to disable the job on this instance. A job
 	 * with a fixed time of day runs exactly once a day, even when daylight saving time
 	 * begins or ends.
+	 * <p>
+	 * The expression has six fields, as in {@code @Scheduled}. An expression that never
+	 * matches, such as February 30, also disables the job on this instance.
 	 * @return the expression
 	 */
 	String cron() default "";
@@ -98,6 +150,16 @@ public @interface ClusterScheduled {
 	 * The time from when the cluster first sees the job with this delay to its first run,
 	 * for a fixed rate or delay. If no other schedule is set, the job runs only once in
 	 * the cluster.
+	 * <p>
+	 * For a job that only runs when you trigger it, set {@code initialDelay = "36500d"}.
+	 * An instance with that delay takes no scheduled runs of the job. This also works for
+	 * jobs from code and stored schedules. With a longer delay in an annotation, such as
+	 * {@code Long.MAX_VALUE}, the instance does not have the job at all.
+	 * <p>
+	 * Until its first tick, a job follows its current {@code initialDelay}. If you keep
+	 * the delay and change the interval, the first tick stays where it is. If you change
+	 * the delay, it counts from that change. After the first tick, only the delay that
+	 * turns the job off has an effect.
 	 * @return the duration
 	 */
 	String initialDelay() default "";
@@ -131,6 +193,8 @@ public @interface ClusterScheduled {
 	/**
 	 * Maximum duration of a run. After this time the run is interrupted and loses the
 	 * lock of the job, so the next run can start.
+	 * <p>
+	 * The next run waits up to 5 seconds for the interrupted thread to end.
 	 * @return the duration, by default none
 	 */
 	String timeout() default "";

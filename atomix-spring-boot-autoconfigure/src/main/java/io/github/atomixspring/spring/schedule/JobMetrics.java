@@ -39,6 +39,26 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
  * {@link MeterBinder} for the jobs of this application.
+ * <p>
+ * Each meter has the tag {@code name}:
+ * <ul>
+ * <li>{@code atomix.jobs.runs} is a timer of runs. Its tag {@code outcome} is
+ * {@code succeeded}, {@code failed}, {@code timed_out} or {@code abandoned}. Sum it over
+ * the instances.</li>
+ * <li>{@code atomix.jobs.missed} is the number of missed ticks. Sum it over the
+ * instances.</li>
+ * <li>{@code atomix.jobs.overdue} is how long the oldest unclaimed tick has been
+ * due.</li>
+ * <li>{@code atomix.jobs.last.success} is when a run last succeeded on any instance, as
+ * Unix time.</li>
+ * <li>{@code atomix.jobs.paused} is 1 while the job is paused.</li>
+ * </ul>
+ * <p>
+ * All stored schedules of a handler share one set of meters, whose {@code name} is
+ * {@code handler/} followed by the name of the bean. There, {@code paused} is the number
+ * of paused schedules, and {@code overdue} and {@code last.success} are the maximum. Each
+ * registered job has eight meters of its own, so prefer stored schedules if you have
+ * thousands.
  *
  * @since 0.1.0
  */

@@ -42,7 +42,8 @@ public final class JobSchedule {
 	 * Creates a schedule from a cron expression in the default time zone of this JVM.
 	 * @param expression six fields, as in {@link ClusterScheduled#cron()}
 	 * @return the schedule
-	 * @throws IllegalArgumentException if the expression is invalid or matches no date
+	 * @throws IllegalArgumentException if the expression is invalid or matches no date.
+	 * For an invalid field, the message names the field and what it allows
 	 */
 	public static JobSchedule cron(String expression) {
 		return cron(expression, ZoneId.systemDefault());
@@ -53,7 +54,8 @@ public final class JobSchedule {
 	 * @param expression six fields, as in {@link ClusterScheduled#cron()}
 	 * @param zone the time zone of the expression
 	 * @return the schedule
-	 * @throws IllegalArgumentException if the expression is invalid or matches no date
+	 * @throws IllegalArgumentException if the expression is invalid or matches no date.
+	 * For an invalid field, the message names the field and what it allows
 	 */
 	public static JobSchedule cron(String expression, ZoneId zone) {
 		Assert.hasText(expression, "'expression' must not be empty");
@@ -86,6 +88,8 @@ public final class JobSchedule {
 	/**
 	 * Creates the schedule of a registered job that runs only once in the cluster: at
 	 * once, or after the {@link #initialDelay(Duration)}.
+	 * <p>
+	 * {@link ClusterJobs#schedule} refuses this schedule. Submit a delayed task instead.
 	 * @return the schedule
 	 */
 	public static JobSchedule once() {

@@ -34,6 +34,18 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 /**
  * {@link Endpoint @Endpoint} that shows the jobs of the cluster. With unrestricted
  * access, which is not the default, it can also pause, resume, trigger and forget them.
+ * <p>
+ * These are the requests to {@code /actuator/atomixjobs}:
+ * <ul>
+ * <li>{@code GET} lists the jobs, optionally with
+ * {@code ?filter=report&offset=0&limit=50}.</li>
+ * <li>{@code GET /{name}} shows one job and its history.</li>
+ * <li>{@code POST /{name}/pause}, {@code POST /{name}/resume}, {@code POST /{name}/run}
+ * and {@code POST /{name}/forget} perform an {@link Operation}.</li>
+ * </ul>
+ * <p>
+ * The endpoint answers 404 for an unknown job, 409 if it refuses the request, 503 if the
+ * cluster is unavailable, and 504 if it cannot tell whether the request took effect.
  *
  * @since 0.1.0
  */

@@ -31,6 +31,29 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  * {@link HealthIndicator} for the jobs of this application, based on the last state that
  * this instance has seen. It is always {@code UP}, and reports problems in its details.
  * Otherwise a failed run, which all instances see, would take all of them out of service.
+ * <p>
+ * An application with jobs has the health component {@code atomix/jobs}. Its details list
+ * the {@code paused} jobs, {@code problems} such as a failed last run or an overdue tick,
+ * and how far the clock of this instance is off. Each list names up to 100 jobs, or as
+ * many as you have annotated. {@code pausedCount} and {@code problemCount} give the full
+ * numbers. The details also have the number of {@code storedSchedules}, the
+ * {@code missingJobs} and {@code missingHandlers} that no instance has, and
+ * {@code maxConcurrentRunsReached}, which is true while runs wait for a thread.
+ * <p>
+ * How soon a missing job or handler is reported depends on the situation:
+ * <ul>
+ * <li><b>You deploy a version without the job:</b> It is reported 10 s after the last
+ * instance that had the job has left. Health and the console show a missing handler at
+ * once.</li>
+ * <li><b>All instances that have the job are down, and they have other active profiles or
+ * another {@code spring.application.name} than the running ones:</b> It is reported after
+ * five minutes, so that a restart raises no alarm.</li>
+ * <li><b>A one-time job has already run:</b> It is never reported.</li>
+ * </ul>
+ * <p>
+ * An instance with {@code atomix.jobs.auto-startup=false} does not count as having a job.
+ * While another instance has more than 500 annotated and registered jobs, only missing
+ * handlers are reported.
  *
  * @since 0.1.0
  */

@@ -19,6 +19,13 @@ package io.github.atomixspring.spring.schedule;
 /**
  * What to do about runs that were missed (misfires), for example during an outage. Runs
  * that are dropped appear in the history as {@link JobOutcome#MISSED}.
+ * <p>
+ * A warning is logged for dropped runs. There is no warning if an instance that has just
+ * started catches up on a gap of less than five minutes, as after a restart.
+ * <p>
+ * If ticks of the old schedule are overdue when the schedule changes, only the latest of
+ * them still runs. The earlier ones are {@code MISSED}, even with {@code RUN_ALL}. With
+ * {@code SKIP}, the latest tick runs only if it is late by less than {@code missedAfter}.
  *
  * @since 0.1.0
  */

@@ -56,6 +56,22 @@ import org.springframework.util.Assert;
  * reached again. An {@code unlock} that is not confirmed does not fail, but logs a
  * warning and is retried in the background. If the node is closed before that succeeds,
  * the lock stays until {@code lockAtMostFor} has passed.
+ * <p>
+ * A lock has one holder at a time, among all applications in the cluster. The value of
+ * its entry is the name of the instance that holds it, followed by an ID.
+ * <ul>
+ * <li>A job that runs longer than {@code lockAtMostFor} may overlap with its next run, as
+ * with every provider. Extend the lock with {@code LockExtender} or
+ * {@code KeepAliveLockProvider}, or use {@code @ClusterScheduled}.</li>
+ * <li>If an instance dies during a job, the lock stays until {@code lockAtMostFor} has
+ * passed. The run is not repeated.</li>
+ * <li>If the cluster is unavailable when a job is due, the job does not run, and the
+ * scheduler logs the exception.</li>
+ * <li>An unreachable database has the same effects as an unavailable cluster, because a
+ * cluster with persistence stores these locks.</li>
+ * <li>If a job ends after its lock has expired, its release does not affect a later
+ * holder.</li>
+ * </ul>
  *
  * @since 0.1.0
  */

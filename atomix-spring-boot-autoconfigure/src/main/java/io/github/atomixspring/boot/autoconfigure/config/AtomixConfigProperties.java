@@ -63,6 +63,24 @@ public class AtomixConfigProperties {
 
 	/**
 	 * Refresh of the application when imported configuration changes.
+	 * <p>
+	 * These cases can occur:
+	 * <ul>
+	 * <li><b>Many entries change at once:</b> All changes within
+	 * {@code atomix.config.refresh.delay} (500 ms) cause one refresh. A refresh may still
+	 * see only some of them, so write properties that belong together with
+	 * {@code putAll}.</li>
+	 * <li><b>An entry changes during the startup:</b> The change is applied when the
+	 * application is ready.</li>
+	 * <li><b>A value cannot be bound:</b> The error is logged. The value is in the
+	 * environment, and the bean may be only partly bound.</li>
+	 * <li><b>The instance cannot reach the cluster:</b> It keeps its properties, and is
+	 * refreshed when it is back.</li>
+	 * <li><b>You call {@code /actuator/refresh}:</b> The refresh uses the values that
+	 * were last read from the maps. With {@code atomix.config.refresh.enabled=false}, the
+	 * refresh reads the maps again, and keeps the old values if the cluster does not
+	 * answer.</li>
+	 * </ul>
 	 */
 	public static class Refresh {
 

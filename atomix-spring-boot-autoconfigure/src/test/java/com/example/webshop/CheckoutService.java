@@ -22,24 +22,31 @@ import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.annotation.TaskListener;
 
 import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
 
 @Service
-class MailQueue {
+class CheckoutService {
+
+	private final OrderRepository orders;
 
 	private final DistributedTaskQueue<Mail> mails;
 
 	private final MailGateway gateway;
 
-	MailQueue(@Primitive("mails") DistributedTaskQueue<Mail> mails, MailGateway gateway) {
+	CheckoutService(OrderRepository orders, @Primitive("order-mails") DistributedTaskQueue<Mail> mails,
+			MailGateway gateway) {
+		this.orders = orders;
 		this.mails = mails;
 		this.gateway = gateway;
 	}
 
-	void sendLater(Mail mail) {
-		this.mails.submit(mail);
+	@Transactional
+	void placeOrder(Order order, String address) {
+		this.orders.save(order);
+		this.mails.submit(new Mail(address, "Thank you for your order"));
 	}
 
-	@TaskListener(queue = "mails", concurrency = "4", maxAttempts = "10", backoff = "10s")
+	@TaskListener(queue = "order-mails", concurrency = "4", maxAttempts = "10", backoff = "10s")
 	void send(Mail mail) {
 		this.gateway.send(mail);
 	}
