@@ -200,6 +200,9 @@ public final class AtomixClient extends AbstractNode {
 		 * tries the others. After a lost connection it starts with the preferred members
 		 * again. All operations go to the Raft leader, whichever member that is. By
 		 * default no member is preferred.
+		 * <p>
+		 * Without preferred members, a client asks the members in turn, beginning with a
+		 * random one. It also learns of members that were added later.
 		 * @param newPreferredMembers the node ids of the members
 		 * @return this builder
 		 */

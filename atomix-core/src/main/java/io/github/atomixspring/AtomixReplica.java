@@ -206,6 +206,31 @@ public final class AtomixReplica extends AbstractNode {
 	/**
 	 * Returns the last backup that this node wrote before it discarded data that its
 	 * cluster may lack. Only a node with a registry writes such backups.
+	 * <p>
+	 * Without persistence, an instance writes such a backup in two cases:
+	 * <ul>
+	 * <li>The cluster has started afresh without this instance, for example while the
+	 * instance was frozen.</li>
+	 * <li>The instance stops without having handed its data over, although other
+	 * instances were running during the last hour. Its log names those instances. If they
+	 * were killed and you meant to shut down the whole cluster, you can delete the backup
+	 * file.</li>
+	 * </ul>
+	 * <p>
+	 * Otherwise the last instance of an application writes no backup when it stops. An
+	 * instance without data never writes one.
+	 * <p>
+	 * The file is named {@code superseded-<cluster>-<time in UTC>-<instance>.backup}, and
+	 * is written to the backup directory. If that directory is not writable, the file
+	 * goes to {@code atomix-backups-<user>} next to the instance's temporary directory.
+	 * The same happens if you use Atomix without Spring, and set no backup directory in
+	 * the builder. Each directory keeps the latest five files of a cluster. Until you
+	 * move the file away, its path also appears as {@code backup} in the health details,
+	 * and among the {@code problems} of the endpoint.
+	 * <p>
+	 * An automatic backup may include writes that had failed with
+	 * {@code UnknownOutcomeException}. After the restore, the health details still show
+	 * {@code lossy}, the flag that says that data may have been lost.
 	 * @return the file, or empty if there is none or it has been moved
 	 */
 	public Optional<Path> lastAutomaticBackup() {
@@ -297,6 +322,14 @@ public final class AtomixReplica extends AbstractNode {
 	 * {@linkplain Member#listener() listener}. Add it to the configuration of the other
 	 * members before their next start; until then they know it from the cluster. Adding
 	 * an existing member with the same address changes nothing.
+	 * <p>
+	 * If the new member crashes while it is being added, the call fails after a few
+	 * seconds, when the Raft leader steps down. No other change is possible until then.
+	 * If the Raft leader itself crashes in the few milliseconds in which it completes a
+	 * change, the cluster may have no leader until that member is back.
+	 * <p>
+	 * If {@code atomix.security.members} is not set, a fixed member that you add at
+	 * runtime has the rights of a client until it has been added.
 	 * @param timeout how long to try
 	 * @return a future that completes when the member has joined. It fails with
 	 * {@link io.github.atomixspring.cluster.MembershipException} if the member cannot be
@@ -318,6 +351,8 @@ public final class AtomixReplica extends AbstractNode {
 	 * removed member no longer takes part, and reports that in its status until it is
 	 * stopped. To rejoin, it needs an empty directory. Remove it from the configuration
 	 * of all nodes before their next start.
+	 * <p>
+	 * The removal of a listener does not check the remaining majority.
 	 * @param node the id of its node
 	 * @param timeout how long to try
 	 * @return a future that completes when the member has been removed. It fails with
@@ -653,6 +688,28 @@ public final class AtomixReplica extends AbstractNode {
 		 * 20 seconds only while a node that stays still needs the data. The default is 50
 		 * seconds. In a persistent cluster, the wait by default ends 22 seconds after
 		 * {@link AtomixReplica#prepareToStop()}, so that the process stops within 30.
+		 * <p>
+		 * This wait comes after Spring's shutdown phases, and
+		 * {@code spring.lifecycle.timeout-per-shutdown-phase} does not limit it. A
+		 * timeout that you set counts from the end of Spring's phases, with or without
+		 * persistence.
+		 * <p>
+		 * With persistence and the default timeout, the voter still waits up to 5 s if
+		 * Spring's phases have used up the 22 s. A successor that has received the data
+		 * by then continues with it. The cluster pauses until that successor has loaded
+		 * the data, and locks are lost if that takes more than a few seconds. Without
+		 * such a successor, the cluster pauses until its lease has ended, and starts from
+		 * the archive. A process that has already run for 30 s since its shutdown began
+		 * evidently has more time, and waits as it would without persistence.
+		 * <p>
+		 * If no other instance is running, or all others are shutting down too, the last
+		 * voter stops without waiting. With persistence, it first checks that the archive
+		 * has all its data, and writes what is missing. An instance that has crashed
+		 * counts as running for 15 more seconds.
+		 * <p>
+		 * If another voter stops answering during the shutdown, and no other instance
+		 * could receive the data, the stopping voter exits without removing it. The other
+		 * voter can then continue with the data if it comes back.
 		 * @param newLeaveTimeout from 1 second to an hour
 		 * @return this builder
 		 */
@@ -683,6 +740,20 @@ public final class AtomixReplica extends AbstractNode {
 		 * Sets whether a node without other members is meant to be a single-node cluster.
 		 * If this is not set, and another node lists this one among its members, this
 		 * node does not create a cluster, and reports why.
+		 * <p>
+		 * Such a node waits, with the health status {@code OUT_OF_SERVICE}. If it has
+		 * formed its own cluster earlier, its health details say so.
+		 * <p>
+		 * A Spring application has further guards against running alone by mistake:
+		 * <ul>
+		 * <li>An empty member list fails the start. The usual cause is an environment
+		 * variable without a value.</li>
+		 * <li>On platforms that usually run several instances, such as Kubernetes and
+		 * Cloud Foundry, the instance warns at each start, in its health details, and at
+		 * its first lock or leadership. Elsewhere it logs one line at INFO.</li>
+		 * <li>An environment variable that begins with {@code ATOMIX_} and matches no
+		 * property is logged, with the name that was probably meant.</li>
+		 * </ul>
 		 * @param newSingle whether the node is meant to run alone
 		 * @return this builder
 		 */
@@ -707,6 +778,12 @@ public final class AtomixReplica extends AbstractNode {
 		 * By default it is {@code data/atomix} under the working directory. With a
 		 * registry, the node creates a subdirectory in it and deletes that when it stops,
 		 * and the default is the temporary directory of the system.
+		 * <p>
+		 * Cleaners such as {@code systemd-tmpfiles} delete old files in {@code /tmp}, so
+		 * a voter touches its files every ten minutes. It also checks them every second.
+		 * If files were deleted anyway, it logs a warning and writes them again from
+		 * memory. If a log file was among them, it restarts its Raft server for that,
+		 * which can cause an election.
 		 * @param newStorageDirectory the directory
 		 * @return this builder
 		 */

@@ -23,6 +23,19 @@ import java.util.Objects;
 
 /**
  * A configured member of the cluster.
+ * <p>
+ * A member listens on the host in its address. Set {@code atomix.node.bind-host} if that
+ * host is not a local address, for example behind NAT. Write IPv6 addresses in brackets.
+ * <p>
+ * The JVM caches DNS answers for 30 seconds. If the IP addresses of members can change,
+ * shorten that with {@code -Dsun.net.inetaddr.ttl=5}, which
+ * {@code networkaddress.cache.ttl} in the JDK's {@code conf/security/java.security}
+ * overrides. The fallback to gRPC needs {@code -Dnetworkaddress.cache.ttl=5} as well.
+ * <p>
+ * The JVM caches failed lookups for ten seconds (the security property
+ * {@code networkaddress.cache.negative.ttl}). A member keeps trying to reach others whose
+ * names do not resolve yet. Only the host on which it listens must resolve when it
+ * starts.
  *
  * @param id the id of the node, which is unique in the cluster and does not change
  * @param host the host name or address at which other nodes reach the member; an IPv6

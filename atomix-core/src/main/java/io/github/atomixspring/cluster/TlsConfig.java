@@ -42,6 +42,29 @@ import java.util.concurrent.atomic.AtomicReference;
  * <p>
  * A {@code TlsConfig} may be shared by several nodes and threads. The copies that the
  * {@code with} methods return share their credentials with the original.
+ * <p>
+ * Atomix uses the first provider of TLS that the JVM has. Automatic TLS and your own
+ * certificates with EC or RSA keys also work with Bouncy Castle's JSSE provider,
+ * including its FIPS build, and need no further settings. Instances with different
+ * providers can be in one cluster.
+ *
+ * <h2>Automatic TLS</h2>
+ * <p>
+ * A node with a registry needs no {@code TlsConfig}, because it generates its own key.
+ * Each key is an EC P-256 key with a self-signed certificate. The SHA-256 fingerprints of
+ * these certificates are in two entries of the registry, one for voters and spares, and
+ * one for clients.
+ * <ul>
+ * <li>An entry lists the latest 64 keys. An instance publishes its key again every hour,
+ * and whenever the key is missing or about to be pushed out. So crash loops, large
+ * clusters and deleted entries need no attention.</li>
+ * <li>An instance reads both entries every five minutes, and whenever it meets an unknown
+ * key, but at most four times a second.</li>
+ * <li>A key that has not been published again for a day is removed. Instances trust a
+ * removed key for one more hour, and remember at most 1,024 keys of each kind.</li>
+ * <li>Instances that already know each other can keep connecting while the registry is
+ * unreachable.</li>
+ * </ul>
  *
  * @since 0.1.0
  */

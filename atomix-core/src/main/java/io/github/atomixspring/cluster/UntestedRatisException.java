@@ -19,6 +19,14 @@ package io.github.atomixspring.cluster;
 /**
  * Thrown when the application has a version of Apache Ratis that this release was not
  * tested with. The node was not started.
+ * <p>
+ * Atomix reads the versions from the files that Maven puts into {@code META-INF/maven}.
+ * If your packaging removes those files, the versions are not checked.
+ * <p>
+ * To run with another version at your own risk, set
+ * {@code atomix.raft.allow-untested-ratis=true}. The start then logs a warning instead.
+ * Without Spring, and for an {@code AtomixTestCluster}, set a system property with that
+ * name, or call {@code allowUntestedRatis(true)} on the builder of the node.
  *
  * @since 0.1.0
  */

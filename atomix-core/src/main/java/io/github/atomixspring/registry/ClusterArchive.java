@@ -39,6 +39,27 @@ import java.util.Objects;
  * missing table, and a {@link RegistryException} for any other failure.
  * {@link Object#toString()} names the archive in health details and in the log, and must
  * not contain a secret.
+ * <p>
+ * To keep the archive in a store of your own, declare your implementation as a bean. That
+ * also gives persistence to a cluster with {@code registry: kubernetes}. An object store
+ * such as S3 works, provided that a listing includes every object whose write has been
+ * confirmed. Object stores are slow for this purpose, so consider
+ * {@code atomix.persistence.async=*}. Atomix includes no client for them.
+ * <p>
+ * Locks, elections, topics, the message bus, id generators and concurrency limits need no
+ * write of their own, although they reach the archive later as part of the cluster's log.
+ * Rate limits, Bucket4j and service discovery are stored in the background, without
+ * waiting. If a group has persistent members, their expiration time counts from the
+ * restart when the cluster is restored from its archive.
+ * <p>
+ * When the pieces with log entries together are larger than both the snapshot and 4 MiB,
+ * the leader writes a new snapshot and deletes the older pieces. Each piece counts as 1
+ * KiB more than its size, so about 4,000 small pieces reach the 4 MiB.
+ * <p>
+ * If the Raft leader cannot reach the archive, it hands its role to another voter after
+ * 10 s. It keeps the role if the database rejects its writes, as with a locked table or a
+ * full disk, since no other voter could do better. New instances do not become ready
+ * while the archive cannot be written.
  *
  * @since 0.1.0
  */

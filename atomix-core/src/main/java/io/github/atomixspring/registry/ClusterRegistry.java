@@ -35,6 +35,20 @@ import org.jspecify.annotations.Nullable;
  * write that throws an exception may have taken effect, or may take effect later.
  * {@link Object#toString()} names the registry in health details and in the log, and must
  * not contain a secret.
+ * <p>
+ * To use a store of your own in a Spring application, declare your implementation as a
+ * bean. If it needs your database migrations to have run, annotate the bean with
+ * {@code @DependsOnDatabaseInitialization}. Without Spring, pass a
+ * {@code JdbcClusterRegistry}, a {@code KubernetesClusterRegistry} or your own to
+ * {@code registry(...)} of {@code AtomixReplica.builder()} or
+ * {@code AtomixClient.builder()}.
+ * <p>
+ * The features of fixed members do not apply to a cluster with a registry. There is one
+ * partition, there are no non-voting listeners, and you do not add or remove voters by
+ * hand. The start fails if you set {@code atomix.cluster.members},
+ * {@code atomix.cluster.listeners}, {@code atomix.cluster.single},
+ * {@code atomix.client.preferred-members}, {@code atomix.node.address} or more than one
+ * partition.
  *
  * @since 0.1.0
  */

@@ -37,6 +37,43 @@ import javax.sql.DataSource;
  * and the handling of standbys and of failed connections, are those of
  * {@link JdbcClusterRegistry}. Do not share a pool with transactions that use the
  * cluster: they could hold all connections while they wait for this archive.
+ * <p>
+ * The downtime of a cluster is measured by the database's clock. That clock may be wrong,
+ * and may jump. No lock depends on it. A jump ahead only makes a cluster that starts from
+ * its archive overestimate its downtime, so that entries expire early and delayed tasks
+ * come early.
+ *
+ * <h2>When damage is noticed</h2>
+ * <ul>
+ * <li>If rows are deleted while the cluster runs, that is noticed within a minute, and
+ * before the last instance stops. The Raft leader logs a warning, and writes the data
+ * again.</li>
+ * <li>If the content of a row is changed, or rows are deleted after a graceful stop, that
+ * is noticed at the next start from the archive.</li>
+ * <li>If rows are deleted after a crash, that is noticed at the next start, unless all
+ * deleted rows were written in the last two seconds before the crash. The registry
+ * records where the archive ends, but that record is only updated when the lease is
+ * renewed.</li>
+ * </ul>
+ *
+ * <h2>After a failover to an asynchronous standby</h2>
+ * <p>
+ * An asynchronous standby can lack the last rows of the archive when it is promoted.
+ * <ul>
+ * <li>If the instances reach the new primary, the Raft leader notices the failover within
+ * seconds, logs a warning, and writes the missing data again. Nothing is lost.</li>
+ * <li>If the instances are stopped gracefully, the last one checks and repairs the
+ * archive before it exits. If the archive fails meanwhile, the instance writes an
+ * automatic backup. If it cannot reach the database at all, it exits with a warning.</li>
+ * <li>If the cluster starts afresh before the repair, for example because only a new
+ * instance reaches the new primary, it continues without the lost writes, so counters can
+ * repeat values and jobs can run again. When an old voter is back, it logs an error and
+ * writes an automatic backup. The health details and the endpoint of all instances then
+ * show {@code lossy}.</li>
+ * <li>If all instances are killed before the repair, the lost writes are gone. If later
+ * writes have left a gap, the archive is refused. Otherwise nothing can notice the
+ * loss.</li>
+ * </ul>
  *
  * @since 0.1.0
  */

@@ -39,6 +39,13 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>
  * Each request times out after five seconds. The API server does not report the age of an
  * entry, so the age is always zero.
+ * <p>
+ * Automatic TLS uses two more Leases, {@code atomix-shop.member-keys} and
+ * {@code atomix-shop.client-keys}. Voters and spares need the same rights on all three. A
+ * client needs {@code get} on all three, and {@code patch} on the last. If you do not
+ * want to grant {@code create}, create the three Leases yourself, with a name and nothing
+ * else. A pod that may not read its Lease does not start, and prints the name of that
+ * Lease.
  *
  * @since 0.1.0
  */

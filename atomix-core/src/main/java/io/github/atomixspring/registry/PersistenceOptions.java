@@ -57,6 +57,17 @@ public record PersistenceOptions(@Nullable Boolean enabled, List<String> async, 
 	/**
 	 * Returns a copy that turns persistence on or off. A running cluster follows during a
 	 * rolling update.
+	 * <p>
+	 * With true, a replica fails to start if the archive is not set up, and an existing
+	 * cluster becomes persistent once all instances have this setting. With false, a
+	 * cluster stops being persistent as soon as one instance with this setting becomes a
+	 * voter. Once a cluster is persistent, an instance that has no usable archive does
+	 * not start.
+	 * <p>
+	 * A cluster counts as existing once it has its row in the registry, even while no
+	 * instance is running. If a cluster is not persistent and this option is not set,
+	 * each instance logs a hint at startup. If the table is missing, the hint includes
+	 * the SQL to create it.
 	 * @param newEnabled true to turn it on, false to turn it off, or null to leave an
 	 * existing cluster as it is
 	 * @return the copy
@@ -69,6 +80,16 @@ public record PersistenceOptions(@Nullable Boolean enabled, List<String> async, 
 	 * Returns a copy with other primitives whose writes do not wait for the archive. A
 	 * crash of most instances can lose their latest writes. The state and the history of
 	 * scheduled jobs always wait, and rate limits never do.
+	 * <p>
+	 * These primitives lose nothing in a graceful shutdown, even of all instances, or if
+	 * up to half of the voters crash. If more than half crash at once, they usually lose
+	 * the writes of the last 100 ms, plus the time of one write to the archive. If the
+	 * archive is unreachable at that time, they lose at most the writes made during the
+	 * length of one lease. Once it has been unreachable for that long, asynchronous
+	 * writes fail too, except those of rate limits.
+	 * <p>
+	 * What survives is always the complete data of some earlier moment. You never get a
+	 * later write without an earlier one.
 	 * @param newAsync the names of the primitives, in which {@code *} stands for any text
 	 * @return the copy
 	 */

@@ -65,6 +65,10 @@ public record RegistryOptions(@Nullable String host, int port, int voters, Durat
 
 	/**
 	 * Returns a copy with another host.
+	 * <p>
+	 * Without a host, an instance takes the address that its host name resolves to, or
+	 * else its first IPv4 address. It skips loopback and link-local addresses. If there
+	 * is no other, it uses loopback and logs a warning.
 	 * @param newHost the host, or null for the address of this machine
 	 * @return the copy
 	 */

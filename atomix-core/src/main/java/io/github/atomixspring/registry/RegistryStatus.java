@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node's local view of its registry and of the cluster in it, obtained without any
  * network call.
+ * <p>
+ * A fresh start from the archive is only lossy if the archive was damaged, or if an
+ * instance knows that it has lost writes.
  *
  * @param registry the description of the registry
  * @param problem the reason why the last call to the registry failed, why a write failed
@@ -32,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * there is no such problem
  * @param epoch a number that is 1 for the first cluster, and grows by one with each
  * takeover and each new cluster after it; 0 if none is known
- * @param history a number that stays the same as long as no data is lost, and grows after
- * each possible loss; 0 if no cluster is known
+ * @param history a number that grows whenever the cluster starts afresh. While it stays
+ * the same, no data was lost; 0 if no cluster is known
  * @param lossy whether this epoch may lack writes that the previous epoch had
  * acknowledged
  * @param voters the nodes that store the data and vote

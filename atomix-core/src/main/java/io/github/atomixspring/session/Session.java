@@ -30,6 +30,21 @@ import io.github.atomixspring.primitive.Registration;
  * represents them all. Its state is the worst of their states, and listeners are notified
  * when that changes. Its id is that of the session with the first partition, and
  * observers see the operations of all partitions.
+ * <p>
+ * The instance keeps its session alive by sending a keep-alive four times per
+ * {@code atomix.session.timeout}, and at least every 10 s.
+ * <p>
+ * An instance never stops trying to reconnect. It retries at once, then after 20 ms, and
+ * doubles the wait up to 200 ms. After 25 failures, or when it is refused, the wait grows
+ * to one second. Half of each wait is random, so that instances do not all retry
+ * together.
+ * <p>
+ * Meanwhile, operations wait for up to {@code atomix.session.operation-timeout}. They are
+ * resent over each new connection, and take effect once.
+ * <p>
+ * When a session expires, writes that were sent but not answered fail with
+ * {@code UnknownOutcomeException}. Writes that were still queued are sent in the new
+ * session.
  *
  * @since 0.1.0
  */
