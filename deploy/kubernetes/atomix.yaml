@@ -1,4 +1,4 @@
-# Three members of an Atomix cluster. See docs/production/fixed-members.md.
+# Three members of an Atomix cluster. See docs/setups/fixed-members.md.
 
 # Gives each member a name: atomix-0.atomix and so on.
 apiVersion: v1

@@ -1,4 +1,4 @@
-# An application whose pods meet in its database. See docs/production/platforms.md.
+# An application whose pods meet in its database. See docs/production/deploy.md.
 
 apiVersion: apps/v1
 kind: Deployment

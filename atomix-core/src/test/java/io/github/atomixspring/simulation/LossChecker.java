@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that sessions end and writes are lost only where
- * {@code docs/production/registry.md} says so. It judges by the faults that were injected
- * and by the logs on the disks, not by what the nodes believe. The comments quote that
- * page.
+ * {@code docs/reference/guarantees.md} and {@code docs/setups/without-persistence.md} say
+ * so. It judges by the faults that were injected and by the logs on the disks, not by
+ * what the nodes believe.
  */
 final class LossChecker {
 

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/production/fixed-members.md}.
+ * The backup and restore that {@code docs/production/persistence.md} describes.
  */
 class BackupSnippetsTests {
 
@@ -41,16 +41,12 @@ class BackupSnippetsTests {
 		try (TestMember member = TestMember.create()) {
 			AtomixReplica replica = started(member);
 			replica.atomicLong("n").set(42);
-			// tag::backup[]
 			long index = replica.backup(file).join();
-			// end::backup[]
 			assertThat(index).isPositive();
 		}
 		try (TestMember member = TestMember.create()) {
 			AtomixReplica replica = started(member);
-			// tag::restore[]
 			replica.restore(file).join();
-			// end::restore[]
 			assertThat(replica.atomicLong("n").get()).isEqualTo(42);
 		}
 	}

@@ -23,12 +23,9 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.lock.DistributedLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.slf4j.Logger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import static org.mockito.BDDMockito.then;
-import static org.mockito.Mockito.mock;
 
 /**
  * The examples of {@code docs/reference/guarantees.md}.
@@ -53,23 +50,6 @@ class GuaranteesSnippetsTests {
 		ledger.write("b", second);
 		assertThatIllegalStateException().isThrownBy(() -> ledger.write("c", first));
 		assertThat(ledger.entries()).containsExactly("a", "b");
-	}
-
-	@Test
-	void session() {
-		Atomix atomix = this.atomix;
-		Logger logger = mock(Logger.class);
-		// tag::session[]
-		atomix.session().addListener((id, state) -> {
-			switch (state) {
-				case CONNECTED -> logger.info("Session {} is connected", id);
-				case SUSPENDED -> logger.warn("Session {} is suspended, and its locks are lost", id);
-				case EXPIRED -> logger.warn("Session {} has expired, and a new one is being opened", id);
-				case CLOSED -> logger.info("Session {} is closed", id);
-			}
-		});
-		// end::session[]
-		then(logger).shouldHaveNoInteractions();
 	}
 
 	static class Ledger {

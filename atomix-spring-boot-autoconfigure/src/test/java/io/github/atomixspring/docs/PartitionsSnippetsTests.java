@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of {@code docs/production/sizing.md}.
+ * The examples of {@code docs/setups/partitions.md}.
  */
 @ExtendWith(SingleMember.class)
 class PartitionsSnippetsTests {

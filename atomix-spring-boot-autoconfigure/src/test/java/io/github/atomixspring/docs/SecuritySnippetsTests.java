@@ -25,6 +25,7 @@ import java.nio.file.StandardCopyOption;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -56,7 +57,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/production/tls.md}, and its commands as they stand there.
+ * The TLS examples of {@code docs/production/tls.md} and
+ * {@code docs/setups/fixed-members.md}, and their commands as they stand there.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("full-length")
@@ -127,8 +129,8 @@ class SecuritySnippetsTests {
 	}
 
 	private static String block(String language, String content) {
-		return Block.of(Pages.root().resolve("docs/production/tls.md"), language)
-			.stream()
+		return Stream.of("docs/production/tls.md", "docs/setups/fixed-members.md")
+			.flatMap((page) -> Block.of(Pages.root().resolve(page), language).stream())
 			.map(Block::text)
 			.filter((text) -> text.contains(content))
 			.findFirst()
