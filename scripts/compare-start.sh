@@ -1,7 +1,7 @@
 #!/bin/sh
 # Compares the start of the sample's jar with that of a release, and judges the goals for the start.
 # With --trained, it also starts the sample with the archive of deploy/image/train.sh, with and without
-# the optimizing compiler. Package the sample and the benchmarks first. See docs/internals/benchmarks.md.
+# the optimizing compiler. Package the sample and the benchmarks first. See docs/internals/benchmarking.md.
 set -eu
 
 train=false

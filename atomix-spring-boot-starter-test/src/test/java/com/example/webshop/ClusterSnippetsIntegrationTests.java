@@ -72,7 +72,6 @@ class ClusterSnippetsIntegrationTests {
 	// end::cluster[]
 
 	@Nested
-	// tag::parameter[]
 	@WithAtomixCluster(members = 1, sessionTimeout = "2s")
 	class OrdersTests {
 
@@ -82,7 +81,6 @@ class ClusterSnippetsIntegrationTests {
 		}
 
 	}
-	// end::parameter[]
 
 	@Nested
 	// tag::connect[]

@@ -14,7 +14,6 @@
  * limitations under the License.
  */
 
-// tag::all[]
 package com.example.webshop;
 
 import io.github.atomixspring.boot.test.AutoConfigureAtomix;
@@ -39,4 +38,3 @@ class PricesTests {
 	}
 
 }
-// end::all[]

@@ -41,7 +41,6 @@ import static org.mockito.BDDMockito.given;
  */
 class TestingSnippetsTests {
 
-	// tag::unit[]
 	@Test
 	void leaderThatWasDeposedWritesNothing() {
 		Settlement settlement = new Settlement();
@@ -52,7 +51,6 @@ class TestingSnippetsTests {
 			assertThatExceptionOfType(LeadershipLostException.class).isThrownBy(() -> settlement.write(granted));
 		}
 	}
-	// end::unit[]
 
 	@Nested
 	// tag::mock[]
@@ -123,14 +121,12 @@ class TestingSnippetsTests {
 		@Autowired
 		private Settlement settlement;
 
-		// tag::with-leadership[]
 		@Test
 		@WithLeadership("settlement")
 		void leaderSettles() {
 			this.settlement.settle();
 			assertThat(this.settlement.terms()).hasSize(1);
 		}
-		// end::with-leadership[]
 
 	}
 

@@ -223,13 +223,15 @@ class DocumentationTests {
 
 	@Test
 	void indexLeadsToEachPage() {
-		Path index = Pages.root().resolve("docs/README.md");
-		List<Path> linked = LINK.matcher(Pages.read(index))
-			.results()
-			.map((link) -> index.resolveSibling(link.group(1)))
+		Path docs = Pages.root().resolve("docs");
+		Path internals = docs.resolve("internals");
+		List<Path> manual = linkedFrom(docs.resolve("README.md"));
+		List<Path> forContributors = linkedFrom(internals.resolve("README.md"));
+		List<Path> unlisted = pages().stream()
+			.filter((page) -> page.startsWith(docs) && !page.endsWith("README.md"))
+			.filter((page) -> !(page.startsWith(internals) ? forContributors : manual).contains(page))
 			.toList();
-		assertThat(linked).containsAll(
-				pages().stream().filter((page) -> page.startsWith(index.getParent()) && !page.equals(index)).toList());
+		assertThat(unlisted).as("pages that their index does not list").isEmpty();
 	}
 
 	@ParameterizedTest
@@ -249,6 +251,10 @@ class DocumentationTests {
 		assertThat(TABLE_HEADER.matcher(withoutCode(page)).results().map((table) -> table.group(1)))
 			.as("headers in %s", page)
 			.noneMatch((header) -> header.replace(" ", "").contains("||"));
+	}
+
+	private static List<Path> linkedFrom(Path page) {
+		return LINK.matcher(Pages.read(page)).results().map((link) -> page.resolveSibling(link.group(1))).toList();
 	}
 
 	private static boolean resolves(Path page, URI link) {

@@ -51,7 +51,18 @@ import org.springframework.util.Assert;
  * <p>
  * Operations such as {@code kill} and {@code isolate} take effect immediately, but the
  * members need time to notice them. Wait for their reaction, for example with
- * {@link #awaitLeader()}. This class is not thread-safe.
+ * {@link #awaitLeader()}. This class is not thread-safe, so test classes that run in
+ * parallel need one cluster each.
+ * <p>
+ * The members share one JVM, so you cannot freeze one. To test a frozen instance, run
+ * your application as a process, and use {@code kill -STOP}. A killed member first
+ * finishes what its threads were doing, so {@link #kill} cannot simulate half-written
+ * files.
+ * <p>
+ * If you build the members yourself, as with another test framework, use
+ * {@link AtomixReplica#terminate()} in place of {@code kill}. Use the
+ * {@code networkFilter} of {@link AtomixReplica#builder()} in place of {@code isolate}
+ * and {@code delay}.
  *
  * @since 0.1.0
  */
@@ -234,7 +245,8 @@ public final class AtomixTestCluster
 	/**
 	 * Delays each Raft message from and to a member by a random time, so that messages
 	 * are reordered, and duplicates some of them. This lasts until the member is healed.
-	 * Messages of sessions are not delayed.
+	 * The calls of your application to the cluster are not delayed. To cut those off, use
+	 * {@link #isolate} or {@link #disconnect}.
 	 * @param member the id of the member
 	 * @param maxDelay the maximum delay
 	 */
@@ -273,7 +285,8 @@ public final class AtomixTestCluster
 	/**
 	 * Makes the application under test a client of this cluster. Call it from a
 	 * {@code @DynamicPropertySource} method. The application's TLS is switched off,
-	 * unless the members of this cluster are customized.
+	 * because this cluster has none. If the members of this cluster are customized, the
+	 * setting is left alone, because the customizer may have turned TLS on.
 	 * @param registry the registry to add the properties to
 	 */
 	public void connect(DynamicPropertyRegistry registry) {

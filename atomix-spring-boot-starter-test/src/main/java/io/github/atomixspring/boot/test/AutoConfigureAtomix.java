@@ -34,10 +34,19 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
  * tests run in parallel. Tests that share a cached context also share the state of its
  * cluster. The directory is deleted when the context is closed.
  * <p>
- * The mode, cluster name, registry, members, address and directory that the application
- * configures are ignored, TLS is off, and {@code atomix.enabled} is true. All other
- * properties apply. {@code atomix.raft.election-timeout} is short unless it is
- * configured.
+ * The mode, cluster name, registry, members, listeners, node ID, address and directory
+ * that the application configures are ignored, TLS is off, and {@code atomix.enabled} is
+ * true. All other properties apply. {@code atomix.raft.election-timeout} is 100 ms unless
+ * it is configured, so that the cluster is ready soon.
+ * <p>
+ * Several contexts can share a database, even if fencing is turned on. The locks of one
+ * context do not exclude those of another. A context that Spring pauses between tests
+ * keeps its data.
+ * <p>
+ * A slice gets primitives, the annotations, jobs, the outbox, the HTTP statuses of
+ * exceptions, and the beans for Bucket4j, ShedLock and Spring Integration. It gets
+ * fencing if that is enabled and the slice has a database. It does not get caches,
+ * Actuator, the console or Spring Cloud.
  *
  * @since 0.1.0
  */

@@ -38,6 +38,19 @@ import org.springframework.util.Assert;
  * {@code grant} and {@code revoke} return when the state has changed and all listeners of
  * the event have returned, except if a listener calls them. All methods may be called
  * from any thread.
+ * <p>
+ * A {@link Leadership} that was handed out reports when it is revoked, so a unit test can
+ * check what a former leader does: <pre>
+ * try (TestLeadership leadership = new TestLeadership()) {
+ *     Leadership granted = leadership.grant("settlement");
+ *     leadership.revoke();
+ *     assertThatExceptionOfType(LeadershipLostException.class)
+ *         .isThrownBy(() -&gt; settlement.write(granted));
+ * }
+ * </pre>
+ * <p>
+ * If your code calls {@link Leadership#current()}, run it inside
+ * {@code try (Registration binding = granted.bind())}.
  *
  * @since 0.1.0
  */
