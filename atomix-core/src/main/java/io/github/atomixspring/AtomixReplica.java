@@ -784,6 +784,9 @@ public final class AtomixReplica extends AbstractNode {
 		 * If files were deleted anyway, it logs a warning and writes them again from
 		 * memory. If a log file was among them, it restarts its Raft server for that,
 		 * which can cause an election.
+		 * <p>
+		 * With a registry, the files are never read after a restart of the machine, so a
+		 * voter only syncs the beginning of each log file.
 		 * @param newStorageDirectory the directory
 		 * @return this builder
 		 */
@@ -807,6 +810,23 @@ public final class AtomixReplica extends AbstractNode {
 		/**
 		 * Sets the number of log entries after which a snapshot is taken at the latest,
 		 * and the log that it covers is deleted. By default 100,000.
+		 * <p>
+		 * A voter takes a snapshot as soon as one of these conditions holds:
+		 * <ul>
+		 * <li>The log has grown by this number of entries.
+		 * <li>The log has grown by 64 MB, and by twice the size of the last snapshot.
+		 * <li>The log has grown by 10,000 entries, and by one entry for each 100 bytes of
+		 * the last snapshot. Each entry of the log takes about 300 bytes of heap.
+		 * <li>With a registry, the log has grown by 5,000 entries and the last snapshot
+		 * is a minute old. New voters then have less log to replay.
+		 * <li>The next snapshot and another 64 MB of log would cut into the reserve of
+		 * {@link #minFreeSpace}. The voter then keeps no older snapshot and no older log,
+		 * so it frees a disk that is full of log by itself.
+		 * <li>You call {@code takeSnapshot()}, or the endpoint operation
+		 * {@code take-snapshot}.
+		 * </ul>
+		 * <p>
+		 * Partitions share the amounts of disk space.
 		 * @param newSnapshotThreshold the number
 		 * @return this builder
 		 */
@@ -841,6 +861,19 @@ public final class AtomixReplica extends AbstractNode {
 
 		/**
 		 * Sets Apache Ratis properties. They override the settings of this library.
+		 * <p>
+		 * If you set any of these Ratis properties, your value applies even when the disk
+		 * fills up:
+		 * <ul>
+		 * <li>{@code raft.server.snapshot.auto.trigger.enabled}
+		 * <li>{@code raft.server.snapshot.retention.file.num}
+		 * <li>{@code raft.server.log.purge.preservation.log.num}
+		 * <li>{@code raft.server.log.purge.gap}
+		 * <li>{@code raft.server.log.purge.upto.snapshot.index}
+		 * </ul>
+		 * <p>
+		 * The only exception is a start with less than 16 MB free, which deletes
+		 * everything that the last snapshot covers.
 		 * @param newRaftProperties the properties, with names that begin with
 		 * {@code raft.}
 		 * @return this builder

@@ -21,6 +21,25 @@ package io.github.atomixspring.primitive;
  * had no effect, so it is safe to retry: writes resume automatically when enough heap is
  * free. Meanwhile reads still work, as do operations that remove data or release locks,
  * permits and leaderships.
+ * <p>
+ * Everything works that {@linkplain InsufficientStorageException works on a full disk}.
+ * Data can also be removed:
+ * <ul>
+ * <li>{@code remove}, {@code clear}, {@code pollFirst} and similar methods, and
+ * transactions that do nothing else;
+ * <li>{@code poll} and {@code take} on queues, consuming tasks and messages, and
+ * canceling, retrying or deleting tasks;
+ * <li>entries still expire when their time to live ends.
+ * </ul>
+ * <p>
+ * What counts toward {@code atomix.memory.max-heap-use} is the use of the old generation
+ * after the last garbage collection, including your application's own objects. With
+ * {@code -Xmx256m}, the old generation can grow to 256 MB with G1, and to 171 MB with the
+ * serial or parallel collector.
+ * <p>
+ * The rest of the heap, by default 20%, is for writes in progress, answers and snapshots.
+ * If you write many values of close to 1 MiB, use a larger heap or a lower limit. The
+ * values 0 and 100 turn the limit off.
  *
  * @since 0.1.0
  */

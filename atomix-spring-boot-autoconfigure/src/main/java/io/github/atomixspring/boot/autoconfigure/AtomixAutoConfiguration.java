@@ -40,9 +40,66 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * {@link EnableAutoConfiguration Auto-configuration} for an Atomix node.
  * <p>
  * The threads of a node are daemon threads. An application stays alive until its context
- * is closed if it listens to topics, task queues or events of other instances, or is a
- * candidate in an election. Any other application needs something else that keeps it
- * alive, such as a web server or {@code spring.main.keep-alive=true}.
+ * is closed if it listens to topics, task queues or events of other instances, has
+ * scheduled jobs, or is a candidate in an election. Any other application needs something
+ * else that keeps it alive, such as a web server or {@code spring.main.keep-alive=true}.
+ * <p>
+ * If a command-line job shares its code with an application that stays alive, and has to
+ * exit, set {@code atomix.listeners.auto-startup}, {@code atomix.jobs.auto-startup} and
+ * {@code atomix.leader.campaign} to {@code false}.
+ * <h2>Beans that change the configuration</h2>
+ * <ul>
+ * <li>{@code AtomixReplicaCustomizer}, {@code AtomixClientCustomizer}: Changes the
+ * builder after the properties have been applied.
+ * <li>{@code AtomixConnectionDetails}: Replaces {@code atomix.cluster.members} and
+ * {@code atomix.cluster.registry}. It can also provide the cluster name, the number of
+ * partitions and an SSL bundle.
+ * <li>{@code ClusterRegistry}: Is used as the registry, unless
+ * {@code atomix.cluster.registry} is {@code none}.
+ * <li>{@code ClusterArchive}: Is used as the archive.
+ * <li>A {@code DataSource} with {@code @AtomixDataSource}: Provides the connections for
+ * the registry and the archive.
+ * <li>{@code Atomix}: Replaces the auto-configured {@code Atomix} bean.
+ * </ul>
+ * <h2>Stopping and restarting a context</h2>
+ * <p>
+ * If the application gets SIGTERM while it starts, Spring finishes the start, and then
+ * shuts down in order. Only if a bean has been waiting for one operation for more than 15
+ * s, such as for a lock, does the process exit at once, as if it had been killed.
+ * <p>
+ * You can stop and start an application context, or pause and restart it, any number of
+ * times. Injected primitives keep working afterward, and their listeners come back.
+ * <ul>
+ * <li>Leaderships pass to other instances when the context stops. When it starts again,
+ * the application is a candidate again.
+ * <li>Listener methods end after their running calls, and resume with the start. Topic
+ * listeners are told that they may have missed messages.
+ * <li>Locks, permits and group memberships are released. Your code has to acquire them
+ * again.
+ * <li>The port and the directory are freed. At the start, a fixed member loads its data
+ * from its directory. With a registry, the data comes from the other instances or from
+ * the archive.
+ * </ul>
+ * <p>
+ * Spring's test framework pauses cached contexts while no test uses them, unless you set
+ * {@code spring.test.context.cache.pause=never}. Two test contexts can therefore use one
+ * port and one directory.
+ * <h2>Spring AOT</h2>
+ * <p>
+ * The build step opens no port and no directory. The element classes of declared
+ * primitives must be on its class path. Atomix contributes reflection hints for element
+ * types, listeners, {@code @Clustered} events, annotated methods and the arguments used
+ * in lock names, but not for the types in caches.
+ * <p>
+ * The start fails if {@code atomix.mode} differs from its value at build time, so that a
+ * client never becomes a voter by mistake. If you need both modes, build the application
+ * twice.
+ * <h2>Training runs</h2>
+ * <p>
+ * With {@code spring.context.exit=onRefresh}, the application does not join its cluster.
+ * To get its classes recorded, Atomix runs a throwaway cluster for a few seconds, on free
+ * loopback ports and in {@code java.io.tmpdir}. If that fails, it logs a warning, and the
+ * file is written without those classes.
  *
  * @since 0.1.0
  */

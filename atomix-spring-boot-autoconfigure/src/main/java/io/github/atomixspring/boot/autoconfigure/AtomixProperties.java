@@ -34,6 +34,24 @@ import org.springframework.util.unit.DataSize;
  * <p>
  * An unknown property under {@code atomix} fails the startup, so that a mistyped name
  * does not go unnoticed.
+ * <p>
+ * This is what happens with other mistakes:
+ * <ul>
+ * <li>An unknown system property, or an unknown property of a feature that is off: A
+ * warning suggests the right name.
+ * <li>An invalid value for a feature that is on: The start fails, and names the property,
+ * its value and the remedy.
+ * <li>An {@code ATOMIX_*} environment variable that matches no property, or a property
+ * under {@code spring.atomix}: A warning is logged. The start continues, because these
+ * may belong to other software.
+ * <li>A switch such as {@code atomix.fencing.enabled} that is neither {@code true} nor
+ * {@code false}: A warning is logged, and the feature stays off. That includes
+ * {@code yes}, and {@code true} with a trailing space.
+ * <li>A duration or size without a unit: A warning is logged, and the number counts as
+ * milliseconds or bytes.
+ * <li>A registry without {@code atomix.cluster.name}: A warning is logged, because other
+ * applications could join the cluster.
+ * </ul>
  *
  * @since 0.1.0
  */

@@ -21,6 +21,20 @@ import java.util.Map;
 
 /**
  * Configuration properties that declare primitives as beans.
+ * <p>
+ * These rules apply to the declarations:
+ * <ul>
+ * <li>Permits, counts, parties, capacities and times to live belong to the primitive in
+ * the cluster. Configure the same values everywhere. The guide to shared data says which
+ * of them a rolling update can change. Id ranges, near caches and read consistency only
+ * affect this instance.
+ * <li>A primitive without other options needs its {@code name}. An empty {@code nightly:
+ * {}} only works from Spring Boot 4.1 on.
+ * <li>Types can have parameters, such as {@code java.util.List<com.example.Price>}.
+ * <li>If a bean name has characters other than letters, digits and hyphens, put it in
+ * brackets: {@code atomix.semaphores.[shop.printers].permits}, or
+ * {@code "[shop.printers]"} in YAML.
+ * </ul>
  *
  * @since 0.1.0
  */

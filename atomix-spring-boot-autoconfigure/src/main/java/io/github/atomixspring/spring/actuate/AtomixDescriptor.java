@@ -39,6 +39,31 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * Description of a cluster as seen from one node.
+ * <p>
+ * On a client, it shows no members. These fields of the JSON need an explanation:
+ * <ul>
+ * <li>{@code leader}, {@code term}: The Raft leader, and the number of its term of
+ * office. They are unrelated to the elections of your application.
+ * <li>{@code members}: The instances that hold the data. Before a cluster of fixed
+ * members has formed, the configured ones. Each has a {@code status}, or an {@code error}
+ * that says why it does not answer.
+ * <li>{@code listener}: Whether the member is a non-voting listener.
+ * <li>{@code state}: {@code STOPPED}, {@code FORMING}, {@code JOINING}, {@code RUNNING}
+ * or {@code FAILED}.
+ * <li>{@code role}: {@code LEADER}, {@code FOLLOWER}, {@code CANDIDATE}, {@code LISTENER}
+ * or {@code NONE}.
+ * <li>{@code lastIndex}, {@code commitIndex}, {@code appliedIndex},
+ * {@code snapshotIndex}: The position in the log of the last write that the member has
+ * received, knows to be confirmed, has applied, and has in a snapshot. If
+ * {@code appliedIndex} stays far behind that of the others, the member has a problem.
+ * <li>{@code storage}: The free bytes on its disk, and how many it needs to accept
+ * writes.
+ * <li>{@code memory}: The bytes of heap that long-lived objects take, and the limit.
+ * <li>{@code digest}: A checksum of the member's data at one log position. All members
+ * compute one every minute, and {@code problems} reports it if they differ.
+ * <li>{@code sessions}: One for each instance. {@code remaining} is how long the session
+ * would last if its instance fell silent now.
+ * </ul>
  *
  * @param node the node that answers
  * @param session the session of the node

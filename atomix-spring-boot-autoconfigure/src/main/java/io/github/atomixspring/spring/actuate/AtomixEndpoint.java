@@ -131,7 +131,8 @@ public class AtomixEndpoint {
 	}
 
 	/**
-	 * Performs an operation. Waits for ten seconds at most.
+	 * Performs an operation. Waits for ten seconds at most, or for 25 seconds to take a
+	 * snapshot or to verify the digests.
 	 * @param name the name of a lock, an election or a backup, or null
 	 * @param token the fencing token of the holder of the lock, or null
 	 * @param member the node id of a member, or {@code id=host:port} of one to add, or

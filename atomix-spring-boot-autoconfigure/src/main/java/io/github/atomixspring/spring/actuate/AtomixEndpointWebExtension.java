@@ -29,6 +29,26 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 /**
  * {@link EndpointWebExtension @EndpointWebExtension} of {@link AtomixEndpoint}: also
  * reports the outcome of an operation with the HTTP status code.
+ * <p>
+ * An operation waits for up to 10 s, or 25 s for {@code take-snapshot} and
+ * {@code verify-digests}. These are its outcomes, each with its HTTP status:
+ * <ul>
+ * <li>{@code DONE}: 200. The operation succeeded.
+ * <li>{@code INVALID}: 400. Something in the request is missing or wrong.
+ * <li>{@code REFUSED}: 409. The operation is not possible here or now. For example, the
+ * lock has another holder, this instance is not the Raft leader, or the backup is
+ * unusable.
+ * <li>{@code FAILED}: 500. The operation failed, or {@code verify-digests} found a
+ * difference.
+ * <li>{@code UNAVAILABLE}: 503. The cluster is unreachable, and nothing happened.
+ * <li>{@code UNKNOWN}: 504. The operation may have happened, or may still happen.
+ * </ul>
+ * <p>
+ * {@code /actuator/atomix/registry} answers with an {@link AtomixRegistryDescriptor}, or
+ * with 404 if there is no registry.
+ * <p>
+ * {@code /actuator/atomix/persistence} has the details of the health part
+ * {@code persistence}. It answers 404 on clients and fixed members.
  *
  * @since 0.1.0
  */

@@ -31,6 +31,11 @@ import org.springframework.boot.actuate.info.InfoContributor;
 /**
  * {@link InfoContributor} that reports the node and the cluster of this instance. Never
  * blocks.
+ * <p>
+ * {@code /actuator/info} shows the instance's id, its mode ({@code replica} or
+ * {@code client}) and the version of Atomix. Except on clients, it also shows the name
+ * and id of the cluster, its members, and whether this instance is the Raft leader.
+ * {@code management.info.atomix.enabled=false} turns this off.
  *
  * @since 0.1.0
  */

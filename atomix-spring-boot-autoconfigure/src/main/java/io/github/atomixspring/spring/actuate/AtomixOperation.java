@@ -18,6 +18,15 @@ package io.github.atomixspring.spring.actuate;
 
 /**
  * The operations that {@link AtomixEndpoint} can perform.
+ * <p>
+ * Send the operations that change the members to any fixed member, with the argument
+ * {@code member}. To add a member or a listener, which must be running and waiting to
+ * join, write that argument as {@code id=host:port}. {@code remove-member} also takes
+ * {@code force}.
+ * <p>
+ * With several partitions, send the operations that need the Raft leader to that of the
+ * first partition. The exception is {@code transfer-leadership}, which hands over one
+ * {@code partition}, or all that the asked voter leads.
  *
  * @since 0.1.0
  */

@@ -35,6 +35,26 @@ import java.lang.annotation.Target;
  * A bean takes the place of the primitive if it has the type of the injection point, and
  * its name or {@code @Qualifier} is the name of the primitive. To replace a primitive
  * with a mock in a test, put this annotation on the field of the mock.
+ * <p>
+ * You can also combine this annotation with {@code @Lazy}. The start fails, and names the
+ * parameter or field, in these cases:
+ * <ul>
+ * <li>The name is missing, or its placeholder cannot be resolved.
+ * <li>The type is not a primitive, or has an unresolved type parameter.
+ * <li>Another place in the application uses the name with different element types.
+ * </ul>
+ * <p>
+ * A {@code Codec} bean replaces the default encoding of one type. It applies to injected
+ * and declared primitives, listeners of topics and tasks, caches with a declared type,
+ * and {@code @Clustered} events.
+ * <ul>
+ * <li>All instances need the same codec, and it must be able to read what was stored
+ * before you added it.
+ * <li>Two codecs for one type fail the start, unless one is {@code @Primary}.
+ * <li>A codec with {@code @Bean(autowireCandidate = false)} is only used where you refer
+ * to it by name.
+ * <li>The keys of a navigable map need an {@code OrderedCodec}.
+ * </ul>
  *
  * @since 0.1.0
  */

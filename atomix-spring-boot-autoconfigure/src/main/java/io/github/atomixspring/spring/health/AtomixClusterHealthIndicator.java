@@ -43,6 +43,15 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  * automatically. DOWN means that the member itself has failed or was stopped. A member
  * that is UP can still report a problem, such as low disk space, that does not affect the
  * other members.
+ * <p>
+ * A member that is UP may still be catching up. It reports a {@code problem} if its disk
+ * or heap is nearly full, if it makes no progress, if other fixed members are down, or if
+ * it is a cluster of one, probably by mistake.
+ * <p>
+ * The details are {@code cluster}, {@code node}, {@code state}, {@code role},
+ * {@code term} and {@code appliedIndex}. There are also {@code freeSpace}, the free bytes
+ * on the disk, and {@code usedMemory}, the heap that long-lived objects take.
+ * {@code usedMemory} is 0 until the JVM has moved objects to the old generation.
  *
  * @since 0.1.0
  */

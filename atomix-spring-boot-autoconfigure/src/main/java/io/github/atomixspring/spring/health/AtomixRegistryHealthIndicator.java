@@ -37,6 +37,18 @@ import org.springframework.boot.health.contributor.Status;
  * OUT_OF_SERVICE means that the cluster is paused because its lease has expired. Until
  * then the status is UP, even while the registry is unreachable, because the cluster
  * still works.
+ * <p>
+ * It has these details:
+ * <ul>
+ * <li>{@code reachable}, {@code problem}: Whether the registry can be used, and why not.
+ * After a failed write, it counts as unreachable until a write succeeds.
+ * <li>{@code paused}: Whether the cluster has paused because its lease has ended.
+ * <li>{@code voters}: The instances that hold the data.
+ * <li>{@code voter}: Whether this instance is one of them.
+ * <li>{@code epoch}, {@code lossy}: The current epoch, and whether data may have been
+ * lost when it began.
+ * <li>{@code backup}: The path of the last automatic backup that this instance wrote.
+ * </ul>
  *
  * @since 0.1.0
  */

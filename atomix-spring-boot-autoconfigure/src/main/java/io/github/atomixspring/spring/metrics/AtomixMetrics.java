@@ -33,6 +33,18 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Neither names of primitives nor ids of sessions are tags, so the number of meters is
  * bounded. Nothing is measured before this is bound to a registry.
+ * <p>
+ * One method call can cause several operations, or none if it is answered locally. The
+ * operations that Atomix makes for its own purposes count too. A read that is retried
+ * counts each time, and a write that is resent counts once.
+ * <p>
+ * {@code SEQUENTIAL} reads that an instance answers from its own copy are only counted,
+ * because timing them would make them noticeably slower.
+ * <p>
+ * Without Spring Boot, bind the meters to a registry yourself, with
+ * {@code new AtomixMetrics(atomix, true).bindTo(registry)}. Without Micrometer,
+ * {@code Session.addObserver} reports each operation, {@code AtomixReplica.statistics()}
+ * has the figures of a voter, and {@code AtomixReplica.raftMetrics()} has those of Ratis.
  *
  * @since 0.1.0
  */

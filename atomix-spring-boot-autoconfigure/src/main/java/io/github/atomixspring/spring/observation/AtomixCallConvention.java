@@ -22,6 +22,11 @@ import io.micrometer.observation.ObservationConvention;
 /**
  * {@link ObservationConvention} for operations of the application on primitives. A bean
  * of this type is used in place of {@link DefaultAtomixCallConvention}.
+ * <p>
+ * To change the name or the keys, declare such a bean, or a
+ * {@code GlobalObservationConvention<AtomixCallContext>}. For example, extend the default
+ * convention, override {@code getLowCardinalityKeyValues}, and return
+ * {@code super.getLowCardinalityKeyValues(context).and("team", "shop")}.
  *
  * @since 0.1.0
  */

@@ -63,6 +63,29 @@ import org.springframework.context.annotation.Configuration;
  * {@code management.endpoint.health.group.readiness.include} to
  * {@code readinessState,atomix}. Do not add it to the liveness group, because a restart
  * does not restore a majority.
+ * <p>
+ * The component {@code atomix} has these parts:
+ * <ul>
+ * <li>{@code session} is always present. See {@link AtomixSessionHealthIndicator}.
+ * <li>{@code cluster} is present except on clients. See
+ * {@link AtomixClusterHealthIndicator}.
+ * <li>{@code registry} is present with a registry. See
+ * {@link AtomixRegistryHealthIndicator}.
+ * <li>{@code persistence} is present with a registry, except on clients. It has the
+ * details {@code state}, {@code archive}, {@code lag}, {@code size}, {@code problem} and
+ * {@code action} of {@link io.github.atomixspring.registry.PersistenceStatus}. With a lag
+ * of more than 2 s, there is also a {@code warning}. The part is only DOWN in the state
+ * {@code REFUSED}, and only on an instance that has not joined yet.
+ * <li>{@code jobs} is present with jobs or handlers in the application, or jobs in the
+ * cluster. See {@code JobsHealthIndicator}.
+ * <li>{@code tasks} is present with task listeners, or while a queue has none.
+ * <li>{@code outbox} is present with the table {@code ATOMIX_OUTBOX}.
+ * <li>{@code fencing} is present with fencing.
+ * <li>{@code warnings} is present while there are any.
+ * </ul>
+ * <p>
+ * With a registry, an instance that has joined its cluster stays UP through problems that
+ * all instances share, even while the cluster is paused.
  *
  * @since 0.1.0
  */
