@@ -17,13 +17,9 @@
 package io.github.atomixspring.docs;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
@@ -35,11 +31,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ConfigurationPageTests {
 
-	private static final Path PAGE = Pages.root().resolve("docs/reference/configuration.md");
-
-	private static final Pattern TABLE = Pattern.compile("(?s)(<!-- properties: ([^>]+) -->\n).*?(<!-- end -->)");
-
 	private static final Pattern ROW = Pattern.compile("(?m)^\\| `[\\w.<>-]+` \\|(?: [^|]*\\|){3}$");
+
+	private final GeneratedTables tables = new GeneratedTables("docs/reference/configuration.md", "properties");
 
 	private final PropertyReference reference = new PropertyReference();
 
@@ -48,40 +42,22 @@ class ConfigurationPageTests {
 
 	@Test
 	void tablesAreThoseOfTheMetadata() throws IOException {
-		String page = Pages.read(PAGE);
-		String expected = TABLE.matcher(page)
-			.replaceAll((table) -> Matcher.quoteReplacement(
-					table.group(1) + "\n" + this.reference.table(prefixes(table)) + "\n\n" + table.group(3)));
-		if (System.getProperty("docs.update") != null) {
-			Files.writeString(PAGE, expected);
-		}
-		else {
-			assertThat(page).as("%s, which CONTRIBUTING.md says how to update", PAGE).isEqualTo(expected);
-		}
+		this.tables.verify(this.reference::table);
 	}
 
 	@Test
 	void eachPropertyIsInOneTable() {
-		List<String> shown = TABLE.matcher(Pages.read(PAGE))
-			.results()
-			.flatMap((table) -> prefixes(table).stream())
-			.flatMap((prefix) -> {
-				List<String> names = this.reference.names(prefix);
-				assertThat(names).as("properties of %s", prefix).isNotEmpty();
-				return names.stream();
-			})
-			.toList();
+		List<String> shown = this.tables.names().flatMap((prefix) -> {
+			List<String> names = this.reference.names(prefix);
+			assertThat(names).as("properties of %s", prefix).isNotEmpty();
+			return names.stream();
+		}).toList();
 		assertThat(shown).containsExactlyInAnyOrderElementsOf(this.reference.names());
 	}
 
 	@Test
 	void noPropertyIsDescribedByHand() {
-		String byHand = TABLE.matcher(Pages.read(PAGE)).replaceAll("");
-		assertThat(ROW.matcher(byHand).results().map(MatchResult::group)).isEmpty();
-	}
-
-	private static List<String> prefixes(MatchResult table) {
-		return Stream.of(table.group(2).split(",")).map(String::strip).toList();
+		assertThat(ROW.matcher(this.tables.remainingText()).results().map(MatchResult::group)).isEmpty();
 	}
 
 }

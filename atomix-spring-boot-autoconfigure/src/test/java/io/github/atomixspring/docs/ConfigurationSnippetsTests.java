@@ -47,7 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.then;
 
 /**
- * The examples of {@code docs/reference/configuration.md}.
+ * Tests the uses that {@code docs/reference/configuration.md} describes.
  */
 class ConfigurationSnippetsTests {
 
@@ -58,7 +58,6 @@ class ConfigurationSnippetsTests {
 	void nodesWithoutSpring() {
 		Member n1 = new Member("n1", "127.0.0.1", SingleMember.freePort());
 		Path directory = this.directory;
-		// tag::replica[]
 		Atomix replica = AtomixReplica.builder()
 			.clusterName("shop")
 			.nodeId("n1")
@@ -67,11 +66,8 @@ class ConfigurationSnippetsTests {
 			.sessionTimeout(Duration.ofSeconds(5))
 			.build();
 		replica.start();
-		// end::replica[]
-		// tag::client[]
 		Atomix client = AtomixClient.builder().clusterName("shop").nodeId("reports").members(List.of(n1)).build();
 		client.start();
-		// end::client[]
 		replica.atomicLong("orders").set(7);
 		assertThat(client.atomicLong("orders").get()).isEqualTo(7);
 		client.close();
@@ -130,12 +126,10 @@ class ConfigurationSnippetsTests {
 		}
 		// end::own-primitive[]
 
-		// tag::codec[]
 		@Bean
 		Codec<Price> priceCodec() {
 			return new PriceCodec();
 		}
-		// end::codec[]
 
 	}
 
@@ -157,12 +151,10 @@ class ConfigurationSnippetsTests {
 
 	}
 
-	// tag::shop[]
 	record Shop(@Primitive("prices") DistributedMap<String, Price> prices,
 			@Primitive("baskets") ObjectProvider<DistributedMap<String, List<Price>>> baskets,
 			@Lazy @Primitive("${shop.lock}") DistributedLock lock) {
 	}
-	// end::shop[]
 
 	record Price(long cents) {
 
@@ -174,13 +166,11 @@ class ConfigurationSnippetsTests {
 
 		private final DistributedMap<String, Integer> prices;
 
-		// tag::office[]
 		PrintShop(@Primitive("printers") DistributedSemaphore printers,
 				@Primitive("prices") DistributedMap<String, Integer> prices) {
 			this.printers = printers;
 			this.prices = prices;
 		}
-		// end::office[]
 
 	}
 

@@ -38,12 +38,18 @@ import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 
 /**
- * Javadoc of fields, from the sources of this module. The metadata of configuration
+ * Javadoc of fields, from the sources of one module. The metadata of configuration
  * properties has it for all properties but those of the values of maps.
  */
 final class FieldComments {
 
 	private final Map<String, Map<String, String>> comments = new HashMap<>();
+
+	private final Path sources;
+
+	FieldComments(String module) {
+		this.sources = Pages.root().resolve(module).resolve("src/main/java");
+	}
 
 	/**
 	 * Returns the Javadoc of a field in one line.
@@ -54,7 +60,7 @@ final class FieldComments {
 	 */
 	String of(Class<?> type, String name) {
 		Class<?> declaring = declaring(type, name);
-		String comment = this.comments.computeIfAbsent(outermost(declaring), FieldComments::parse)
+		String comment = this.comments.computeIfAbsent(outermost(declaring), this::parse)
 			.get(declaring.getName() + "#" + name);
 		if (comment == null) {
 			throw new IllegalArgumentException("Field " + name + " of " + declaring + " has no Javadoc");
@@ -77,10 +83,8 @@ final class FieldComments {
 		return (type.getEnclosingClass() != null) ? outermost(type.getEnclosingClass()) : type.getName();
 	}
 
-	private static Map<String, String> parse(String type) {
-		Path source = Pages.root()
-			.resolve("atomix-spring-boot-autoconfigure/src/main/java")
-			.resolve(type.replace('.', '/') + ".java");
+	private Map<String, String> parse(String type) {
+		Path source = this.sources.resolve(type.replace('.', '/') + ".java");
 		JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
 		try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
 			JavacTask task = (JavacTask) compiler.getTask(null, files, null, List.of("-proc:none"), null,

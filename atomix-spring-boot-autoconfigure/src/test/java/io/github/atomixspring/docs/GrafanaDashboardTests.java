@@ -33,33 +33,26 @@ import java.util.regex.Pattern;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.lock.LockHandle;
-import io.github.atomixspring.registry.RegistryOptions;
-import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.metrics.AtomixMetrics;
-import io.github.atomixspring.spring.metrics.ElectionMetrics;
-import io.github.atomixspring.spring.testing.MemoryRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-
-import org.springframework.context.ApplicationEventPublisher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests that {@code deploy/grafana/atomix.json} and the tables of
- * {@code docs/production/monitoring.md} have what the members of a running cluster
- * expose.
+ * Tests that {@code deploy/grafana/atomix.json}, the alerts in the manual and its meters
+ * of Ratis use only what an application and the members of a running cluster expose.
  */
 class GrafanaDashboardTests {
-
-	private static final String RATIS = "atomix.ratis.";
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -75,7 +68,12 @@ class GrafanaDashboardTests {
 
 	private static final Pattern SAMPLE = Pattern.compile("(?m)^(atomix_\\w+)(?:\\{([^}]*)})? ");
 
-	private static final Pattern ROW = Pattern.compile("(?m)^\\| `(atomix\\.[a-z.]+)` \\|");
+	private static final Pattern ROW = Pattern.compile("(?m)^\\| `(atomix\\.ratis\\.[a-z.]+)` \\|");
+
+	private static final Pattern ALERT = Pattern.compile("`([^`\\n]*\\(atomix_[^`\\n]*)`");
+
+	private static final List<String> PAGES_WITH_ALERTS = List.of("production/monitoring.md", "production/deploy.md",
+			"setups/fixed-members.md");
 
 	/**
 	 * The labels that Prometheus adds.
@@ -105,9 +103,6 @@ class GrafanaDashboardTests {
 			PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 			AtomixMetrics bound = new AtomixMetrics(replica, true);
 			bound.bindTo(registry);
-			ApplicationEventPublisher nobody = (event) -> {
-			};
-			new ElectionMetrics(new LeaderElections(replica, nobody, Thread::new, true)).bindTo(registry);
 			replicas.add(replica);
 			metrics.add(bound);
 			registries.add(registry);
@@ -137,7 +132,7 @@ class GrafanaDashboardTests {
 	}
 
 	@Test
-	void dashboardUsesOnlyWhatMembersExpose() {
+	void dashboardAndAlertsUseOnlyWhatMembersExpose() {
 		Set<String> used = new TreeSet<>();
 		expressions()
 			.forEach((expression) -> METRIC.matcher(expression).results().forEach((found) -> used.add(found.group())));
@@ -180,27 +175,18 @@ class GrafanaDashboardTests {
 		}
 	}
 
-	@Test
-	void guideNamesAllMetersButThoseOfRatis() {
-		Set<String> documented = documented();
-		documented.removeIf((name) -> name.startsWith(RATIS));
-		Set<String> present = new TreeSet<>();
-		registries.forEach((registry) -> present.addAll(names(registry)));
-		try (AtomixReplica replica = AtomixReplica.builder()
-			.registry(new MemoryRegistry(), RegistryOptions.defaults().withHost("127.0.0.1"))
-			.build(); AtomixMetrics bound = new AtomixMetrics(replica, false)) {
-			PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-			bound.bindTo(registry);
-			present.addAll(names(registry));
-		}
-		present.removeIf((name) -> name.startsWith(RATIS));
-		assertThat(documented).isEqualTo(present);
+	@ParameterizedTest
+	@ValueSource(strings = { "atomix_jobs_runs_seconds_count{outcome!=\"succeeded\"", "atomix_jobs_overdue_seconds",
+			"atomix_tasks{state=\"pending\"", "atomix_tasks{state=\"dead\"", "atomix_outbox_oldest_seconds",
+			"atomix_persistence_active", "atomix_persistence_lag_seconds" })
+	void dashboardAndAlertsCoverJobsTasksOutboxAndArchive(String selector) {
+		assertThat(targets()).anyMatch((target) -> target.path("expr").asString().contains(selector));
+		assertThat(alerts()).anyMatch((alert) -> alert.contains(selector));
 	}
 
 	@Test
 	void guideNamesMetersOfRatisThatExist() {
-		Set<String> documented = documented();
-		documented.removeIf((name) -> !name.startsWith(RATIS));
+		List<String> documented = find(ROW, "reference/meters.md");
 		assertThat(documented).hasSizeGreaterThan(5);
 		await().atMost(TIMEOUT).untilAsserted(() -> {
 			Set<String> present = new TreeSet<>();
@@ -209,13 +195,13 @@ class GrafanaDashboardTests {
 		});
 	}
 
-	private static Set<String> documented() {
-		String page = Pages.read(Pages.root().resolve("docs/production/monitoring.md"));
-		Set<String> documented = new TreeSet<>();
-		ROW.matcher(page.substring(page.indexOf("\n## Metrics"), page.indexOf("\n## Observations")))
-			.results()
-			.forEach((row) -> documented.add(row.group(1)));
-		return documented;
+	private static List<String> alerts() {
+		return PAGES_WITH_ALERTS.stream().flatMap((page) -> find(ALERT, page).stream()).toList();
+	}
+
+	private static List<String> find(Pattern pattern, String page) {
+		String text = Pages.read(Pages.root().resolve("docs").resolve(page));
+		return pattern.matcher(text).results().map((found) -> found.group(1)).toList();
 	}
 
 	private static List<String> names(PrometheusMeterRegistry registry) {
@@ -230,6 +216,7 @@ class GrafanaDashboardTests {
 				expressions.add(variable.path("definition").asString());
 			}
 		});
+		expressions.addAll(alerts());
 		return expressions;
 	}
 
@@ -245,13 +232,15 @@ class GrafanaDashboardTests {
 	}
 
 	/**
-	 * Returns what Prometheus would get from the members.
+	 * Returns what Prometheus would get from the application and the members.
 	 * @return the labels of each metric
 	 */
 	private static Map<String, Set<String>> samples() {
 		Map<String, Set<String>> samples = new HashMap<>();
-		for (PrometheusMeterRegistry registry : registries) {
-			SAMPLE.matcher(registry.scrape()).results().forEach((sample) -> {
+		List<String> scrapes = new ArrayList<>(List.of(ApplicationMeters.get().scrape()));
+		registries.forEach((registry) -> scrapes.add(registry.scrape()));
+		for (String scrape : scrapes) {
+			SAMPLE.matcher(scrape).results().forEach((sample) -> {
 				Set<String> labels = samples.computeIfAbsent(sample.group(1), (name) -> new HashSet<>(OF_PROMETHEUS));
 				if (sample.group(2) != null) {
 					labels.addAll(labels(sample.group(2)));

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of {@code docs/production/monitoring.md}.
+ * The examples in the Javadoc of {@link AtomixMetrics} and {@code AtomixCallConvention}.
  */
 @ExtendWith(SingleMember.class)
 class MetricsSnippetsTests {
@@ -55,16 +55,13 @@ class MetricsSnippetsTests {
 	void binder() {
 		Atomix atomix = SingleMember.atomix();
 		SimpleMeterRegistry registry = new SimpleMeterRegistry();
-		// tag::binder[]
 		AtomixMetrics metrics = new AtomixMetrics(atomix, true);
 		metrics.bindTo(registry);
-		// end::binder[]
 		atomix.atomicLong("measured").incrementAndGet();
 		assertThat(registry.get("atomix.operations").tag("type", "long").timer().count()).isPositive();
 		metrics.close();
 	}
 
-	// tag::convention[]
 	static class TeamConvention extends DefaultAtomixCallConvention {
 
 		@Override
@@ -73,6 +70,5 @@ class MetricsSnippetsTests {
 		}
 
 	}
-	// end::convention[]
 
 }

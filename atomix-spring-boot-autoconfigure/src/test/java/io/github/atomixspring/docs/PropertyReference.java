@@ -57,7 +57,7 @@ final class PropertyReference {
 
 	private static final String BEAN = ".<bean>.";
 
-	private final FieldComments comments = new FieldComments();
+	private final FieldComments comments = new FieldComments("atomix-spring-boot-autoconfigure");
 
 	private final List<Property> properties;
 

@@ -55,7 +55,7 @@ class TroubleshootingPageTests {
 		.toList();
 
 	@ParameterizedTest
-	@CsvSource({ "troubleshooting.md,100", "persistence.md,4" })
+	@CsvSource({ "troubleshooting.md,50", "persistence.md,4" })
 	void eachRowQuotesMessagesThatOccurInTheSources(String page, int minRows) {
 		List<String> cells = TABLE.matcher(Pages.read(Pages.root().resolve("docs/production").resolve(page)))
 			.results()

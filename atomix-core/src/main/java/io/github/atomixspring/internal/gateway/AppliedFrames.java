@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class AppliedFrames {
 
 	/**
+	 * The size of one answer. Beyond that, the operation fails with
+	 * {@code LimitExceededException}.
+	 * <p>
 	 * A frame up to this weight is sure to be below the size limit of a link.
 	 */
 	static final long MAX_BYTES = 3 << 20;

@@ -48,6 +48,8 @@ final class EntryBatcher {
 	private static final Logger logger = LoggerFactory.getLogger(EntryBatcher.class);
 
 	/**
+	 * The log entries that a majority has yet to confirm. Further commands wait.
+	 * <p>
 	 * One entry is being replicated while the next is written.
 	 */
 	private static final int MAX_ENTRIES_IN_FLIGHT = 2;

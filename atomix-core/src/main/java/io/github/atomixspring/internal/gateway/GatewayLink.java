@@ -59,7 +59,8 @@ class GatewayLink implements Link {
 	static final int VERSION = 1;
 
 	/**
-	 * The greatest size of an encoded command: a value of 1 MiB and what is around it.
+	 * The size of an encoded command: a value of 1 MiB and what is around it. A larger
+	 * one is refused.
 	 */
 	static final int MAX_COMMAND_BYTES = (1 << 20) + (8 << 10);
 

@@ -34,8 +34,8 @@ import io.github.atomixspring.internal.statemachine.ReplicatedState;
 final class QueryFlowControl implements StateTask {
 
 	/**
-	 * No further query is answered while answers of this weight are on their way to the
-	 * handler.
+	 * The size of the query answers that are on their way to the queue of one connection,
+	 * which one answer may exceed. Further queries are answered later.
 	 */
 	private static final long MAX_UNDELIVERED = 256 << 10;
 

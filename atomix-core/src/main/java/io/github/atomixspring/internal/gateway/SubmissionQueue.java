@@ -27,10 +27,15 @@ import java.util.concurrent.TimeUnit;
  */
 final class SubmissionQueue {
 
+	/**
+	 * The size of a log entry, unless it has only one batch of commands.
+	 */
 	private static final int MAX_ENTRY_BYTES = 1 << 20;
 
 	/**
-	 * An eighth of the heap, from 8 to 32 MiB.
+	 * The size of the commands that wait for the log: an eighth of the heap, from 8 to 32
+	 * MiB. The last quarter is reserved for batches of up to 16 KiB. Beyond that,
+	 * instances are asked to send their commands again, in turn.
 	 */
 	private static final long MAX_QUEUED_BYTES = Math.max(8 << 20,
 			Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8));
@@ -41,6 +46,9 @@ final class SubmissionQueue {
 	private static final long MAX_BULK_BYTES = MAX_QUEUED_BYTES / 4 * 3;
 
 	/**
+	 * The keep-alives that overtake the waiting commands. Beyond that, the connection is
+	 * closed.
+	 * <p>
 	 * So many overtaking submissions add at most 512 KiB to an entry.
 	 */
 	private static final int MAX_OVERTAKING = 8192;

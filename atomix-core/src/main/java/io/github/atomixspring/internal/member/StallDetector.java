@@ -40,19 +40,44 @@ import org.jspecify.annotations.Nullable;
 final class StallDetector {
 
 	/**
-	 * This and the following limits are multiples of the unit. A disk counts as slow if
-	 * two flushes within this window are slow.
+	 * The time within which two writes of more than a second make a disk count as slow.
+	 * One write of two seconds does so too. As the Raft leader, the voter then hands the
+	 * role to a faster one.
+	 * <p>
+	 * These times and the following limits are multiples of the unit, which is a second
+	 * by default.
 	 */
 	private static final int SLOW_WINDOW = 30;
 
+	/**
+	 * The time for which a voter cannot run for election, because its disk is too full to
+	 * store its vote. It then restarts its Raft server until there is room.
+	 */
 	private static final int ELECTION_LIMIT = 2;
 
+	/**
+	 * The time for which the Raft leader has stopped sending writes to another voter. It
+	 * then hands the role over.
+	 */
 	private static final int LOST_LIMIT = 3;
 
+	/**
+	 * The time for which a majority answers the Raft leader, but no write completes. This
+	 * happens when the network drops large packets. The leader then restarts its Raft
+	 * server, so that another voter leads.
+	 */
 	private static final int COMMIT_LIMIT = 5;
 
+	/**
+	 * The time for which nothing is written to the log. If the thread that writes it has
+	 * died, the voter then restarts its Raft server.
+	 */
 	private static final int FLUSH_LIMIT = 10;
 
+	/**
+	 * The time for which another voter answers the Raft leader, but confirms no writes.
+	 * The leader then hands the role over, at most once in ten minutes.
+	 */
 	private static final int MATCH_LIMIT = 15;
 
 	private static final int TRANSFER_INTERVAL = 10;

@@ -49,12 +49,26 @@ import io.github.atomixspring.internal.runtime.DaemonThreads;
 public final class BufferBudget {
 
 	/**
-	 * A frame of up to this size needs no room in a budget.
+	 * The size of a small frame, which needs no room in the budget and is not delayed. A
+	 * session connection is closed if its first frame is larger, or if a later one has
+	 * more than 4 MiB + 64 KiB.
 	 */
 	public static final int SMALL_BYTES = 16 << 10;
 
+	/**
+	 * The buffer budget that all session connections of a process share: an eighth of the
+	 * heap, and at least 16 MiB. Their queues may take half of it, and beyond that the
+	 * connection with the largest queue is closed. Large frames in one direction may take
+	 * two thirds, and beyond that connections take turns. Frames that arrive over gRPC
+	 * count, but do not wait. Frames that are arriving from other voters have a second
+	 * budget of equal size.
+	 */
 	private static final long HEAP_SHARE = Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8);
 
+	/**
+	 * The time for which a large frame may stall while others wait for the budget. Its
+	 * connection is then closed, as it is when the whole frame takes ten times as long.
+	 */
 	private static final Duration STALL_TIMEOUT = Duration.ofSeconds(1);
 
 	/**

@@ -46,10 +46,15 @@ import org.jspecify.annotations.Nullable;
 public final class Connection implements FrameSink, Backlog {
 
 	/**
-	 * The largest frame.
+	 * The size of any frame, such as one between voters. Beyond that, the connection is
+	 * closed.
 	 */
 	static final int MAX_FRAME_BYTES = 8 << 20;
 
+	/**
+	 * The size of the encoded frames that wait for one connection, unless there is only
+	 * one. Further frames wait unencoded, without copying their values.
+	 */
 	private static final int BATCH_BYTES = 16 << 10;
 
 	/**
@@ -60,6 +65,9 @@ public final class Connection implements FrameSink, Backlog {
 
 	private static final long CALLS_PING_INTERVAL = TimeUnit.SECONDS.toNanos(10);
 
+	/**
+	 * The time after which a connection that does not respond is closed.
+	 */
 	private static final long IDLE_TIMEOUT = TimeUnit.SECONDS.toNanos(15);
 
 	private static final long JOIN_MILLIS = 2000;

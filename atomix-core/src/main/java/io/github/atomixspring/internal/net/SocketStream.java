@@ -38,7 +38,8 @@ import java.util.concurrent.TimeUnit;
 final class SocketStream implements ByteStream, AutoCloseable {
 
 	/**
-	 * The limit of the backlog for a peer that does not read.
+	 * The size of everything that waits to be sent to a peer that does not read, such as
+	 * another voter. Beyond that, the connection is closed.
 	 */
 	static final int MAX_BACKLOG = 32 << 20;
 

@@ -42,6 +42,10 @@ public final class ElectionDeltas {
 	 */
 	private static final int MIN_CANDIDATES = 16;
 
+	/**
+	 * The elections whose candidates an instance remembers, so that events need only
+	 * carry changes. Events of further elections carry all names.
+	 */
 	private static final int MAX_ELECTIONS = 256;
 
 	private final Map<PrimitiveId, List<String>> lists = new LinkedHashMap<>();

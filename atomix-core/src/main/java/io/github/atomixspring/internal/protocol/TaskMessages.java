@@ -32,17 +32,18 @@ public final class TaskMessages {
 	public static final String CAPACITY = "capacity";
 
 	/**
-	 * The greatest number of tasks that wait where nothing else is configured.
+	 * The pending, delayed and dead tasks of one queue, unless it has another
+	 * {@code capacity}.
 	 */
 	public static final long DEFAULT_CAPACITY = 100_000;
 
 	/**
-	 * The greatest number of tasks that a consumer takes at a time.
+	 * The tasks that one consumer works on at a time.
 	 */
 	public static final int MAX_PARALLELISM = 1_000;
 
 	/**
-	 * The greatest number of characters in a key.
+	 * The characters in the key of a task.
 	 */
 	public static final int MAX_KEY_LENGTH = 256;
 

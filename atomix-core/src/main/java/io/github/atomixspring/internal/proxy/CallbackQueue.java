@@ -34,10 +34,19 @@ import org.slf4j.LoggerFactory;
 public final class CallbackQueue {
 
 	/**
+	 * The events that wait for one listener, observer or subscriber. Beyond that, one
+	 * {@code RESYNC} replaces them, and a warning is logged. A listener for a group's
+	 * partitions gets the net change instead. Notices of new leaders, lost locks and
+	 * permits, and session states are small and rare, and are never dropped.
+	 * <p>
 	 * The same as for the events that the cluster keeps for a session.
 	 */
 	static final int MAX_CALLS = 10_000;
 
+	/**
+	 * The size of the events that wait for one listener. Beyond that, one {@code RESYNC}
+	 * replaces them.
+	 */
 	static final int MAX_BYTES = 8 << 20;
 
 	private static final long KEPT = -1;

@@ -27,6 +27,10 @@ import java.util.function.LongSupplier;
  */
 public final class LogThrottle {
 
+	/**
+	 * The sources, such as hosts, for which a recurring problem is logged. A refused
+	 * connection is logged once a minute for each host and reason.
+	 */
 	private static final int MAX_SOURCES = 100;
 
 	private final long interval;

@@ -38,6 +38,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandQueue {
 
+	/**
+	 * The size of a batch of commands, unless it has only one. Two batches can be in
+	 * transit, and further commands wait in the instance.
+	 */
 	private static final int MAX_BATCH_BYTES = 256 * 1024;
 
 	private static final int COMMAND_OVERHEAD = 16;

@@ -38,8 +38,10 @@ final class QueryQueue {
 	private static final int QUERY_OVERHEAD = 64;
 
 	/**
-	 * No further query leaves while so many bytes of them are on the link: keep-alives
-	 * wait behind them, and the leader has to keep them.
+	 * The size of the queries in transit, which one query may exceed. Further queries
+	 * wait in the instance.
+	 * <p>
+	 * Keep-alives wait behind those on the link, and the leader has to keep them.
 	 */
 	private static final int WINDOW_BYTES = 128 << 10;
 

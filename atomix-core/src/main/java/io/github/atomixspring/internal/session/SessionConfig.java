@@ -64,6 +64,10 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 
 	private static final Duration MAX_DURATION = Duration.ofDays(365);
 
+	/**
+	 * The size of the operations that wait for their answers. The next one fails with
+	 * {@code LimitExceededException}.
+	 */
 	private static final int DEFAULT_MAX_BYTES_IN_FLIGHT = 16 << 20;
 
 	// A value of 1 MiB and what is around it.

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 final class BusService extends Service {
 
 	/**
-	 * The greatest number of messages without a reply.
+	 * The messages on one bus that have no reply yet.
 	 */
 	static final int MAX_OPEN = 10_000;
 

@@ -36,19 +36,32 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionRecord {
 
+	/**
+	 * The events that one session has not acknowledged. Beyond that, one {@code RESYNC}
+	 * replaces them.
+	 */
 	private static final int MAX_EVENTS = 10_000;
 
+	/**
+	 * The size of the events that one session has not acknowledged. Beyond that, one
+	 * {@code RESYNC} replaces them.
+	 */
 	private static final int MAX_EVENT_BYTES = 8 << 20;
 
 	/**
-	 * As long as answers of more weight than this are kept, no further command is
-	 * applied. A session that acknowledges what it gets has a few batches on the way,
-	 * whose answers weigh as much only if each of them holds a large old value.
+	 * The size of the results that one session has not acknowledged, which one result may
+	 * exceed. Its commands then wait until it acknowledges them. Results are never
+	 * dropped, because a command that is sent again must get its original result. A
+	 * stalled session keeps its results until it expires.
+	 * <p>
+	 * A session that acknowledges what it gets has a few batches on the way, whose
+	 * answers weigh as much only if each of them holds a large old value.
 	 */
 	private static final long MAX_RESULT_BYTES = 16 << 20;
 
 	/**
-	 * The same while the results of all sessions together are over their limit.
+	 * The share of one session while the results of all sessions are over their limit.
+	 * The commands of a session with more unacknowledged results wait.
 	 */
 	private static final long RESULT_SHARE = 256 << 10;
 

@@ -23,13 +23,16 @@ package io.github.atomixspring.internal.statemachine;
 final class SessionTotals {
 
 	/**
-	 * The limit of all outboxes. An event counts once for each session, as it does in a
-	 * snapshot.
+	 * The size of the unacknowledged events of all sessions. An event counts once for
+	 * each session, as it does in a snapshot. Beyond that, the cluster forgets the events
+	 * of the sessions that have the most. Such a session only gets a {@code RESYNC} if it
+	 * reconnects before it has received them.
 	 */
 	static final long MAX_EVENT_BYTES = 16 << 20;
 
 	/**
-	 * Beyond this weight of all results, each session only has its share.
+	 * The size of the unacknowledged results of all sessions. Beyond that, each session
+	 * only has its share.
 	 */
 	static final long MAX_RESULT_BYTES = 16 << 20;
 

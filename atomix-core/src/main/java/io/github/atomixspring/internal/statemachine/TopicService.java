@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 final class TopicService extends Service {
 
 	/**
-	 * The greatest number of awaited messages that somebody has not received.
+	 * The messages of one topic for which {@code publishAndAwait} is waiting.
 	 */
 	static final int MAX_AWAITED = 10_000;
 

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 final class Waiters<W> {
 
 	/**
-	 * The greatest number of waiters of a primitive.
+	 * The callers that wait at one primitive, and likewise the consumers of one task
+	 * queue or bus.
 	 */
 	static final int LIMIT = 100_000;
 

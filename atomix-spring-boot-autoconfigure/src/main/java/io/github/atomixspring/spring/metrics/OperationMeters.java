@@ -67,11 +67,11 @@ class OperationMeters implements OperationObserver {
 		this.registry = registry;
 		Arrays.setAll(this.waiting, (index) -> new LongAdder());
 		Gauge.builder("atomix.operations.active", this.active, LongAdder::sum)
-			.description("Commands and queries that are waiting for a response")
+			.description("Reads and writes that are waiting for a response")
 			.strongReference(true)
 			.register(registry);
 		FunctionCounter.builder("atomix.reads.local", this, (meters) -> meters.localReads.sum())
-			.description("Queries that the member in this process answered locally")
+			.description("Sequential reads that this node answered from its own copy of the data")
 			.register(registry);
 	}
 
@@ -126,13 +126,13 @@ class OperationMeters implements OperationObserver {
 	private Timer timer(OperationKind kind, @Nullable PrimitiveType type, OperationOutcome outcome) {
 		if (kind == OperationKind.WAIT) {
 			return Timer.builder("atomix.waits")
-				.description("Waits for locks, permits, elements and replies")
+				.description("Waits for locks, permits, elements and replies, including those that succeed at once")
 				.tag("type", tag(type))
 				.tag("outcome", tag(outcome))
 				.register(this.registry);
 		}
 		return Timer.builder("atomix.operations")
-			.description("Commands and queries of this node, from submission to response")
+			.description("Reads and writes of this node, from submission to response")
 			.tag("kind", tag(kind))
 			.tag("type", tag(type))
 			.tag("outcome", tag(outcome))

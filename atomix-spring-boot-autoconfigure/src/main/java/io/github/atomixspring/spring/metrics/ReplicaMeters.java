@@ -75,13 +75,14 @@ class ReplicaMeters implements MeterBinder {
 				(status) -> status.role() == Role.LEADER);
 		meters.flag("atomix.raft.leader.known", "Whether this member knows a Raft leader",
 				(status) -> status.leader() != null);
-		meters.gauge("atomix.raft.term", "Current Raft term", PartitionStatus::term);
-		meters.gauge("atomix.raft.log.last.index", "Index of the last log entry", PartitionStatus::lastIndex);
-		meters.gauge("atomix.raft.log.commit.index", "Index of the last committed log entry",
+		meters.gauge("atomix.raft.term", "Raft term, which grows with each Raft election", PartitionStatus::term);
+		meters.gauge("atomix.raft.log.last.index", "Position of the last log entry", PartitionStatus::lastIndex);
+		meters.gauge("atomix.raft.log.commit.index", "Position of the last log entry that a majority is known to have",
 				PartitionStatus::commitIndex);
-		meters.gauge("atomix.raft.log.applied.index", "Index of the last applied log entry",
+		meters.gauge("atomix.raft.log.applied.index", "Position of the last log entry that was applied to the data",
 				PartitionStatus::appliedIndex);
-		meters.gauge("atomix.raft.snapshot.index", "Index of the last snapshot", PartitionStatus::snapshotIndex);
+		meters.gauge("atomix.raft.snapshot.index", "Position of the last snapshot, or -1",
+				PartitionStatus::snapshotIndex);
 	}
 
 	private void bindStorage(MeterRegistry registry) {
@@ -133,25 +134,26 @@ class ReplicaMeters implements MeterBinder {
 		meters.gauge("atomix.gateway.serving",
 				"Partitions for which this member is the Raft leader and serves the sessions",
 				GatewayStatistics::serving);
-		meters.gauge("atomix.gateway.queue.size", "Submissions that wait for the next log entry",
+		meters.gauge("atomix.gateway.queue.size", "Batches of requests that wait for the next log entry",
 				GatewayStatistics::queued);
-		meters.bytes("atomix.gateway.queue.bytes", "Size of the submissions that wait for the next log entry",
+		meters.bytes("atomix.gateway.queue.bytes", "Size of the batches that wait for the next log entry",
 				GatewayStatistics::queuedBytes);
-		meters.gauge("atomix.gateway.entries.uncommitted", "Log entries that are not committed yet",
+		meters.gauge("atomix.gateway.entries.uncommitted", "Log entries that a majority has yet to confirm",
 				GatewayStatistics::entriesInFlight);
 		meters.counter("atomix.gateway.reigns", "How often this member became the Raft leader",
 				GatewayStatistics::reigns);
 		meters.counter("atomix.gateway.entries", "Log entries that this member appended for the sessions",
 				GatewayStatistics::entries);
-		meters.counter("atomix.gateway.submissions", "Batches of commands, keep-alives and the like in log entries",
+		meters.counter("atomix.gateway.submissions", "Batches of writes, keep-alives and other requests in log entries",
 				GatewayStatistics::submissions);
 		meters.counter("atomix.gateway.entry.bytes", "Size of the log entries that this member appended",
 				GatewayStatistics::bytes);
-		meters.counter("atomix.gateway.refusals", "Submissions that were rejected because too much was queued",
+		meters.counter("atomix.gateway.refusals", "Batches that have to be sent again because too many were waiting",
 				GatewayStatistics::refusals);
-		meters.counter("atomix.gateway.commands.refused", "Commands that were rejected for lack of disk space",
+		meters.counter("atomix.gateway.commands.refused",
+				"Writes that were rejected for lack of disk space or heap, or during an outage of the archive",
 				GatewayStatistics::refusedCommands);
-		meters.counter("atomix.sessions.expired", "Sessions that ended for lack of a keep-alive",
+		meters.counter("atomix.sessions.expired", "Sessions that expired while this member was the Raft leader",
 				GatewayStatistics::expiredSessions);
 	}
 

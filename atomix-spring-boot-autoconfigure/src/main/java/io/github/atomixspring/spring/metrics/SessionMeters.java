@@ -52,7 +52,7 @@ final class SessionMeters implements SessionListener {
 		Gauge
 			.builder("atomix.session.connected", session,
 					(current) -> (current.state() == SessionState.CONNECTED) ? 1 : 0)
-			.description("Whether the session of this node is within its lease")
+			.description("Whether the session is connected, so that this node can rely on its locks")
 			.register(registry);
 		return session.addListener(new SessionMeters(registry));
 	}

@@ -120,7 +120,7 @@ public class JobMetrics implements MeterBinder {
 					TimeGauge
 						.builder("atomix.jobs.last.success", () -> measure(states, Meters::lastSuccess, Math::max),
 								TimeUnit.MILLISECONDS)
-						.description("When a run last succeeded on any node, since the epoch")
+						.description("When a run last succeeded on any node, as Unix time")
 						.tag("name", name)
 						.register(this.registry)));
 		}

@@ -34,6 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PendingConnections {
 
+	/**
+	 * The connections that have not identified themselves yet. When one more arrives, the
+	 * oldest is closed.
+	 */
 	static final int LIMIT = 1000;
 
 	/**

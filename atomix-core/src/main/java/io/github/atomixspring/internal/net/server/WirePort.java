@@ -53,15 +53,27 @@ import org.slf4j.LoggerFactory;
 final class WirePort {
 
 	/**
-	 * The limit for sessions, and that for the log. A wire connection needs a thread of
-	 * its own, whereas those of the fallback transport share theirs.
+	 * The connections of sessions that have a thread of their own, and likewise those
+	 * that carry the log. Further ones share the threads of gRPC.
 	 */
 	static final int MAX_CONNECTIONS = 256;
 
+	/**
+	 * The connections for the calls of other instances that have a thread of their own.
+	 * Further ones use gRPC.
+	 */
 	static final int MAX_CALL_CONNECTIONS = 128;
 
+	/**
+	 * The connections for the reports that clients request that have a thread of their
+	 * own. Further ones use gRPC.
+	 */
 	static final int MAX_REPORT_CONNECTIONS = 32;
 
+	/**
+	 * The connections that are in the opening handshake of the Atomix protocol. When one
+	 * more arrives, the oldest is closed.
+	 */
 	private static final int MAX_PENDING = 100;
 
 	private static final Logger logger = LoggerFactory.getLogger(WirePort.class);

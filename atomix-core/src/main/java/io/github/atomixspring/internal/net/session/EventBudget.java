@@ -32,8 +32,11 @@ import io.github.atomixspring.internal.protocol.Event;
 final class EventBudget {
 
 	/**
-	 * The budget of all links that the members in this process serve. It takes the whole
-	 * outbox of a session that resumes.
+	 * The size of the events that wait for all connections of a process, each counted
+	 * once: a sixteenth of the heap, and at least 12 MiB. Beyond that, the connection
+	 * with the most events gets a {@code RESYNC} instead.
+	 * <p>
+	 * It takes the whole outbox of a session that resumes.
 	 */
 	static final EventBudget PROCESS = new EventBudget(Math.max(12 << 20, Runtime.getRuntime().maxMemory() / 16));
 

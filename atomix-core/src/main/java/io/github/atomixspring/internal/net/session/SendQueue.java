@@ -41,21 +41,31 @@ public final class SendQueue implements LinkHandler {
 	static final String NOT_READING = "it does not read what it is sent";
 
 	/**
+	 * The size of everything that waits for one connection. Beyond that, the connection
+	 * is closed.
+	 * <p>
 	 * More than the events and results that the state keeps for a session. Only a peer
 	 * that acknowledges or repeats what it has not read gets here.
 	 */
 	static final long MAX_WEIGHT = 32 << 20;
 
 	/**
-	 * Queries are not answered while answers of this weight wait.
+	 * The size of the query answers that wait in the queue of one connection, which one
+	 * answer may exceed. Further queries are answered later.
 	 */
 	static final long MAX_ANSWER_WEIGHT = 256 << 10;
 
 	/**
+	 * The size of the events that wait for one connection. Beyond that, or once the
+	 * cluster no longer keeps them, one {@code RESYNC} replaces them.
+	 * <p>
 	 * More than the outbox of a session. The state tells of no gap when it trims that.
 	 */
 	private static final long MAX_EVENT_WEIGHT = 12 << 20;
 
+	/**
+	 * The time after which a connection that reads nothing is closed.
+	 */
 	private static final long MAX_STALL = TimeUnit.SECONDS.toNanos(15);
 
 	private final WaitingFrames waiting;

@@ -64,10 +64,13 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcPort implements FallbackPort.Server {
 
 	/**
-	 * How many streams a connection may reset (RST_STREAM) within {@link #RESET_SECONDS}.
+	 * The gRPC calls that one connection may cancel (RST_STREAM) in one period.
 	 */
 	public static final int MAX_RESETS = 1000;
 
+	/**
+	 * The period in which canceled gRPC calls are counted.
+	 */
 	private static final int RESET_SECONDS = 10;
 
 	private static final long KEEP_ALIVE_SECONDS = 10;

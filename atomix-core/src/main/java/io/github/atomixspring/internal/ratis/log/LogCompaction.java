@@ -63,8 +63,10 @@ public final class LogCompaction {
 	private static final long BURST_BYTES = 64 * MIB;
 
 	/**
-	 * How many bytes may be applied during a snapshot before applying is slowed down. The
-	 * snapshot keeps the values that they replace in the heap.
+	 * The size of the writes during one snapshot: 1/32 of the heap. While a snapshot is
+	 * being written, replaced values stay in memory and the log keeps growing. Beyond
+	 * this limit, or if the disk is close to its reserve, writes are therefore slowed to
+	 * 4 MiB/s for the rest of the snapshot.
 	 */
 	private static final long MAX_REPLACED_BYTES = Runtime.getRuntime().maxMemory() / 32;
 

@@ -49,14 +49,17 @@ public record LogLimits(int partitions, long segmentBytes, boolean automatic, bo
 	private static final long INTERVAL_BYTES = 64 << 20;
 
 	/**
-	 * How much the logs of all partitions keep for a member that is behind, if the disk
-	 * has plenty of room.
+	 * The size of the older entries that the logs of all partitions keep for a voter that
+	 * lags behind. They may only take an eighth of the free space, but always 64 MiB or
+	 * the size of a snapshot, whichever is more.
 	 */
 	private static final long CATCH_UP_BYTES = 320 << 20;
 
 	/**
-	 * How many entries a log keeps for a lagging member. Ratis keeps an index record in
-	 * the heap for each.
+	 * The older entries that a log keeps for a voter that lags behind. A voter that is
+	 * further behind receives a whole snapshot.
+	 * <p>
+	 * Ratis keeps an index record in the heap for each.
 	 */
 	public static final int CATCH_UP_ENTRIES = 20_000;
 

@@ -48,6 +48,9 @@ public record RetainedLog(ReplicatedState state, TermIndex applied, List<LogEntr
 		RaftStorageMetadataFile metadata, @Nullable LogEntryProto configuration, Runnable release) {
 
 	/**
+	 * The size of the unapplied entries that a takeover keeps in memory. Beyond that, the
+	 * data is loaded from disk instead.
+	 * <p>
 	 * A member has fewer unapplied bytes than this, unless it is replaying its log.
 	 */
 	private static final long MAX_TAIL_BYTES = 32 << 20;

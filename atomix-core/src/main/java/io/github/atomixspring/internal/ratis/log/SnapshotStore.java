@@ -67,7 +67,8 @@ public class SnapshotStore {
 	private static final Logger logger = LoggerFactory.getLogger(SnapshotStore.class);
 
 	/**
-	 * How many snapshots are kept while there is room.
+	 * The snapshots that are kept while there is room, besides one that is being written.
+	 * The oldest is deleted.
 	 */
 	static final int RETAINED = 2;
 

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class AppendRequests {
 
+	/**
+	 * The size of one request to a follower, which one entry may exceed.
+	 */
 	private static final int MAX_BYTES = 1 << 20;
 
 	/**

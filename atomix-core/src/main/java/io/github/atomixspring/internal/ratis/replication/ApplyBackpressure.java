@@ -33,7 +33,9 @@ import org.apache.ratis.util.Timestamp;
 final class ApplyBackpressure {
 
 	/**
-	 * How many bytes may be appended but not applied before further entries have to wait.
+	 * The size of the entries that a follower has received but not applied, besides those
+	 * in transit. The follower then waits up to a second, and then has the Raft leader
+	 * send further entries again.
 	 */
 	static final long MAX_BYTES = 16 << 20;
 

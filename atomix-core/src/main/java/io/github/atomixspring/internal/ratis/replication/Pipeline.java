@@ -57,7 +57,8 @@ final class Pipeline implements FollowerChannel.Listener {
 	private static final int FIRST_REPLY_TIMEOUT_FACTOR = 3;
 
 	/**
-	 * No more entries are sent while this many bytes are in flight.
+	 * The size of the entries that were sent to one follower and are not yet
+	 * acknowledged, which one request may exceed. The Raft leader then waits.
 	 */
 	private static final int MAX_INFLIGHT_BYTES = 4 << 20;
 
