@@ -13,11 +13,13 @@
 	<properties>
 		<module.name>io.github.atomixspring.benchmarks</module.name>
 		<curator.version>5.9.0</curator.version>
+		<db-scheduler.version>16.7.1</db-scheduler.version>
 		<!-- The last version whose free edition has the CP subsystem. -->
 		<hazelcast.version>5.4.0</hazelcast.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
 		<jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
 		<jmh.version>1.37</jmh.version>
+		<jobrunr.version>8.7.0</jobrunr.version>
 		<redisson.version>4.8.0</redisson.version>
 	</properties>
 	<dependencies>
@@ -46,6 +48,10 @@
 			<groupId>org.openjdk.jmh</groupId>
 			<artifactId>jmh-core</artifactId>
 			<version>${jmh.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-jdbc</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>com.zaxxer</groupId>
@@ -89,6 +95,16 @@
 			<groupId>com.hazelcast</groupId>
 			<artifactId>hazelcast</artifactId>
 			<version>${hazelcast.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>com.github.kagkarlsson</groupId>
+			<artifactId>db-scheduler</artifactId>
+			<version>${db-scheduler.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>org.jobrunr</groupId>
+			<artifactId>jobrunr</artifactId>
+			<version>${jobrunr.version}</version>
 		</dependency>
 		<!-- ZooKeeper leaves these two to those who run its server. -->
 		<dependency>

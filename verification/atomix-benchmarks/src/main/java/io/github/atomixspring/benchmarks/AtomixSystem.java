@@ -123,12 +123,15 @@ final class AtomixSystem implements KeyValueSystem {
 			Persistence.configure(builder, pool);
 		}
 		AtomixSystem system = member(builder, topology, self, directory);
-		AtomixReplica replica = (AtomixReplica) system.atomix;
+		awaitVote((AtomixReplica) system.atomix, persistent);
+		return system;
+	}
+
+	static void awaitVote(AtomixReplica replica, boolean persistent) throws IOException {
 		Polling.await("this instance to vote", () -> replica.registryStatus().orElseThrow().voter());
 		if (persistent) {
 			Persistence.await(replica);
 		}
-		return system;
 	}
 
 	private static AtomixSystem member(AtomixReplica.Builder builder, Topology topology, String self, Path directory) {

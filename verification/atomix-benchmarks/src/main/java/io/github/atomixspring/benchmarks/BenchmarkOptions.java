@@ -33,26 +33,34 @@ import org.jspecify.annotations.Nullable;
 final class BenchmarkOptions {
 
 	static final String USAGE = """
-			Usage: ClusterBenchmark [--quick | --full | --goals] [options]
+			Usage: ClusterBenchmark [--quick | --full | --goals | --tasks] [options]
 			  --quick                  about a minute for each system (the default)
 			  --full                   up to three minutes of warm-up for each system, seven rounds of 2 s
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
 			                           options after it change what it sets
+			  --tasks                  the same for the goals on tasks and young JVMs, with steps of 5 s
 			  --release JAR            also measure this atomix-core, as the first system, named release,
-			                           and for the goal on idle time with a registry, as release-registry
+			                           and for the goal on idle time with a registry, as release-registry;
+			                           with --tasks, only with persistence, as release-persistent
 			  --system TYPE[:NAME:OPTION;...]
 			                           a system; repeat it for several, the first is what the others
 			                           are compared with; TYPE is atomix (fixed members, the default),
 			                           registry or persistent (both need PostgreSQL), redisson (needs
-			                           redis-server), hazelcast, zookeeper or jgroups;
+			                           redis-server), hazelcast, zookeeper or jgroups, or for tasks
+			                           starter, db-scheduler or jobrunr (all need PostgreSQL);
 			                           an OPTION is one of the JVM, or core=JAR for another build
 			  --steps A,B,...          some of the loads: put_1 put_32 put_async_256 get_1 get_32
 			                           get_async_256 mixed_1 mixed_32 lock_1 lock_32 handover_8
 			                           publish_1 publish_50 queue_8 insert_1, and of: start idle heap
-			                           snapshot_none snapshot_leader snapshot_all failover
+			                           snapshot_none snapshot_leader snapshot_all failover, and of:
+			                           tasks_24 tasks_outbox tasks_submit tasks_delayed tasks_backlog
+			                           tasks_heap young_tasks (as long as 4 steps) young_lock young_put
+			                           (together as long as 12 steps)
 			  --places A,B,...         some of client leader follower, where a system has the choice
 			  --rounds N               rounds that are measured
-			  --trials N               how often start, idle, snapshots and failover are measured (default 3)
+			  --trials N               how often start, idle, snapshots, failover, backlogs and young
+			                           JVMs are measured (default 3)
+			  --backlog N              the number of tasks in a backlog (default 50000)
 			  --idle-seconds N         length of each measurement of the idle time (default 10)
 			  --snapshot-entries N     the size of the state in a snapshot (default 1000000)
 			  --step-millis N          length of a step
@@ -73,6 +81,12 @@ final class BenchmarkOptions {
 	private List<Place> places = List.of();
 
 	private boolean goals;
+
+	private boolean tasks;
+
+	private int backlog = 50_000;
+
+	private List<String> defaultSystems = List.of("atomix");
 
 	private @Nullable Path release;
 
@@ -108,10 +122,11 @@ final class BenchmarkOptions {
 			options.accept(rest.remove(0), rest);
 		}
 		if (options.systems.isEmpty()) {
-			List<String> names = options.goals
-					? List.of("atomix", "registry", "persistent", "redisson", "hazelcast", "zookeeper")
-					: List.of("atomix");
-			names.forEach((name) -> options.systems.add(SystemSpec.parse(name)));
+			options.defaultSystems.forEach((name) -> options.systems.add(SystemSpec.parse(name)));
+		}
+		if (options.backlog < 2) {
+			throw new IllegalArgumentException(
+					"--backlog is " + options.backlog + ", but a rate needs at least 2 tasks");
 		}
 		if (options.release != null) {
 			options.addRelease(options.release);
@@ -123,6 +138,11 @@ final class BenchmarkOptions {
 	}
 
 	private void addRelease(Path core) {
+		if (this.tasks) {
+			this.systems.add(0,
+					new SystemSpec(Goal.RELEASE_PERSISTENT.system(), SystemType.PERSISTENT, List.of(), core));
+			return;
+		}
 		this.systems.add(0, new SystemSpec(Goal.RELEASE.system(), SystemType.ATOMIX, List.of(), core));
 		if (this.goals && this.systems.stream().anyMatch((system) -> system.type() == SystemType.REGISTRY)) {
 			this.systems.add(1, new SystemSpec(Goal.RELEASE_REGISTRY.system(), SystemType.REGISTRY, List.of(), core));
@@ -135,6 +155,8 @@ final class BenchmarkOptions {
 			}
 			case "--full" -> full();
 			case "--goals" -> goals();
+			case "--tasks" -> tasks();
+			case "--backlog" -> this.backlog = Integer.parseInt(value(name, rest));
 			case "--release" -> this.release = SystemSpec.requireCore(Path.of(value(name, rest)));
 			case "--idle-seconds" -> this.idle = Duration.ofSeconds(Long.parseLong(value(name, rest)));
 			case "--trials" -> this.trials = Integer.parseInt(value(name, rest));
@@ -165,11 +187,21 @@ final class BenchmarkOptions {
 
 	private void goals() {
 		this.goals = true;
+		this.defaultSystems = List.of("atomix", "registry", "persistent", "redisson", "hazelcast", "zookeeper");
 		this.steps = Goal.steps();
 		this.rounds = 5;
 		this.step = Duration.ofMillis(500);
 		this.minWarmUp = Duration.ofSeconds(25);
 		this.maxWarmUp = Duration.ofSeconds(40);
+	}
+
+	private void tasks() {
+		this.tasks = true;
+		this.defaultSystems = List.of("persistent", "redisson", "db-scheduler", "starter", "jobrunr");
+		this.steps = Goal.OF_TASKS.stream().map(Goal::step).toList();
+		this.step = Duration.ofSeconds(5);
+		this.minWarmUp = Duration.ofSeconds(40);
+		this.maxWarmUp = Duration.ofSeconds(90);
 	}
 
 	private static String value(String name, List<String> rest) {
@@ -203,6 +235,10 @@ final class BenchmarkOptions {
 		return this.trials;
 	}
 
+	int backlog() {
+		return this.backlog;
+	}
+
 	int snapshotEntries() {
 		return this.snapshotEntries;
 	}
@@ -232,8 +268,23 @@ final class BenchmarkOptions {
 		if (!this.steps.contains(load) || !type.supports(load) || (this.goals && isSpared(system, load))) {
 			return List.of();
 		}
+		return load.isLoad() ? places(system) : List.of(type.usualPlace());
+	}
+
+	List<Place> places(SystemSpec system) {
+		SystemType type = system.type();
 		List<Place> chosen = this.places.stream().filter(type.places()::contains).toList();
-		return (load.isLoad() && !chosen.isEmpty()) ? chosen : List.of(type.usualPlace());
+		return chosen.isEmpty() ? List.of(type.usualPlace()) : chosen;
+	}
+
+	/**
+	 * Returns the steps that warm a system up. Plain tasks are among them even if they
+	 * are not measured, since a paced step would leave the JVM young.
+	 */
+	List<Step> warmUpSteps(SystemSpec system) {
+		Stream<Step> always = system.type().runsTasks() ? Stream.of(Step.TASKS_24) : Stream.empty();
+		Stream<Step> measured = this.steps.stream().filter((load) -> load.warmsUp() && !places(system, load).isEmpty());
+		return Stream.concat(always, measured).distinct().toList();
 	}
 
 	/**

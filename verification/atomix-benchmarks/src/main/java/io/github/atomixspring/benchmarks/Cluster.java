@@ -51,6 +51,8 @@ final class Cluster implements AutoCloseable {
 
 	private final Topology topology;
 
+	private final int backlog;
+
 	private final @Nullable Server server;
 
 	private final Map<String, String> environment = new HashMap<>();
@@ -69,6 +71,7 @@ final class Cluster implements AutoCloseable {
 	 */
 	Cluster(SystemSpec system, BenchmarkOptions options, Path parent) throws IOException {
 		this.system = system;
+		this.backlog = options.backlog();
 		this.server = system.type().server();
 		this.members = system.type().members();
 		this.topology = Topology.withFreePorts(this.members);
@@ -80,7 +83,7 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Starts the processes, waits until the members have a leader, and fills the map.
+	 * Starts the processes and waits until they are ready.
 	 * @throws IOException if it does not start
 	 */
 	void start() throws IOException {
@@ -88,7 +91,21 @@ final class Cluster implements AutoCloseable {
 		for (Worker worker : this.workers.values()) {
 			worker.awaitReady();
 		}
-		worker(this.system.type().usualPlace());
+	}
+
+	/**
+	 * Fills the map, if the system has one. Its JVMs are no longer young after that.
+	 * @throws IOException if a process failed
+	 */
+	void fill() throws IOException {
+		if (!this.system.type().runsTasks()) {
+			worker(this.system.type().usualPlace());
+		}
+	}
+
+	TaskLoad tasks() {
+		return new TaskLoad(this.members.stream().map(this::worker).toList(),
+				Objects.requireNonNull(this.environment.get(Server.URL_VARIABLE)), this.backlog);
 	}
 
 	/**
@@ -107,7 +124,9 @@ final class Cluster implements AutoCloseable {
 	private void launchAll() throws IOException {
 		if (this.server != null) {
 			int port = Topology.withFreePorts(List.of("server")).port("server");
-			this.environment.put(Server.URL_VARIABLE, this.server.start(this.directory, port));
+			String url = this.server.start(this.directory, port);
+			this.environment.put(Server.URL_VARIABLE, url);
+			this.system.type().prepare(this.directory, url);
 		}
 		for (String member : this.members) {
 			launch(member);
@@ -150,7 +169,11 @@ final class Cluster implements AutoCloseable {
 	 * @throws IOException if a process failed
 	 */
 	Sample run(Place place, Step step, Duration duration) throws IOException {
-		Worker worker = worker(place);
+		if (step.hasTasks()) {
+			Duration before = processorTimeWithoutCompiler();
+			return new Sample(tasks().run(step, duration), processorTimeWithoutCompiler().minus(before));
+		}
+		Worker worker = step.isYoung() ? worker(nodeAt(place)) : worker(place);
 		if (step.isTrial()) {
 			return new Sample(trial(worker, step, duration), Duration.ZERO);
 		}
@@ -199,12 +222,17 @@ final class Cluster implements AutoCloseable {
 		}
 	}
 
-	private Worker worker(Place place) throws IOException {
-		Worker worker = worker(switch (place) {
+	private String nodeAt(Place place) throws IOException {
+		return switch (place) {
 			case CLIENT -> WorkerProcess.CLIENT;
 			case LEADER -> awaitLeader();
 			case FOLLOWER -> follower();
-		});
+			case ALL -> throw new IllegalArgumentException("Only tasks run in all members");
+		};
+	}
+
+	private Worker worker(Place place) throws IOException {
+		Worker worker = worker(nodeAt(place));
 		if (this.filled.add(worker)) {
 			worker.fill();
 		}

@@ -38,6 +38,12 @@ import io.github.atomixspring.internal.storage.TemporaryDirectories;
  */
 public final class ClusterBenchmark {
 
+	/** With steps of five seconds, these are the first 20 seconds. */
+	private static final int YOUNG_TASK_STEPS = 4;
+
+	/** With steps of five seconds, these are the first minute. */
+	private static final int YOUNG_CALL_STEPS = 12;
+
 	private final BenchmarkOptions options;
 
 	private final Measurements measurements;
@@ -96,17 +102,17 @@ public final class ClusterBenchmark {
 		Runtime.getRuntime().addShutdownHook(end);
 		describeMachine();
 		say("The data and the logs are in " + directory);
-		measureStarts(directory);
+		measureNewClusters(directory);
 		try {
-			for (SystemSpec system : this.options.systems()) {
-				if (takesPart(system, (step) -> step != Step.START)) {
-					say("Starting " + system.name());
-					newCluster(system, directory).start();
-				}
+			startAndMeasureYoung(directory);
+			keepOnly((step) -> step != Step.START && step != Step.TASKS_HEAP && !step.isYoung());
+			for (Cluster cluster : this.clusters) {
+				cluster.fill();
 			}
 			measureIdleTime();
 			keepOnly((step) -> step != Step.START && step != Step.IDLE);
 			measureLoads();
+			measureBacklogs();
 			for (Cluster cluster : clustersOf(Step.HEAP)) {
 				record(cluster.system(), Step.HEAP, cluster.largestHeap() / 1e6);
 			}
@@ -149,15 +155,82 @@ public final class ClusterBenchmark {
 	/**
 	 * Starts and ends new clusters in turns, while no other system runs.
 	 */
-	private void measureStarts(Path directory) throws IOException {
+	private void measureNewClusters(Path directory) throws IOException {
 		for (int trial = 0; trial < this.options.trials(); trial++) {
 			for (SystemSpec system : this.options.systems()) {
 				if (takesPart(system, Step.START::equals)) {
 					record(system, Step.START, newCluster(system, directory).startToFirstAnswer().toMillis() / 1e3);
 					keepOnly((step) -> false);
 				}
+				if (takesPart(system, Step.TASKS_HEAP::equals)) {
+					Cluster cluster = newCluster(system, directory);
+					cluster.start();
+					record(system, Step.TASKS_HEAP, cluster.tasks().heapOfWaitingTask());
+					keepOnly((step) -> false);
+				}
 			}
 		}
+	}
+
+	/**
+	 * Starts the systems. Each trial of young JVMs needs new ones, and the last ones stay
+	 * for the other steps.
+	 */
+	private void startAndMeasureYoung(Path directory) throws IOException {
+		boolean young = !steps(Step::isYoung).isEmpty();
+		for (int trial = 1; trial <= (young ? this.options.trials() : 1); trial++) {
+			keepOnly((step) -> false);
+			startSystems(directory, (step) -> step != Step.START && !step.hasTasks());
+			measureYoungCalls();
+			keepOnly((step) -> !step.isYoung());
+			startSystems(directory, (step) -> step.kind() == Step.Kind.TASKS);
+			try (Turns turns = new Turns(this.clusters)) {
+				round(trial, steps(Step.YOUNG_TASKS::equals), turns,
+						this.options.step().multipliedBy(YOUNG_TASK_STEPS));
+			}
+		}
+		if (young) {
+			this.environment.add("Young JVMs: the first %d ms of tasks, or %d ms of other calls; trials: %d".formatted(
+					this.options.step().toMillis() * YOUNG_TASK_STEPS,
+					this.options.step().toMillis() * YOUNG_CALL_STEPS, this.options.trials()));
+		}
+	}
+
+	private void startSystems(Path directory, Predicate<Step> filter) throws IOException {
+		for (SystemSpec system : this.options.systems()) {
+			if (takesPart(system, filter)) {
+				say("Starting " + system.name());
+				newCluster(system, directory).start();
+			}
+		}
+	}
+
+	/**
+	 * Alternates between locks and puts. The load is so light that all systems are
+	 * measured in the same seconds, and so grow old together.
+	 */
+	private void measureYoungCalls() throws IOException {
+		List<Step> steps = steps((step) -> step.isYoung() && !step.hasTasks());
+		if (steps.isEmpty()) {
+			return;
+		}
+		for (int turn = 0; turn < YOUNG_CALL_STEPS; turn++) {
+			Step step = steps.get(turn % steps.size());
+			int round = turn / steps.size() + 1;
+			Parallel.forEach(clustersOf(step), (cluster) -> {
+				Place place = cluster.system().type().usualPlace();
+				record(round, new Subject(cluster.system().name(), place), step,
+						cluster.run(place, step, this.options.step()));
+			});
+		}
+	}
+
+	private void measureBacklogs() throws IOException {
+		if (!steps((step) -> step == Step.TASKS_BACKLOG || step == Step.TASKS_HEAP).isEmpty()) {
+			this.environment
+				.add("Backlog: %d tasks; trials: %d".formatted(this.options.backlog(), this.options.trials()));
+		}
+		rounds(this.options.trials(), steps(Step.TASKS_BACKLOG::equals));
 	}
 
 	/**
@@ -189,6 +262,14 @@ public final class ClusterBenchmark {
 		say(system.name() + ", " + step.title() + ": " + Spread.number(reading));
 	}
 
+	private synchronized void record(int round, Subject subject, Step step, Sample sample) {
+		this.measurements.add(subject, step, sample);
+		say("Round " + round + ", " + step.title() + ", " + subject.title() + ": " + Spread.number(sample.rate())
+				+ "/s, p50 " + Spread.number(sample.median()) + " ms, p99 "
+				+ Spread.number(sample.result().millisAt(99)) + " ms"
+				+ ((sample.result().problem() != null) ? ", " + sample.result().problem() : ""));
+	}
+
 	private void measureLoads() throws IOException {
 		for (Cluster cluster : this.clusters) {
 			warmUp(cluster);
@@ -218,7 +299,7 @@ public final class ClusterBenchmark {
 
 	private void warmUp(Cluster cluster) throws IOException {
 		WarmUp state = new WarmUp(this.options.minWarmUp(), this.options.maxWarmUp());
-		List<Step> steps = steps((step) -> step.warmsUp() && takesPart(cluster.system(), step::equals));
+		List<Step> steps = this.options.warmUpSteps(cluster.system());
 		if (steps.isEmpty()) {
 			return;
 		}
@@ -226,7 +307,7 @@ public final class ClusterBenchmark {
 			double logarithms = 0;
 			int count = 0;
 			for (Step step : steps) {
-				for (Place place : this.options.places(cluster.system(), step)) {
+				for (Place place : this.options.places(cluster.system())) {
 					logarithms += Math.log(Math.max(1, cluster.run(place, step, this.options.step()).rate()));
 					count++;
 				}
@@ -258,26 +339,21 @@ public final class ClusterBenchmark {
 	private Turns rounds(int count, List<Step> steps) throws IOException {
 		try (Turns turns = new Turns(this.clusters)) {
 			for (int round = 1; round <= count; round++) {
-				round(round, steps, turns);
+				round(round, steps, turns, this.options.step());
 			}
 			return turns;
 		}
 	}
 
-	private void round(int round, List<Step> steps, Turns turns) throws IOException {
+	private void round(int round, List<Step> steps, Turns turns, Duration duration) throws IOException {
 		List<Cluster> order = new ArrayList<>(this.clusters);
 		for (Step step : steps) {
 			// Nobody is always the one that runs after the largest consumer.
 			Collections.shuffle(order, new Random(31L * round + step.ordinal()));
 			for (Cluster cluster : order) {
 				for (Place place : this.options.places(cluster.system(), step)) {
-					Sample sample = turns.run(cluster, place, step, this.options.step());
-					Subject subject = new Subject(cluster.system().name(), place);
-					this.measurements.add(subject, step, sample);
-					say("Round " + round + ", " + step.title() + ", " + subject.title() + ": "
-							+ Spread.number(sample.rate()) + "/s, p50 " + Spread.number(sample.median()) + " ms, p99 "
-							+ Spread.number(sample.result().millisAt(99)) + " ms"
-							+ ((sample.result().problem() != null) ? ", " + sample.result().problem() : ""));
+					record(round, new Subject(cluster.system().name(), place), step,
+							turns.run(cluster, place, step, duration));
 				}
 			}
 		}

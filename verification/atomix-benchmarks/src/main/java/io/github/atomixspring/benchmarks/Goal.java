@@ -50,7 +50,17 @@ record Goal(Subject subject, Step step, @Nullable Subject base, double bound, @N
 
 	static final Subject ZOOKEEPER = new Subject("zookeeper", Place.CLIENT);
 
+	static final Subject RELEASE_PERSISTENT = new Subject("release-persistent", Place.FOLLOWER);
+
+	static final Subject STARTER = new Subject("starter", Place.ALL);
+
+	static final Subject DB_SCHEDULER = new Subject("db-scheduler", Place.ALL);
+
+	/** All that {@code --goals} measures. */
 	static final List<Goal> ALL = all();
+
+	/** All that {@code --tasks} measures. */
+	static final List<Goal> OF_TASKS = ofTasks();
 
 	Goal(Subject subject, Step step, @Nullable Subject base, double bound) {
 		this(subject, step, base, bound, null);
@@ -76,6 +86,22 @@ record Goal(Subject subject, Step step, @Nullable Subject base, double bound, @N
 		goals.add(new Goal(REGISTRY, Step.IDLE, RELEASE_REGISTRY, 0.25));
 		List.of(FIXED, REGISTRY, PERSISTENT).forEach((ours) -> goals.add(new Goal(ours, Step.HEAP, null, 25)));
 		goals.add(new Goal(FIXED, Step.FAILOVER, RELEASE, 1));
+		return List.copyOf(goals);
+	}
+
+	private static List<Goal> ofTasks() {
+		List<Goal> goals = new ArrayList<>();
+		goals.add(new Goal(STARTER, Step.TASKS_24, DB_SCHEDULER, 5));
+		goals.add(new Goal(STARTER, Step.YOUNG_TASKS, DB_SCHEDULER, 1.5));
+		goals.add(new Goal(STARTER, Step.TASKS_BACKLOG, DB_SCHEDULER, 5));
+		goals.add(new Goal(STARTER, Step.TASKS_OUTBOX, DB_SCHEDULER, 1.5));
+		goals.add(new Goal(STARTER, Step.TASKS_SUBMIT, DB_SCHEDULER, 1.25));
+		goals.add(new Goal(STARTER, Step.TASKS_DELAYED, DB_SCHEDULER, 0.03));
+		goals.add(new Goal(STARTER, Step.TASKS_HEAP, null, 300));
+		List.of(Step.YOUNG_LOCK, Step.YOUNG_PUT)
+			.forEach((step) -> goals.add(new Goal(PERSISTENT, step, RELEASE_PERSISTENT, 0.6)));
+		List.of(Step.LOCK_1, Step.LOCK_32, Step.PUT_1, Step.PUT_32)
+			.forEach((step) -> goals.add(new Goal(PERSISTENT, step, RELEASE_PERSISTENT, 1)));
 		return List.copyOf(goals);
 	}
 

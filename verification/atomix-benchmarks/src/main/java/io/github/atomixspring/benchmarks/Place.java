@@ -28,6 +28,9 @@ enum Place {
 	LEADER,
 
 	/** In the process of a member that follows. */
-	FOLLOWER
+	FOLLOWER,
+
+	/** In the processes of all members. */
+	ALL
 
 }

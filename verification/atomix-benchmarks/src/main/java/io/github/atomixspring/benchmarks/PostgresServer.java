@@ -34,12 +34,12 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.registry.ClusterRegistry;
+import io.github.atomixspring.AtomixReplica;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PostgreSQL server with its default settings and the tables of the registry, of the
- * archive, and of {@link Step#INSERT_1}.
+ * A PostgreSQL server with its default settings and the tables of Atomix, of
+ * db-scheduler, and of {@link Step#INSERT_1}.
  */
 final class PostgresServer extends Server {
 
@@ -103,14 +103,24 @@ final class PostgresServer extends Server {
 		try (Connection connection = DriverManager.getConnection(url);
 				Statement statement = connection.createStatement()) {
 			statement.execute("create table baseline (id bigserial primary key, content bytea not null)");
-			for (String name : List.of("schema-postgresql.sql", "schema-archive-postgresql.sql")) {
-				try (InputStream script = Objects.requireNonNull(ClusterRegistry.class.getResourceAsStream(name))) {
-					statement.execute(new String(script.readAllBytes(), StandardCharsets.UTF_8));
-				}
+			statement.execute(DbSchedulerSystem.SCHEMA);
+			try (InputStream script = Objects
+				.requireNonNull(AtomixReplica.class.getResourceAsStream("schema-postgresql.sql"))) {
+				statement.execute(new String(script.readAllBytes(), StandardCharsets.UTF_8));
 			}
 		}
 		catch (SQLException ex) {
 			throw new IOException("The tables cannot be created", ex);
+		}
+	}
+
+	static void vacuum(String url) throws IOException {
+		try (Connection connection = DriverManager.getConnection(url);
+				Statement statement = connection.createStatement()) {
+			statement.execute("vacuum analyze");
+		}
+		catch (SQLException ex) {
+			throw new IOException("The tables cannot be vacuumed", ex);
 		}
 	}
 

@@ -53,9 +53,11 @@ final class Report {
 		if (subjects.size() > 1) {
 			compare(subjects.get(0), subjects.subList(1, subjects.size()));
 		}
+		tasksAndYoungJvms();
 		readings();
 		trials();
-		goals();
+		goals(Goal.ALL);
+		goals(Goal.OF_TASKS);
 		return this.text.toString();
 	}
 
@@ -67,7 +69,7 @@ final class Report {
 	}
 
 	private void section(String title, List<Subject> subjects, Cell cell) {
-		section(title, subjects, this.steps.stream().filter(Step::isLoad).toList(), cell);
+		section(title, subjects, this.steps.stream().filter((step) -> step.isLoad() && !step.isPaced()).toList(), cell);
 	}
 
 	private void section(String title, List<Subject> candidates, List<Step> rows, Cell cell) {
@@ -79,11 +81,21 @@ final class Report {
 		}
 		table(title, subjects.stream().map(Subject::title).toList());
 		for (Step step : rows) {
+			if (subjects.stream().noneMatch((subject) -> isMeasured(subject, step))) {
+				continue;
+			}
 			row(heads(step.title(),
 					subjects.stream()
 						.map((subject) -> isMeasured(subject, step) ? cell.format(subject, step) : "-")
 						.toList()));
 		}
+	}
+
+	private void tasksAndYoungJvms() {
+		section("Tasks and young JVMs (median [min..max])", this.measurements.subjects(),
+				this.steps.stream().filter((step) -> step.kind() == Step.Kind.TASKS || step.isYoung()).toList(),
+				(subject, step) -> spread(subject, step, step.figure()::of).format() + " " + step.figure().title()
+						+ (isSound(subject, step) ? "" : ", OPERATIONS FAILED"));
 	}
 
 	private void readings() {
@@ -99,8 +111,8 @@ final class Report {
 						+ spread(subject, step, Figure.LONGEST::of).format());
 	}
 
-	private void goals() {
-		List<Goal> goals = Goal.ALL.stream()
+	private void goals(List<Goal> all) {
+		List<Goal> goals = all.stream()
 			.filter((goal) -> isMeasured(goal.subject(), goal.step())
 					&& (goal.base() == null || isMeasured(goal.base(), goal.step()))
 					&& (goal.surcharge() == null || isMeasured(goal.subject(), goal.surcharge())))
@@ -109,7 +121,7 @@ final class Report {
 			table("Goals (medians, and the median of the rounds' ratios [min..max])",
 					List.of("wanted", "ours", "other", "ratio", "result"));
 			goals.forEach(this::judge);
-			this.text.append("\nMeasured: %d of %d goals.\n".formatted(goals.size(), Goal.ALL.size()));
+			this.text.append("\nMeasured: %d of %d goals.\n".formatted(goals.size(), all.size()));
 		}
 	}
 

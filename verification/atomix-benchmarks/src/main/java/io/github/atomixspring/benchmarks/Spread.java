@@ -54,6 +54,9 @@ record Spread(double median, double min, double max) {
 		if (figure >= 100) {
 			return String.format(Locale.ROOT, "%,.0f", figure);
 		}
+		if (figure > 0 && figure < 0.1) {
+			return String.format(Locale.ROOT, "%.3f", figure);
+		}
 		return String.format(Locale.ROOT, (figure >= 10) ? "%.1f" : "%.2f", figure);
 	}
 

@@ -66,6 +66,33 @@ enum Step {
 	/** Committed inserts into the database of the archive, one thread. */
 	INSERT_1(Kind.INSERT, 1, "INSERT into the same PostgreSQL, 1 thread"),
 
+	/** Tasks from 24 threads, from the first submission to the last start. */
+	TASKS_24(Kind.TASKS, 24, "tasks submitted from 24 threads and run"),
+
+	/** The same, with a transaction for each task. */
+	TASKS_OUTBOX(Kind.TASKS, 24, "tasks in a transaction each, 24 threads"),
+
+	/** The time of a submission, at ten a second on each instance. */
+	TASKS_SUBMIT(Kind.TASKS, 3, "submit at 30 a second"),
+
+	/** How late delayed tasks start, at 30 a second on each instance. */
+	TASKS_DELAYED(Kind.TASKS, 9, "lateness of a delayed task"),
+
+	/** Tasks that have waited, from the first start to the last. */
+	TASKS_BACKLOG(Kind.TASKS, 1, "tasks of a backlog"),
+
+	/** What a task of the backlog adds to the heap of an instance. */
+	TASKS_HEAP(Kind.TASK_HEAP, 1, "heap for a waiting task, in bytes"),
+
+	/** Tasks from 24 threads, as the first load of new processes. */
+	YOUNG_TASKS(Kind.TASKS, 24, "tasks submitted from 24 threads and run, young JVM"),
+
+	/** Ten locks a second, as the first load of new processes. */
+	YOUNG_LOCK(Kind.LOCK_PAIR, 1, "lock+unlock at 10 a second, young JVM"),
+
+	/** Ten puts a second, as the first load of new processes. */
+	YOUNG_PUT(Kind.PUT, 1, "put at 10 a second, young JVM"),
+
 	/** The time from the launch of all processes to the client's first lock. */
 	START(Kind.START, 1, "from the start to the first answer, in s"),
 
@@ -123,11 +150,31 @@ enum Step {
 	 * Returns whether this step measures one number and no latencies.
 	 */
 	boolean isReading() {
-		return this.kind == Kind.START || this.kind == Kind.IDLE || this.kind == Kind.HEAP;
+		return this.kind == Kind.START || this.kind == Kind.IDLE || this.kind == Kind.HEAP
+				|| this.kind == Kind.TASK_HEAP;
 	}
 
+	boolean hasTasks() {
+		return this.kind == Kind.TASKS || this.kind == Kind.TASK_HEAP;
+	}
+
+	boolean isYoung() {
+		return this == YOUNG_TASKS || this == YOUNG_LOCK || this == YOUNG_PUT;
+	}
+
+	/**
+	 * Returns whether each thread keeps a {@link Pace}, instead of calling without a
+	 * break.
+	 */
+	boolean isPaced() {
+		return this == TASKS_SUBMIT || this == TASKS_DELAYED || this == YOUNG_LOCK || this == YOUNG_PUT;
+	}
+
+	/**
+	 * Returns whether this step runs for a given time in each round, after the warm-up.
+	 */
 	boolean isLoad() {
-		return !isTrial() && !isReading();
+		return !isTrial() && !isReading() && !isYoung() && this != TASKS_BACKLOG;
 	}
 
 	/**
@@ -135,18 +182,20 @@ enum Step {
 	 */
 	Figure figure() {
 		return switch (this) {
-			case PUT_1, GET_1, LOCK_1, HANDOVER_8, INSERT_1 -> Figure.P50;
-			case START, IDLE, HEAP -> Figure.READING;
+			case PUT_1, GET_1, LOCK_1, HANDOVER_8, INSERT_1, TASKS_SUBMIT, YOUNG_LOCK, YOUNG_PUT -> Figure.P50;
+			case TASKS_DELAYED -> Figure.P99;
+			case START, IDLE, HEAP, TASKS_HEAP -> Figure.READING;
 			default -> isTrial() ? Figure.LONGEST : Figure.RATE;
 		};
 	}
 
 	/**
 	 * Returns whether systems are warmed up by this step.
-	 * @return false for steps without load, and for steps that mostly start clients
+	 * @return false for steps with little or no load, and for steps that mostly start
+	 * clients
 	 */
 	boolean warmsUp() {
-		return isLoad() && this != PUBLISH_50 && this != QUEUE_8;
+		return isLoad() && !isPaced() && this != PUBLISH_50 && this != QUEUE_8;
 	}
 
 	/**
@@ -186,6 +235,12 @@ enum Step {
 
 		/** Inserts by JDBC, without the cluster. */
 		INSERT,
+
+		/** All instances submit and run tasks that do nothing. */
+		TASKS,
+
+		/** The instances collect their garbage without and with a backlog. */
+		TASK_HEAP,
 
 		/** A new cluster is started. */
 		START,

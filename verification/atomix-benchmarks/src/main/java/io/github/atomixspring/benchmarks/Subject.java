@@ -26,7 +26,7 @@ import java.util.Locale;
 record Subject(String system, Place place) {
 
 	String title() {
-		return (this.place == Place.CLIENT) ? this.system
+		return (this.place == Place.CLIENT || this.place == Place.ALL) ? this.system
 				: this.system + " @" + this.place.name().toLowerCase(Locale.ROOT);
 	}
 

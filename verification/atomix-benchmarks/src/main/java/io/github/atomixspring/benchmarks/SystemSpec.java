@@ -45,7 +45,7 @@ record SystemSpec(String name, SystemType type, List<String> jvmOptions, @Nullab
 	 */
 	static SystemSpec parse(String text) {
 		String[] parts = text.split(":", PARTS);
-		SystemType type = SystemType.valueOf(parts[0].toUpperCase(Locale.ROOT));
+		SystemType type = SystemType.valueOf(parts[0].toUpperCase(Locale.ROOT).replace('-', '_'));
 		String name = (parts.length > 1) ? parts[1] : parts[0];
 		List<String> options = (parts.length > 2) ? Arrays.asList(parts[2].split(";")) : List.of();
 		Path core = options.stream()

@@ -46,7 +46,16 @@ enum SystemType {
 	ZOOKEEPER(Place.CLIENT),
 
 	/** A map on jgroups-raft. */
-	JGROUPS(Place.LEADER);
+	JGROUPS(Place.LEADER),
+
+	/** Tasks in a Spring Boot application with our starter. */
+	STARTER(Place.ALL),
+
+	/** Tasks with db-scheduler. */
+	DB_SCHEDULER(Place.ALL),
+
+	/** Tasks with the free JobRunr. */
+	JOBRUNR(Place.ALL);
 
 	private final List<Place> places;
 
@@ -54,10 +63,19 @@ enum SystemType {
 		this.places = List.of(places);
 	}
 
+	boolean runsTasks() {
+		return usualPlace() == Place.ALL;
+	}
+
 	boolean supports(Step step) {
+		if (runsTasks() != step.hasTasks()) {
+			return false;
+		}
 		return switch (step.kind()) {
 			case PUT, PUT_ASYNC, GET, GET_ASYNC, MIXED -> true;
 			case LOCK_PAIR, HANDOVER -> this != JGROUPS;
+			case TASKS -> this != JOBRUNR || step != Step.TASKS_OUTBOX;
+			case TASK_HEAP -> this == STARTER;
 			case INSERT -> this == PERSISTENT;
 			case IDLE, HEAP -> !members().isEmpty();
 			case START, FAILOVER -> this == ATOMIX || this == ZOOKEEPER;
@@ -109,10 +127,23 @@ enum SystemType {
 	 */
 	@Nullable Server server() throws IOException {
 		return switch (this) {
-			case REGISTRY, PERSISTENT -> new PostgresServer();
+			case REGISTRY, PERSISTENT, STARTER, DB_SCHEDULER, JOBRUNR -> new PostgresServer();
 			case REDISSON -> new RedisServer();
 			default -> null;
 		};
+	}
+
+	/**
+	 * Creates what the members share, after the server has started.
+	 * @throws IOException if it cannot be created
+	 */
+	void prepare(Path directory, String serverUrl) throws IOException {
+		if (this == STARTER) {
+			StarterSystem.createKey(directory);
+		}
+		else if (this == JOBRUNR) {
+			JobRunrSystem.createTables(serverUrl);
+		}
 	}
 
 	/**
@@ -121,12 +152,16 @@ enum SystemType {
 	 * @throws Exception if it cannot start
 	 */
 	Node member(Topology topology, String self, Path directory) throws Exception {
+		int index = members().indexOf(self);
 		return switch (this) {
 			case ATOMIX -> AtomixSystem.fixedMember(topology, self, directory);
 			case REGISTRY, PERSISTENT -> AtomixSystem.registryMember(topology, self, directory, this == PERSISTENT);
 			case HAZELCAST -> HazelcastSystem.member(topology, self);
 			case ZOOKEEPER -> ZooKeeperMember.start(topology, self, directory);
 			case JGROUPS -> JGroupsSystem.member(topology, self, directory);
+			case STARTER -> new TaskNode(index, (handler) -> new StarterSystem(topology, self, directory, handler));
+			case DB_SCHEDULER -> new TaskNode(index, (handler) -> new DbSchedulerSystem(self, handler));
+			case JOBRUNR -> new TaskNode(index, JobRunrSystem::new);
 			case REDISSON -> throw new UnsupportedOperationException("Redis is not a Java process");
 		};
 	}

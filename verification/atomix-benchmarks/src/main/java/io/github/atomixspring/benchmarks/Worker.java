@@ -90,6 +90,10 @@ final class Worker implements AutoCloseable {
 		return StepResult.parse(ask("run " + step + " " + duration.toMillis(), duration.plusMinutes(2)));
 	}
 
+	List<TaskEvent> tasks(String line) throws IOException {
+		return TaskEvent.parse(ask("tasks " + line, Polling.LIMIT));
+	}
+
 	void fill() throws IOException {
 		ask("fill", Polling.LIMIT);
 	}

@@ -24,6 +24,7 @@ import java.lang.management.MemoryMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
@@ -87,6 +88,7 @@ public final class WorkerProcess {
 			case "leader" -> Boolean.toString(this.node.isLeader());
 			case "heap" -> Long.toString(reachableHeap());
 			case "run" -> workload().run(Step.valueOf(words[1]), Duration.ofMillis(Long.parseLong(words[2]))).format();
+			case "tasks" -> ((TaskNode) this.node).answer(Arrays.copyOfRange(words, 1, words.length));
 			case "end-probe" ->
 				Objects.requireNonNull(this.probe).end().get(Polling.LIMIT.toSeconds(), TimeUnit.SECONDS).format();
 			default -> {

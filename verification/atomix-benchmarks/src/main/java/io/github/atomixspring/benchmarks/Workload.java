@@ -96,6 +96,7 @@ final class Workload {
 			case PUBLISH_TO_FIFTY -> publish(step, duration, 50);
 			case QUEUE -> handOff(step, duration);
 			case INSERT -> insert(step, duration);
+			case TASKS, TASK_HEAP -> throw new IllegalArgumentException(step + " needs a system with tasks");
 			case START, IDLE, HEAP, LARGE_STATE, FAILOVER -> throw new IllegalArgumentException(step + " is no load");
 		};
 	}
@@ -170,10 +171,17 @@ final class Workload {
 	private StepResult threads(Step step, Duration duration, OperationFactory factory) throws InterruptedException {
 		return parallel(step, duration, (thread, run) -> {
 			Operation operation = factory.create(thread, run);
-			while (run.goesOn()) {
+			Operation timed = () -> {
 				long start = System.nanoTime();
 				operation.run();
 				run.record(start, System.nanoTime());
+			};
+			if (step.isPaced()) {
+				Pace.repeat(duration, timed);
+				return;
+			}
+			while (run.goesOn()) {
+				timed.run();
 			}
 		});
 	}

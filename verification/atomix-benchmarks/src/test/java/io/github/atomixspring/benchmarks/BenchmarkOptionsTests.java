@@ -60,17 +60,36 @@ class BenchmarkOptionsTests {
 		Path core = jar(directory, "io/github/atomixspring/AtomixReplica.class");
 		BenchmarkOptions options = BenchmarkOptions.parse("--goals", "--release", core.toString());
 		assertThat(options.systems().get(0).core()).isEqualTo(core);
+		List<String> run = turnsThatCover(Goal.ALL, options);
+		assertThat(run).contains("redisson PUT_1", "zookeeper HEAP")
+			.doesNotContain("release START", "zookeeper FAILOVER");
+		assertThat(run).filteredOn((turn) -> turn.startsWith("release-registry"))
+			.containsExactly("release-registry @follower IDLE");
+	}
+
+	@Test
+	void tasksRunAllThatIsCompared(@TempDir Path directory) throws IOException {
+		Path core = jar(directory, "io/github/atomixspring/AtomixReplica.class");
+		assertThat(turnsThatCover(Goal.OF_TASKS, BenchmarkOptions.parse("--tasks", "--release", core.toString())))
+			.contains("redisson YOUNG_LOCK", "jobrunr TASKS_24")
+			.doesNotContain("jobrunr TASKS_OUTBOX", "starter PUT_1", "redisson TASKS_24");
+	}
+
+	private static List<String> turnsThatCover(List<Goal> goals, BenchmarkOptions options) {
 		List<String> run = new ArrayList<>();
 		options.systems()
 			.forEach((system) -> options.steps()
 				.forEach((step) -> options.places(system, step)
 					.forEach((place) -> run.add(new Subject(system.name(), place).title() + " " + step))));
-		assertThat(Goal.ALL).allSatisfy((goal) -> assertThat(run).contains(goal.subject().title() + " " + goal.step(),
+		assertThat(goals).allSatisfy((goal) -> assertThat(run).contains(goal.subject().title() + " " + goal.step(),
 				Objects.requireNonNullElse(goal.base(), goal.subject()).title() + " " + goal.step()));
-		assertThat(run).contains("redisson PUT_1", "zookeeper HEAP")
-			.doesNotContain("release START", "zookeeper FAILOVER");
-		assertThat(run).filteredOn((turn) -> turn.startsWith("release-registry"))
-			.containsExactly("release-registry @follower IDLE");
+		return run;
+	}
+
+	@Test
+	void pacedStepByItselfIsWarmedUpUnderFullLoad() {
+		assertThat(BenchmarkOptions.parse("--steps", "tasks_submit").warmUpSteps(SystemSpec.parse("db-scheduler")))
+			.containsExactly(Step.TASKS_24);
 	}
 
 	@Test

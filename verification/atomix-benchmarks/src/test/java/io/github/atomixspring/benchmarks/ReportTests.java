@@ -84,6 +84,15 @@ class ReportTests {
 	}
 
 	@Test
+	void latenessIsJudgedWithEnoughDigits() {
+		Measurements measurements = new Measurements(List.of(Goal.DB_SCHEDULER, Goal.STARTER));
+		measurements.add(Goal.DB_SCHEDULER, Step.TASKS_DELAYED, sample(10, 1000));
+		measurements.add(Goal.STARTER, Step.TASKS_DELAYED, sample(10, 34));
+		assertThat(new Report(measurements, List.of(Step.TASKS_DELAYED)).format(List.of()))
+			.contains("**34.0** [34.0..34.0] p99 in ms", "| **0.034** [0.034..0.034] | MISSED |");
+	}
+
+	@Test
 	void medianOfEvenCountIsTheMiddle() {
 		assertThat(Spread.of(List.of(4.0, 1.0, 3.0, 2.0))).isEqualTo(new Spread(2.5, 1, 4));
 	}
