@@ -202,6 +202,10 @@ final class LocalConsumer {
 		});
 	}
 
+	/**
+	 * Passes a new delivery to the receiver, on the executor. For a task queue, the
+	 * receiver is the private overload of {@code TaskQueueProxy.handle}.
+	 */
 	void deliver(Assignment assignment, byte[] content) {
 		if (!this.deliveries.containsKey(assignment.token())) {
 			Delivery delivery = new Delivery(this, assignment, content, this.sessionId);

@@ -201,6 +201,11 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 				session().callbackExecutor(), (delivery) -> handle(delivery, options.acknowledgement(), handler)));
 	}
 
+	/**
+	 * Runs the handler of a task. For an annotated listener, that is
+	 * {@code spring.messaging.TaskListenerContainer.Receiver} in
+	 * {@code atomix-spring-boot-autoconfigure}.
+	 */
 	private void handle(Delivery delivery, Acknowledgement acknowledgement, TaskHandler<T> handler) {
 		AbstractDeliveredTask<T> task = read(delivery);
 		if (!(handler instanceof TaskDelivery.Selective) && !task.begin()) {

@@ -54,7 +54,7 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 
 	/**
 	 * Submits a command. Commands take effect in the order of the calls, each exactly
-	 * once.
+	 * once. {@code internal.session.SessionClient} implements this.
 	 * @return the result, never a {@link Result.Failure}. Fails with
 	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the response
 	 * was lost, and with another {@link io.github.atomixspring.primitive.AtomixException}
@@ -77,6 +77,7 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	/**
 	 * Submits a command whose caller blocks, also if it is interrupted, until the future
 	 * completes. Queries of other threads do not wait for it.
+	 * {@code internal.session.SessionClient} implements this.
 	 * @param migrated as for {@link #submit(Command, Command)}
 	 * @return the result
 	 */

@@ -94,6 +94,7 @@ public interface Consensus extends ServerHandle {
 
 	/**
 	 * Lets the engine of a partition serve sessions from its group, if that is open.
+	 * {@code internal.ratis.RaftNode} implements this.
 	 */
 	void serve(int partition);
 

@@ -26,7 +26,7 @@ import io.github.atomixspring.internal.statemachine.ReplicatedState;
 public interface DivisionListener {
 
 	/**
-	 * Called for each applied entry.
+	 * Called for each applied entry. {@link Gateway} implements this.
 	 * @param index the log index
 	 * @param callId the call id with which this member appended it, or 0 if it did not
 	 * @param state the state after it

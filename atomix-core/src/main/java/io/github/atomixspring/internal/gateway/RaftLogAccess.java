@@ -27,7 +27,9 @@ public interface RaftLogAccess {
 
 	/**
 	 * Appends an entry. Entries appended one after the other by one thread are in that
-	 * order in the log.
+	 * order in the log. {@code internal.ratis.DivisionLog} passes the entry to Ratis,
+	 * which commits it and then calls
+	 * {@code internal.ratis.RatisStateMachine.applyTransaction} on each member.
 	 * @param callId identifies the entry while it is in flight
 	 * @param bytes the entry
 	 * @return the index, once it is applied here; fails if it is not known to be

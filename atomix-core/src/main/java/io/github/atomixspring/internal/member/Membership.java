@@ -65,7 +65,8 @@ interface Membership {
 	@Nullable RaftGroups prepare();
 
 	/**
-	 * Called when a server has started.
+	 * Called when a server has started. {@link FixedMembership} and
+	 * {@link RegistryMembership} have it serve the groups that are open.
 	 */
 	void started(Consensus server);
 
@@ -75,7 +76,9 @@ interface Membership {
 	@Nullable String reasonToRestart();
 
 	/**
-	 * Does the periodic work that is due.
+	 * Does the periodic work that is due. A new member opens its groups here, in
+	 * {@code FixedMembership.findCluster} or, with a registry, in
+	 * {@code internal.registry.LocalLog.open}.
 	 * @return whether the member is steady, as for {@link Supervised#advance}
 	 * @throws IOException if the server can no longer take part
 	 */

@@ -45,7 +45,7 @@ public interface Supervised<S extends ServerHandle> {
 	@Nullable RaftGroups prepare();
 
 	/**
-	 * Starts a server.
+	 * Starts a server. {@link RunningMember} implements this.
 	 * @param failures told when the server cannot go on
 	 * @throws IOException if it cannot start; it is closed then
 	 */

@@ -643,7 +643,8 @@ public final class RaftNode implements Consensus {
 	public interface Divisions extends StateMachine.Registry {
 
 		/**
-		 * Lets the engine of a partition serve its division.
+		 * Lets the engine of a partition serve its division. {@link PartitionDivisions}
+		 * implements this by calling {@link Engine#serve}.
 		 * @param check confirms for reads that the division leads
 		 */
 		default void serve(int partition, RaftServer.Division division, LeadershipCheck check) {

@@ -35,6 +35,8 @@ public interface CallerTransaction {
 
 	/**
 	 * Puts off a call until the transaction has committed.
+	 * {@code internal.spring.outbox.SpringCallerTransaction} in
+	 * {@code atomix-spring-boot-autoconfigure} implements this.
 	 * @param session the session that sends the call
 	 * @param requested whether the caller has asked for that. Otherwise the configuration
 	 * decides

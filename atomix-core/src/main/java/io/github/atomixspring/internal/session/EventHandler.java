@@ -27,6 +27,8 @@ public interface EventHandler {
 
 	/**
 	 * Called for each event, before the result of a command that could reveal it.
+	 * {@code internal.proxy.AbstractPrimitive.Subscriber} implements this for the
+	 * primitives.
 	 * @param event an event of the primitive, or {@link Event.Resync}
 	 */
 	void onEvent(Event event);

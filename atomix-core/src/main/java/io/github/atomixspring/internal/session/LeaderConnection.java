@@ -283,7 +283,7 @@ final class LeaderConnection {
 	}
 
 	/**
-	 * Called when a frame has arrived.
+	 * Called when a frame has arrived. The receiver is {@code SessionProtocol.received}.
 	 */
 	void received(SessionLink source, ServerFrame frame) {
 		this.section.run(() -> {

@@ -73,7 +73,9 @@ interface Context {
 	long nextNumbers(int count);
 
 	/**
-	 * Appends an event to the outbox of a session.
+	 * Appends an event to the outbox of a session. {@code ReplicatedState.StateContext}
+	 * also adds it to the {@link ApplyResult}, so that it travels with the results of the
+	 * entry.
 	 * @param session the session; one that has ended is ignored
 	 */
 	void send(long session, Event event);

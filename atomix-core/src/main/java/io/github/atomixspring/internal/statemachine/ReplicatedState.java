@@ -126,7 +126,9 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Applies an entry of the log.
+	 * Applies an entry of the log. On a running member,
+	 * {@code internal.ratis.RatisStateMachine} calls this, and passes the result to the
+	 * gateway.
 	 * @param bytes the encoded entry
 	 * @throws UnknownLevelException if it brings the cluster to a level that is not known
 	 * here; nothing of it was applied

@@ -60,7 +60,8 @@ abstract class Service {
 	}
 
 	/**
-	 * Applies a command of this primitive.
+	 * Applies a command of this primitive. {@link Services#create} chooses the
+	 * implementation for each type of primitive.
 	 * @param session the session that submitted it, which exists
 	 * @param context the rest of the state
 	 */

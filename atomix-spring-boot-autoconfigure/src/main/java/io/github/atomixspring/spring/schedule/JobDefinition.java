@@ -80,6 +80,11 @@ record JobDefinition(String name, JobSettings settings, Work work) {
 	@FunctionalInterface
 	interface Work {
 
+		/**
+		 * Does the work of one run. {@link ScheduledWork} implements this for an
+		 * annotated method, {@code ClusterJobs.Callback} for a registered job, and a
+		 * lambda in {@link JobHandlers#define} for a stored schedule.
+		 */
 		void run(JobRun run) throws Throwable;
 
 		/**

@@ -26,6 +26,9 @@ public interface Link {
 
 	/**
 	 * Sends a frame; never blocks. Frames sent after the link was closed are dropped.
+	 * Within the process, the link is the {@code internal.gateway.GatewayLink} itself.
+	 * Over the network, {@code WireLink} writes the frame, and {@link WireLinkService}
+	 * reads it and passes it to that link.
 	 */
 	void send(ClientFrame frame);
 

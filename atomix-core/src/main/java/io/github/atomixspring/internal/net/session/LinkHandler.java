@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
 public interface LinkHandler {
 
 	/**
-	 * Called for each frame.
+	 * Called for each frame. {@code internal.session.SessionLink} implements this for the
+	 * session. Over the network, the gateway calls {@link SendQueue}, which writes the
+	 * frame, and {@code WireLink} reads it and passes it to the session.
 	 */
 	void received(ServerFrame frame);
 
