@@ -46,9 +46,9 @@ import org.springframework.core.annotation.AliasFor;
  * between its steps. To get the {@link io.github.atomixspring.spring.election.Leadership
  * Leadership}, declare a parameter of that type, which is supplied automatically, or call
  * {@link io.github.atomixspring.spring.election.Leadership#current()
- * Leadership.current()}. When the application shuts down, no other leader is elected
- * until running methods have returned, for at most
- * {@code atomix.leader.shutdown-timeout}.
+ * Leadership.current()}. Callers can pass {@code null} for that parameter. When the
+ * application shuts down, no other leader is elected until running methods have returned,
+ * for at most {@code atomix.leader.shutdown-timeout}.
  * <p>
  * The check runs after {@code @Async} has switched to the worker thread and after method
  * security, but before {@code @Transactional} begins a transaction. As with all Spring

@@ -50,9 +50,10 @@ import org.springframework.core.annotation.AliasFor;
  * {@link io.github.atomixspring.spring.lock.HeldLock#ensureHeld() ensureHeld()} between
  * its steps. To get the {@link io.github.atomixspring.spring.lock.HeldLock HeldLock},
  * declare a parameter of that type, which is supplied automatically, or call
- * {@link io.github.atomixspring.spring.lock.HeldLock#current() HeldLock.current()}. If
- * the cluster does not confirm the release, a warning is logged, the release is retried
- * in the background, and the caller still gets the result.
+ * {@link io.github.atomixspring.spring.lock.HeldLock#current() HeldLock.current()}.
+ * Callers can pass {@code null} for that parameter. If the cluster does not confirm the
+ * release, a warning is logged, the release is retried in the background, and the caller
+ * still gets the result.
  * <p>
  * The lock is reentrant for its thread: the method may call other methods with the same
  * lock, and may use the lock directly. Methods with asynchronous results are not

@@ -78,7 +78,9 @@ import org.springframework.context.annotation.Configuration;
  * {@code REFUSED}, and only on an instance that has not joined yet.
  * <li>{@code jobs} is present with jobs or handlers in the application, or jobs in the
  * cluster. See {@code JobsHealthIndicator}.
- * <li>{@code tasks} is present with task listeners, or while a queue has none.
+ * <li>{@code tasks} is present with task listeners, or while a queue has none. Its detail
+ * {@code dead} has the number of dead tasks in each queue that has any, and
+ * {@code withoutListener} lists the queues in which tasks wait without a listener.
  * <li>{@code outbox} is present with the table {@code ATOMIX_OUTBOX}.
  * <li>{@code fencing} is present with fencing.
  * <li>{@code warnings} is present while there are any.
