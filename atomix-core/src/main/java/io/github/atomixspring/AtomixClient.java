@@ -52,11 +52,11 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Each spare and each client keeps a connection to the Raft leader. Each of the first 256
  * costs the Raft leader one thread, three file descriptors, and 32 KiB of buffers (134
- * KiB with TLS). Further ones use gRPC, and cost one file descriptor and a little heap.
+ * KiB with TLS). Further ones use HTTP/2, and cost one file descriptor and a little heap.
  * <p>
  * Instances also call each other: each spare calls the voters, and the Raft leader calls
  * each spare. Such a connection costs both ends as much as one of the first 256, up to a
- * limit beyond which it uses gRPC.
+ * limit beyond which it uses HTTP/2.
  *
  * @since 0.1.0
  */

@@ -59,7 +59,7 @@ public final class BufferBudget {
 	 * The buffer budget that all session connections of a process share: an eighth of the
 	 * heap, and at least 16 MiB. Their queues may take half of it, and beyond that the
 	 * connection with the largest queue is closed. Large frames in one direction may take
-	 * two thirds, and beyond that connections take turns. Frames that arrive over gRPC
+	 * two thirds, and beyond that connections take turns. Frames that arrive over HTTP/2
 	 * count, but do not wait. Frames that are arriving from other voters have a second
 	 * budget of equal size.
 	 */

@@ -54,19 +54,19 @@ final class WirePort {
 
 	/**
 	 * The connections of sessions that have a thread of their own, and likewise those
-	 * that carry the log. Further ones share the threads of gRPC.
+	 * that carry the log. Further ones share the threads that serve HTTP/2.
 	 */
 	static final int MAX_CONNECTIONS = 256;
 
 	/**
 	 * The connections for the calls of other instances that have a thread of their own.
-	 * Further ones use gRPC.
+	 * Further ones use HTTP/2.
 	 */
 	static final int MAX_CALL_CONNECTIONS = 128;
 
 	/**
 	 * The connections for the reports that clients request that have a thread of their
-	 * own. Further ones use gRPC.
+	 * own. Further ones use HTTP/2.
 	 */
 	static final int MAX_REPORT_CONNECTIONS = 32;
 
