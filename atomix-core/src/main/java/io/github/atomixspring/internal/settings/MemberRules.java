@@ -173,7 +173,7 @@ public record MemberRules(Violation violation) {
 	 */
 	public RuntimeException contradiction(String property, Object value, String source, String reason) {
 		return this.violation.of(property, value, "it contradicts " + source + ". With a registry, " + reason,
-				"Leave out " + property + ", or " + source);
+				"Remove either " + property + " or " + source);
 	}
 
 	/**
