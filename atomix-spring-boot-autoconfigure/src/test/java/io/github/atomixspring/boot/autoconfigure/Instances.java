@@ -59,16 +59,20 @@ final class Instances implements AutoCloseable {
 	/**
 	 * The threads of jobs that an earlier test has left, which may still log their end.
 	 */
-	private final List<Thread> leftovers = Thread.getAllStackTraces().keySet().stream().filter((thread) -> thread.getName().startsWith("atomix-jobs")).toList();
+	private final List<Thread> leftovers = Thread.getAllStackTraces()
+		.keySet()
+		.stream()
+		.filter((thread) -> thread.getName().startsWith("atomix-jobs"))
+		.toList();
 
 	private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
 
 		@Override
 		protected void append(ILoggingEvent event) {
 			if (Instances.this.leftovers.contains(Thread.currentThread())) {
-return;
-}
-String logger = event.getLoggerName();
+				return;
+			}
+			String logger = event.getLoggerName();
 			if (logger.startsWith("io.github.atomixspring") || logger.startsWith("org.apache.ratis")
 					|| event.getFormattedMessage().startsWith("atomix-registry")) {
 				Instances.this.events.add(event);

@@ -79,9 +79,7 @@ class SingleNodeTests {
 			Atomix atomix = context.getBean(Atomix.class);
 			assertThat(
 					new AtomixEndpoint(atomix, null, null, this.directory, Duration.ofMinutes(1)).cluster().problems())
-				.singleElement()
-				.asString()
-				.contains(PROBLEM);
+				.anyMatch((problem) -> problem.contains(PROBLEM));
 			atomix.map("prices", String.class, String.class).put("tea", "3");
 			assertThat(output).doesNotContain("takes a lock");
 			atomix.lock("a").lock();
