@@ -90,6 +90,8 @@
 		<test.jvm-arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory} -XX:+EnableDynamicAgentLoading -Dtest.fork=${surefire.forkNumber}</test.jvm-arguments>
 		<!-- Of the steps of seeded random tests. Profiles with more tests run them all. -->
 		<test.iterations.percent>10</test.iterations.percent>
+		<!-- In the large modules. Quick tests keep a CPU busy, so a third JVM would only repeat the warm-up. Slower ones mostly wait. -->
+		<test.forks>2</test.forks>
 		<test.method-timeout>5 m</test.method-timeout>
 		<skipTests>false</skipTests>
 		<!-- Leaves the integration tests: for one of them, with -Dit.test. -->
@@ -636,6 +638,7 @@
 			<id>slow</id>
 			<properties>
 				<checkstyle.tests>true</checkstyle.tests>
+				<test.forks>3</test.forks>
 				<excludedGroups>long</excludedGroups>
 				<test.iterations.percent>100</test.iterations.percent>
 			</properties>
@@ -658,6 +661,7 @@
 			</activation>
 			<properties>
 				<test.excluded-tags>long, slow, fault, linearizability</test.excluded-tags>
+				<test.forks>3</test.forks>
 				<test.iterations.percent>100</test.iterations.percent>
 			</properties>
 		</profile>
@@ -666,6 +670,7 @@
 			<id>long</id>
 			<properties>
 				<checkstyle.tests>true</checkstyle.tests>
+				<test.forks>3</test.forks>
 				<excludedGroups />
 				<test.iterations.percent>100</test.iterations.percent>
 				<surefire.failIfNoTests>false</surefire.failIfNoTests>

@@ -17,7 +17,7 @@
 		<!-- Its agent slows down each test, so coverage is measured on request. -->
 		<jacoco.skip>true</jacoco.skip>
 		<!-- Tests of several members mostly wait: for elections, timeouts, and what must not happen. -->
-		<surefire.forkCount>3</surefire.forkCount>
+		<surefire.forkCount>${test.forks}</surefire.forkCount>
 		<failsafe.forkCount>4</failsafe.forkCount>
 		<!-- Not in junit-platform.properties, which the fault suite would get with the fixtures. -->
 		<argLine>-Djunit.jupiter.extensions.autodetection.enabled=true</argLine>

@@ -12,7 +12,7 @@
 	<properties>
 		<module.name>io.github.atomixspring.boot</module.name>
 		<publish.skip>false</publish.skip>
-		<surefire.forkCount>3</surefire.forkCount>
+		<surefire.forkCount>${test.forks}</surefire.forkCount>
 		<failsafe.forkCount>3</failsafe.forkCount>
 	</properties>
 	<dependencies>

@@ -28,6 +28,7 @@ import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.lock.NotLockOwnerException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * The contract of {@link DistributedLock}.
  */
+@Tag("full-length")
 class LockContractIntegrationTests extends AbstractContractTests {
 
 	private DistributedLock lock() {

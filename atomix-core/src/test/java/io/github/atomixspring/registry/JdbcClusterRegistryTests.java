@@ -56,6 +56,7 @@ import static org.mockito.Mockito.mock;
  * Tests of {@link JdbcClusterRegistry} with H2, or with the database of the system
  * property {@code registry.jdbc.url}, where they create and drop tables of their own.
  */
+@Tag("full-length")
 class JdbcClusterRegistryTests extends ClusterRegistryContract {
 
 	private static final String URL = System.getProperty("registry.jdbc.url", "jdbc:h2:mem:registry;IGNORECASE=TRUE");

@@ -32,6 +32,7 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.value.AsyncDistributedLong;
 import io.github.atomixspring.value.LongOptions;
 import io.github.atomixspring.value.Values;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,6 +45,7 @@ import static org.awaitility.Awaitility.await;
  * Scripted scenarios in which the archive is slow or down.
  */
 @SuppressWarnings("deprecation")
+@Tag("full-length")
 class ArchiveOutageScenarioTests extends AbstractScenarioTests {
 
 	private static final Duration AT_ONCE = Duration.ofMillis(50);

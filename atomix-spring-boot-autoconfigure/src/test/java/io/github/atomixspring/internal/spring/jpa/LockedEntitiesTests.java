@@ -60,6 +60,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -93,6 +94,7 @@ import static org.mockito.Mockito.mock;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith({ SingleMember.class, OutputCaptureExtension.class })
+@Tag("full-length")
 class LockedEntitiesTests {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);
