@@ -99,6 +99,7 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	 * @return the level, or 0 if no leader has named it, as those of earlier releases do
 	 * not
 	 */
+	@Override
 	default int featureLevel() {
 		return 0;
 	}

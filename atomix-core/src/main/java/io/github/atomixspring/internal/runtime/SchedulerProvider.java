@@ -31,4 +31,9 @@ public interface SchedulerProvider {
 	 */
 	Duration operationTimeout();
 
+	/**
+	 * Returns the feature level of the cluster as the node has last heard of it, or 0.
+	 */
+	int featureLevel();
+
 }

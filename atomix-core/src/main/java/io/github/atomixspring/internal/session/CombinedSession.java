@@ -61,6 +61,11 @@ final class CombinedSession implements Session, SchedulerProvider {
 	}
 
 	@Override
+	public int featureLevel() {
+		return this.sessions.stream().mapToInt(SessionClient::featureLevel).min().orElseThrow();
+	}
+
+	@Override
 	public SessionState state() {
 		SessionState worst = SessionState.CONNECTED;
 		for (SessionClient session : this.sessions) {

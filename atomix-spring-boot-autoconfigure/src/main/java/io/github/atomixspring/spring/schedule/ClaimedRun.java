@@ -16,6 +16,10 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +28,18 @@ import org.jspecify.annotations.Nullable;
  * @param entry the index of its entry in the history
  * @param execution that entry, as it was at the start
  * @param rerun whether the run is repeated if it is abandoned
+ * @param backoff the pause before the next attempt if this one fails, or null for no
+ * retry
  */
-record ClaimedRun(long entry, JobExecution execution, boolean rerun) {
+record ClaimedRun(long entry, JobExecution execution, boolean rerun, @Nullable Duration backoff) {
+
+	/**
+	 * Returns when the next attempt is due after this result, or null for no retry.
+	 */
+	@Nullable Instant retryAt(JobExecution result) {
+		boolean failed = result.outcome() == JobOutcome.FAILED || result.outcome() == JobOutcome.TIMED_OUT;
+		return (failed && this.backoff != null) ? Objects.requireNonNull(result.ended()).plus(this.backoff) : null;
+	}
 
 	boolean isOf(@Nullable JobExecution other) {
 		return other != null && other.fencingToken() == this.execution.fencingToken();

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -194,6 +195,8 @@ public class ClusterJobs
 	public void register(String name, JobSchedule schedule, Consumer<JobRun> callback) {
 		check(name, schedule);
 		Assert.notNull(callback, "'callback' must not be null");
+		Assert.isTrue(schedule.settings().dates().equals(JobDates.NONE), () -> "The registered job '" + name
+				+ "' cannot have 'startAt' or 'endAt'. Use a stored schedule, or an 'initialDelay' and 'unregister'");
 		this.lock.run(() -> {
 			isRegistered(name);
 			put(new JobDefinition(name, schedule.settings(), new Callback(callback)));
@@ -236,7 +239,7 @@ public class ClusterJobs
 	 * <ul>
 	 * <li><b>You save the same schedule again, for example at each start:</b> Nothing
 	 * changes. If only the argument, the handler or an option other than
-	 * {@code initialDelay} differs, the next tick stays as it is.</li>
+	 * {@code initialDelay} and the dates differs, the next tick stays as it is.</li>
 	 * <li><b>You change or delete a schedule during a run:</b> That run goes on with its
 	 * old argument. Runs that are claimed after the call has returned see the
 	 * change.</li>
@@ -258,7 +261,8 @@ public class ClusterJobs
 	 * have
 	 * @param argument what the handler gets for each run: at most 4 KiB as JSON
 	 * @throws IllegalArgumentException if the argument does not fit the handler
-	 * @throws IllegalStateException if an annotated or registered job has the name
+	 * @throws IllegalStateException if an annotated or registered job has the name, or
+	 * the schedule has retries or dates and the cluster is below feature level 5
 	 * @throws LimitExceededException if the cluster has 10,000 stored schedules
 	 */
 	public void schedule(String name, JobSchedule schedule, String handler, Object argument) {
@@ -293,6 +297,7 @@ public class ClusterJobs
 		Assert.isTrue(!schedule.settings().schedule().runsOnce(), () -> "The stored schedule '" + name
 				+ "' would run only once, and then stay in the cluster. Submit a task with a delay instead");
 		Assert.state(!this.definitions.containsKey(name), () -> JobStore.describeDeclared(name));
+		JobFeatureLevel.require(this.store, name, schedule.settings());
 		return new StoredSchedule(handler, this.handlers.get().encode(handler, argument), schedule.settings());
 	}
 
@@ -351,6 +356,7 @@ public class ClusterJobs
 		Assert.isTrue(name != null && JobDefinition.isValidName(name),
 				() -> "'" + name + "' is not a valid name for a job. " + JobDefinition.NAME_RULE);
 		Assert.notNull(schedule, "'schedule' must not be null");
+		schedule.check(name);
 	}
 
 	private Instant now() {
@@ -371,11 +377,24 @@ public class ClusterJobs
 	 * @return the page
 	 */
 	public JobPage find(String filter, int offset, int limit) {
+		return page(filter, JobPage.PROBLEMS_FIRST, offset, limit);
+	}
+
+	/**
+	 * Does what {@link #find} does, but lists all annotated and registered jobs before
+	 * the stored schedules, of which there can be thousands.
+	 * @return the page
+	 */
+	public JobPage search(String filter, int offset, int limit) {
+		return page(filter, JobPage.STORED_LAST, offset, limit);
+	}
+
+	private JobPage page(String filter, Comparator<JobStatus> order, int offset, int limit) {
 		Assert.notNull(filter, "'filter' must not be null");
 		Assert.isTrue(offset >= 0 && limit >= 0, "'offset' and 'limit' must not be negative");
 		JobScheduler started = this.scheduler;
-		return JobPage.of((started != null && started.isLoaded()) ? started.statuses() : readStatuses(), filter,
-				JobPage.PROBLEMS_FIRST, offset, limit);
+		return JobPage.of((started != null && started.isLoaded()) ? started.statuses() : readStatuses(), filter, order,
+				offset, limit);
 	}
 
 	/**
@@ -409,11 +428,44 @@ public class ClusterJobs
 	}
 
 	/**
-	 * Returns a job.
+	 * Returns a job. The text that describes a stored schedule includes its argument
+	 * here, but not in lists of jobs.
 	 * @return the job
 	 */
 	public JobInfo job(String name) {
-		return this.store.require(name).describe(name);
+		JobState state = this.store.require(name);
+		return state.describe(name, stored(name, state).map((stored) -> " with " + stored.argument()).orElse(""));
+	}
+
+	/**
+	 * Returns the argument of a stored schedule.
+	 * @param <T> the type of the argument
+	 * @param type the class that the handler takes, or another one that fits the JSON
+	 * @return the argument, or empty for an annotated or registered job
+	 * @throws io.github.atomixspring.codec.CodecException if it does not fit the type
+	 */
+	public <T> Optional<T> argument(String name, Class<T> type) {
+		return stored(name, this.store.require(name)).map((stored) -> this.handlers.get().decode(stored, type));
+	}
+
+	/**
+	 * Returns the argument of a stored schedule as JSON, which does not need its class.
+	 * @return the argument, or empty for an annotated or registered job
+	 */
+	public Optional<String> argumentJson(String name) {
+		return stored(name, this.store.require(name)).map(StoredSchedule::argument);
+	}
+
+	private Optional<StoredSchedule> stored(String name, JobState state) {
+		return Optional.ofNullable((state.handler() != null) ? this.store.schedules().get(name) : null);
+	}
+
+	/**
+	 * Returns whether a stored schedule has no run left up to its
+	 * {@linkplain JobSchedule#endAt last date}.
+	 */
+	public boolean hasEnded(String name) {
+		return this.store.require(name).hasEnded();
 	}
 
 	/**
@@ -462,7 +514,7 @@ public class ClusterJobs
 	/**
 	 * Triggers an extra run on any instance that declares the job, after any run in
 	 * progress. Does not wait for the run. Several requests before the run starts count
-	 * as one.
+	 * as one. If a retry waits for its backoff, that retry starts instead.
 	 * @param name the name of the job
 	 * @throws IllegalStateException if the job is paused
 	 */

@@ -185,10 +185,51 @@ public @interface ClusterScheduled {
 
 	/**
 	 * How often to repeat a run whose instance crashes, becomes unreachable or shuts down
-	 * before the run has ended. A run that fails or times out is not repeated.
+	 * before the run has ended. A run that fails or times out is only repeated with
+	 * {@link #maxAttempts()}.
 	 * @return the number of repetitions
 	 */
 	int reruns() default 0;
+
+	/**
+	 * Maximum number of attempts for a run, including the first. By default, a run has
+	 * one attempt. If only {@link #backoff()} or {@link #maxBackoff()} is set, there is
+	 * no limit.
+	 * <p>
+	 * An attempt that throws or times out is retried after the backoff, on any instance.
+	 * The retry waits in the cluster, so it occupies no thread and survives a restart. An
+	 * attempt whose instance crashes or shuts down counts too, and is retried at once.
+	 * <ul>
+	 * <li><b>The next tick:</b> A run lasts until its last attempt has ended. Ticks in
+	 * that time follow {@link #overrun()}, and a fixed delay counts from that end.</li>
+	 * <li><b>A pause:</b> The retry waits until the job is resumed.</li>
+	 * <li><b>{@link ClusterJobs#runNow}:</b> It starts the waiting retry at once, instead
+	 * of an extra run. Runs that were triggered manually are retried too.</li>
+	 * <li><b>A changed schedule:</b> The waiting retry keeps its time. It gets the new
+	 * argument, and the new options decide whether another one follows.</li>
+	 * <li><b>History, health and meters:</b> Each attempt has its own entry and its own
+	 * {@link #timeout()}, and counts as a run. Ticks are not overdue during a
+	 * backoff.</li>
+	 * <li><b>A rolling upgrade of Atomix:</b> Until the cluster has feature level 5, this
+	 * instance does not run the job, and says so in its log and health. The level does
+	 * not wait for clients, so upgrade those that run jobs first.</li>
+	 * </ul>
+	 * @return the number, at least 1
+	 */
+	String maxAttempts() default "";
+
+	/**
+	 * Pause after the first failed attempt, such as {@code 10s}. It doubles with each
+	 * further attempt, up to {@link #maxBackoff()}.
+	 * @return the duration, by default one second
+	 */
+	String backoff() default "";
+
+	/**
+	 * Longest pause between two attempts.
+	 * @return the duration, by default one hour, or {@link #backoff()} if that is longer
+	 */
+	String maxBackoff() default "";
 
 	/**
 	 * Maximum duration of a run. After this time the run is interrupted and loses the

@@ -97,13 +97,38 @@ final class JobAnnotations {
 		if (this.annotation.reruns() < 0) {
 			throw this.method.invalid("has reruns = " + this.annotation.reruns(), "Use 0 or more");
 		}
-		String timeout = resolve(this.annotation.timeout());
 		return new JobDefinition(name,
 				new JobSettings(schedule, initialDelay, this.annotation.missed(),
 						positive("missedAfter", resolve(this.annotation.missedAfter()), TimeUnit.MILLISECONDS),
 						this.annotation.overrun(), this.annotation.reruns(),
-						(timeout.isEmpty()) ? null : positive("timeout", timeout, TimeUnit.MILLISECONDS)),
+						optional("timeout", this.annotation.timeout()), retries(), JobDates.NONE),
 				work);
+	}
+
+	private JobRetries retries() {
+		JobRetries retries = new JobRetries(maxAttempts(), optional("backoff", this.annotation.backoff()),
+				optional("maxBackoff", this.annotation.maxBackoff()));
+		if (retries.isMaxBackoffTooShort()) {
+			throw this.method.invalid("has maxBackoff = '" + resolve(this.annotation.maxBackoff()) + "'",
+					"Use at least its backoff of " + Schedule.print(retries.firstPause()));
+		}
+		return retries;
+	}
+
+	private @Nullable Integer maxAttempts() {
+		String text = resolve(this.annotation.maxAttempts());
+		if (text.isEmpty()) {
+			return null;
+		}
+		if (!text.matches("[1-9]\\d{0,8}")) {
+			throw this.method.invalid("has maxAttempts = '" + text + "'", "Use a number from 1 to 999999999");
+		}
+		return Integer.valueOf(text);
+	}
+
+	private @Nullable Duration optional(String attribute, String value) {
+		String text = resolve(value);
+		return (text.isEmpty()) ? null : positive(attribute, text, TimeUnit.MILLISECONDS);
 	}
 
 	int springTasks() {

@@ -134,6 +134,16 @@ final class JobHandlers {
 	}
 
 	/**
+	 * Decodes an argument, as its handler does if that takes the type.
+	 */
+	<T> T decode(StoredSchedule stored, Class<T> type) {
+		Handler handler = this.handlers.get(stored.handler());
+		byte[] json = stored.argument().getBytes(StandardCharsets.UTF_8);
+		return (handler != null && type.isAssignableFrom(handler.type())) ? type.cast(handler.codec().decode(json))
+				: Codecs.json(type).decode(json);
+	}
+
+	/**
 	 * Returns a stored schedule as a job of this node.
 	 * @return the job, or null if this node lacks the handler
 	 */

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param schedule the current schedule, in human-readable form
  * @param paused whether it is paused
  * @param requested whether a run was triggered manually and has not started yet
- * @param next the time of the next scheduled run that no instance has claimed; null while
- * the job is paused, and during a run of a job with a fixed delay
+ * @param next the time of the next scheduled run that no instance has claimed, or of the
+ * retry that waits; null while the job is paused, after its last date, and during a run
+ * of a job with a fixed delay
  * @param running the run in progress
  * @param last the last run that has ended
  * @param lastSuccess when a run last succeeded

@@ -23,7 +23,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of {@link ClusterJobs#find}.
+ * The result of {@link ClusterJobs#find} and {@link ClusterJobs#search}.
  *
  * @param jobs the requested part of the matching jobs
  * @param total the number of jobs that match the filter
@@ -36,6 +36,9 @@ public record JobPage(List<JobStatus> jobs, int total, int failing) {
 	static final Comparator<JobStatus> PROBLEMS_FIRST = Comparator.comparing((JobStatus job) -> !job.failing())
 		.thenComparing((job) -> job.problem() == null)
 		.thenComparing(JobStatus::name);
+
+	static final Comparator<JobStatus> STORED_LAST = Comparator.comparing((JobStatus job) -> job.handler() != null)
+		.thenComparing(PROBLEMS_FIRST);
 
 	static JobPage of(List<JobStatus> all, String filter, Comparator<JobStatus> order, int offset, int limit) {
 		String part = filter.toLowerCase(Locale.ROOT);

@@ -44,7 +44,7 @@ public interface JobRun {
 
 	/**
 	 * Returns which attempt this is.
-	 * @return 1, or more for a rerun
+	 * @return 1, or more for a retry or a rerun
 	 */
 	int attempt();
 

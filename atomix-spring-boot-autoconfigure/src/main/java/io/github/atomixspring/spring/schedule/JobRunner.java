@@ -56,7 +56,8 @@ final class JobRunner {
 
 	/**
 	 * How often a run of another node is checked for having lost its lock, and this node
-	 * for having become the leader that a handler needs.
+	 * for having become the leader that a handler needs, and the cluster for having
+	 * reached the feature level that a job needs.
 	 */
 	private static final Duration RUN_POLL = Duration.ofSeconds(1);
 
@@ -216,7 +217,7 @@ final class JobRunner {
 		}
 		JobState known = this.seen;
 		String handler = (known != null) ? known.handler() : null;
-		if (handler != null && this.handlers.awaitsLeadership(handler)) {
+		if ((handler != null) ? this.handlers.awaitsLeadership(handler) : this.declaration.awaitsFeatureLevel()) {
 			step.end(this.clock.now().plus(RUN_POLL));
 			return;
 		}

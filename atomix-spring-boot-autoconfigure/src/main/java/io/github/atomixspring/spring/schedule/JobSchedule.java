@@ -17,6 +17,7 @@
 package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 
@@ -98,7 +99,7 @@ public final class JobSchedule {
 
 	private static JobSchedule of(Schedule schedule) {
 		return new JobSchedule(new JobSettings(schedule, Duration.ZERO, MissedTicks.RUN_LAST,
-				JobSettings.DEFAULT_MISSED_AFTER, Overrun.WAIT, 0, null));
+				JobSettings.DEFAULT_MISSED_AFTER, Overrun.WAIT, 0, null, JobRetries.NONE, JobDates.NONE));
 	}
 
 	/**
@@ -114,7 +115,7 @@ public final class JobSchedule {
 		Duration delay = (Duration.ZERO.equals(initialDelay)) ? initialDelay : positive("initialDelay", initialDelay);
 		JobSettings old = this.settings;
 		return new JobSchedule(new JobSettings(old.schedule(), delay, old.missed(), old.missedAfter(), old.overrun(),
-				old.reruns(), old.timeout()));
+				old.reruns(), old.timeout(), old.retries(), old.dates()));
 	}
 
 	/**
@@ -126,7 +127,7 @@ public final class JobSchedule {
 		Assert.notNull(missed, "'missed' must not be null");
 		JobSettings old = this.settings;
 		return new JobSchedule(new JobSettings(old.schedule(), old.initialDelay(), missed, old.missedAfter(),
-				old.overrun(), old.reruns(), old.timeout()));
+				old.overrun(), old.reruns(), old.timeout(), old.retries(), old.dates()));
 	}
 
 	/**
@@ -137,8 +138,9 @@ public final class JobSchedule {
 	 */
 	public JobSchedule missedAfter(Duration missedAfter) {
 		JobSettings old = this.settings;
-		return new JobSchedule(new JobSettings(old.schedule(), old.initialDelay(), old.missed(),
-				positive("missedAfter", missedAfter), old.overrun(), old.reruns(), old.timeout()));
+		return new JobSchedule(
+				new JobSettings(old.schedule(), old.initialDelay(), old.missed(), positive("missedAfter", missedAfter),
+						old.overrun(), old.reruns(), old.timeout(), old.retries(), old.dates()));
 	}
 
 	/**
@@ -150,12 +152,13 @@ public final class JobSchedule {
 		Assert.notNull(overrun, "'overrun' must not be null");
 		JobSettings old = this.settings;
 		return new JobSchedule(new JobSettings(old.schedule(), old.initialDelay(), old.missed(), old.missedAfter(),
-				overrun, old.reruns(), old.timeout()));
+				overrun, old.reruns(), old.timeout(), old.retries(), old.dates()));
 	}
 
 	/**
 	 * Sets how often to repeat a run whose instance crashes, becomes unreachable or shuts
-	 * down. A run that fails or times out is not repeated.
+	 * down. A run that fails or times out is only repeated with
+	 * {@link #maxAttempts(int)}.
 	 * @param reruns the number of repetitions, by default 0
 	 * @return a copy with this option
 	 */
@@ -163,7 +166,7 @@ public final class JobSchedule {
 		Assert.isTrue(reruns >= 0, () -> "'reruns' must be 0 or more, not " + reruns);
 		JobSettings old = this.settings;
 		return new JobSchedule(new JobSettings(old.schedule(), old.initialDelay(), old.missed(), old.missedAfter(),
-				old.overrun(), reruns, old.timeout()));
+				old.overrun(), reruns, old.timeout(), old.retries(), old.dates()));
 	}
 
 	/**
@@ -174,7 +177,89 @@ public final class JobSchedule {
 	public JobSchedule timeout(Duration timeout) {
 		JobSettings old = this.settings;
 		return new JobSchedule(new JobSettings(old.schedule(), old.initialDelay(), old.missed(), old.missedAfter(),
-				old.overrun(), old.reruns(), positive("timeout", timeout)));
+				old.overrun(), old.reruns(), positive("timeout", timeout), old.retries(), old.dates()));
+	}
+
+	/**
+	 * Sets how often a run is attempted, as {@link ClusterScheduled#maxAttempts()}
+	 * describes.
+	 * @param maxAttempts the number of attempts, including the first
+	 * @return a copy with this option
+	 */
+	public JobSchedule maxAttempts(int maxAttempts) {
+		Assert.isTrue(maxAttempts > 0, () -> "'maxAttempts' must be 1 or more, not " + maxAttempts);
+		JobRetries old = this.settings.retries();
+		return with(new JobRetries(maxAttempts, old.backoff(), old.maxBackoff()), this.settings.dates());
+	}
+
+	/**
+	 * Sets the pause after the first failed attempt, which doubles with each further one.
+	 * Without {@link #maxAttempts(int)}, a run is then attempted until it succeeds.
+	 * @param backoff a positive duration, by default one second
+	 * @return a copy with this option
+	 */
+	public JobSchedule backoff(Duration backoff) {
+		JobRetries old = this.settings.retries();
+		return with(new JobRetries(old.maxAttempts(), positive("backoff", backoff), old.maxBackoff()),
+				this.settings.dates());
+	}
+
+	/**
+	 * Sets the longest pause between two attempts. Without {@link #maxAttempts(int)}, a
+	 * run is then attempted until it succeeds.
+	 * @param maxBackoff at least the backoff; by default one hour, or the backoff if that
+	 * is longer
+	 * @return a copy with this option
+	 */
+	public JobSchedule maxBackoff(Duration maxBackoff) {
+		JobRetries old = this.settings.retries();
+		return with(new JobRetries(old.maxAttempts(), old.backoff(), positive("maxBackoff", maxBackoff)),
+				this.settings.dates());
+	}
+
+	/**
+	 * Sets the first date of a stored schedule, in place of an initial delay. A fixed
+	 * rate or delay has its first run at that time, and a cron expression at its first
+	 * match from then on. A time that has passed when you save the schedule has no
+	 * effect.
+	 * @param startAt the earliest time of a scheduled run, before the year 2200
+	 * @return a copy with this option
+	 */
+	public JobSchedule startAt(Instant startAt) {
+		Assert.notNull(startAt, "'startAt' must not be null");
+		return with(this.settings.retries(), new JobDates(startAt, this.settings.dates().endAt()));
+	}
+
+	/**
+	 * Sets the last date of a stored schedule. A run that was due by then is still caught
+	 * up and retried, and {@link ClusterJobs#runNow} still works.
+	 * <p>
+	 * A schedule that {@linkplain ClusterJobs#hasEnded has ended} is no problem for
+	 * health. It keeps its history, and counts toward the limit of stored schedules until
+	 * you delete it. If you save it with a later date, it goes on with its next run.
+	 * @param endAt the latest time of a scheduled run, inclusive
+	 * @return a copy with this option
+	 */
+	public JobSchedule endAt(Instant endAt) {
+		Assert.notNull(endAt, "'endAt' must not be null");
+		return with(this.settings.retries(), new JobDates(this.settings.dates().startAt(), endAt));
+	}
+
+	private JobSchedule with(JobRetries retries, JobDates dates) {
+		JobSettings old = this.settings;
+		return new JobSchedule(new JobSettings(old.schedule(), old.initialDelay(), old.missed(), old.missedAfter(),
+				old.overrun(), old.reruns(), old.timeout(), retries, dates));
+	}
+
+	/**
+	 * Checks the options against each other, once all of them are set.
+	 */
+	void check(String job) {
+		JobRetries retries = this.settings.retries();
+		Assert.isTrue(!retries.isMaxBackoffTooShort(), () -> "The 'maxBackoff' of '" + job
+				+ "' must be at least its backoff of " + retries.firstPause() + ", not " + retries.maxBackoff());
+		Assert.isTrue(this.settings.dates().startAt() == null || this.settings.initialDelay().isZero(),
+				() -> "'" + job + "' has both 'startAt' and an 'initialDelay'. Remove one of them");
 	}
 
 	private static Duration positive(String parameter, Duration duration) {
@@ -199,7 +284,7 @@ public final class JobSchedule {
 
 	@Override
 	public String toString() {
-		return this.settings.schedule().toString();
+		return this.settings.dates().describe(this.settings.schedule());
 	}
 
 }

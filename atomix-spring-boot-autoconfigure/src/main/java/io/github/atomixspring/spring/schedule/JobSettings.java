@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +36,17 @@ import org.jspecify.annotations.Nullable;
  * @param timeout the limit of a run
  */
 record JobSettings(Schedule schedule, Duration initialDelay, MissedTicks missed, Duration missedAfter, Overrun overrun,
-		int reruns, @Nullable Duration timeout) {
+		int reruns, @Nullable Duration timeout, JobRetries retries, JobDates dates) {
 
 	static final Duration DEFAULT_MISSED_AFTER = Duration.ofMinutes(1);
 
 	private static final Duration SHORTEST = Duration.ofMillis(1);
+
+	// What an earlier release has stored has neither of these.
+	JobSettings {
+		retries = Objects.requireNonNullElse(retries, JobRetries.NONE);
+		dates = Objects.requireNonNullElse(dates, JobDates.NONE);
+	}
 
 	/**
 	 * Limits a positive duration to the range in which ticks can be calculated.

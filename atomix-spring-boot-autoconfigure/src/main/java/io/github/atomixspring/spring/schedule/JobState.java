@@ -93,6 +93,12 @@ final class JobState {
 	 */
 	private @Nullable Duration missedAfter;
 
+	/**
+	 * Those of a stored schedule. A client of an earlier release drops them, so each
+	 * claim sets them again. Once the schedule has ended, {@code next} lies beyond them.
+	 */
+	private JobDates dates = JobDates.NONE;
+
 	private long firstEntry;
 
 	private long nextEntry;
@@ -107,8 +113,9 @@ final class JobState {
 		this.schedule = job.schedule();
 		this.beforeFirstTick = true;
 		this.previous = now;
-		this.next = (job.schedule().kind() == Schedule.Kind.CRON) ? job.schedule().after(now)
+		Instant earliest = (job.schedule().kind() == Schedule.Kind.CRON) ? now.plusNanos(1)
 				: now.plus(job.initialDelay());
+		this.next = job.schedule().from(job.dates().notBeforeStart(earliest));
 	}
 
 	/**
@@ -171,8 +178,18 @@ final class JobState {
 	}
 
 	void store(StoredSchedule stored, Step step) {
-		declare(stored.settings(), handlerId(stored.handler()), step);
-		this.missedAfter = stored.settings().missedAfter();
+		JobSettings job = stored.settings();
+		boolean hadEnded = isPastLastTick();
+		boolean hadNotStarted = this.dates.startsAfter(step.now());
+		this.dates = job.dates();
+		if (hadEnded) {
+			leaveOut(step.now(), JobOutcome.SKIPPED, "The schedule had ended", step);
+		}
+		declare(job, handlerId(stored.handler()), step);
+		if (hadNotStarted || this.dates.startsAfter(step.now())) {
+			plan(job, step.now());
+		}
+		this.missedAfter = job.missedAfter();
 	}
 
 	/**
@@ -184,24 +201,53 @@ final class JobState {
 	 * @return the claim, or null if nothing is to run
 	 */
 	@Nullable ClaimedRun claim(JobDefinition job, long token, Step step) {
+		this.dates = job.settings().dates();
 		correctNextTick(step);
 		ClaimedRun lost = this.running;
 		if (lost != null) {
 			end(lost, lost.execution().end(step.now(), JobOutcome.ABANDONED, "Its node died or lost its claim"),
 					Overrun.WAIT, step);
 		}
-		if (this.mode != Mode.ACTIVE) {
+		// No other node would take what a stored schedule owed when it was turned off.
+		boolean manualOnly = job.manualOnly() && handler() == null;
+		Instant due = nextClaim(step.now(), manualOnly);
+		if (due == null || due.isAfter(step.now())) {
 			return null;
 		}
-		OwedRun run = (job.manualOnly()) ? nextManualRun(step) : nextRun(job.settings(), step);
+		OwedRun run = (manualOnly) ? nextManualRun(step) : nextRun(job.settings(), step);
 		if (run == null) {
 			return null;
 		}
 		JobExecution execution = new JobExecution(run.number(), run.attempt(), run.manual(), (run.manual()) ? 0 : 1,
 				run.planned(), step.now(), null, step.node(), token, JobOutcome.RUNNING, null);
-		this.running = new ClaimedRun(this.nextEntry, execution, run.attempt() <= job.settings().reruns());
+		if (run.retryAt() != null) {
+			endBackoff(run, job.settings().overrun(), step);
+		}
+		Duration backoff = job.settings().retries().pauseAfter(run.attempt());
+		this.running = new ClaimedRun(this.nextEntry, execution,
+				backoff != null || run.attempt() <= job.settings().reruns(), backoff);
 		step.history().put(this.nextEntry++, execution);
 		return this.running;
+	}
+
+	/**
+	 * Treats the ticks during a backoff like those during the run.
+	 */
+	private void endBackoff(OwedRun run, Overrun overrun, Step step) {
+		this.requested = false;
+		if (this.schedule.kind() == Schedule.Kind.FIXED_DELAY && !run.manual() && !this.beforeFirstTick) {
+			this.next = null;
+		}
+		if (overrun == Overrun.SKIP && this.last != null) {
+			skipOverrun(this.last, step.now(), step);
+		}
+	}
+
+	private void skipOverrun(JobExecution run, Instant until, Step step) {
+		// Ticks that were due before the run are missed ones, and have their own policy.
+		if (due(Objects.requireNonNull(run.started())) == null) {
+			leaveOut(until, JobOutcome.SKIPPED, "Run " + run.number() + " had not ended", step);
+		}
 	}
 
 	private @Nullable OwedRun nextRun(JobSettings job, Step step) {
@@ -237,7 +283,7 @@ final class JobState {
 
 	private OwedRun takeRequest(Step step) {
 		this.requested = false;
-		return new OwedRun(++this.runs, 1, true, step.now());
+		return new OwedRun(++this.runs, 1, true, step.now(), null);
 	}
 
 	private static String tooLate(JobSettings job) {
@@ -260,14 +306,15 @@ final class JobState {
 	}
 
 	private @Nullable Instant correctedNextTick(Instant now) {
-		return (this.next != null) ? this.schedule.corrected(this.next, this.previous, now) : null;
+		return (this.next != null) ? this.schedule.corrected(this.next, this.previous, this.dates.notBeforeStart(now))
+				: null;
 	}
 
 	private OwedRun take(Instant tick) {
 		this.beforeFirstTick = false;
 		this.previous = tick;
 		this.next = (this.schedule.kind() != Schedule.Kind.FIXED_DELAY) ? this.schedule.after(tick) : null;
-		return new OwedRun(++this.runs, 1, false, tick);
+		return new OwedRun(++this.runs, 1, false, tick, null);
 	}
 
 	/**
@@ -296,15 +343,15 @@ final class JobState {
 		if (result.outcome() == JobOutcome.SUCCEEDED) {
 			this.lastSuccess = (this.lastSuccess != null) ? later(this.lastSuccess, ended) : ended;
 		}
-		if (abandoned && claim.rerun()) {
-			owe(result, result.attempt() + 1);
+		Instant retryAt = claim.retryAt(result);
+		if ((abandoned && claim.rerun()) || (current && retryAt != null)) {
+			owe(result, result.attempt() + 1, retryAt);
 		}
-		if (!current) {
+		if (!current && retryAt == null) {
 			this.owed.removeIf((rerun) -> rerun.number() == result.number());
 		}
-		// Ticks that were due before the run are missed ones, and have their own policy.
-		else if (overrun == Overrun.SKIP && due(Objects.requireNonNull(result.started())) == null) {
-			leaveOut(ended, JobOutcome.SKIPPED, "Run " + result.number() + " had not ended", step);
+		if (current && overrun == Overrun.SKIP) {
+			skipOverrun(result, ended, step);
 		}
 	}
 
@@ -316,7 +363,7 @@ final class JobState {
 	void withdraw(ClaimedRun claim, Step step) {
 		if (release(claim, step) || (!claim.rerun() && foundAbandoned(claim, step))) {
 			step.history().remove(claim.entry());
-			owe(claim.execution(), claim.execution().attempt());
+			owe(claim.execution(), claim.execution().attempt(), null);
 		}
 	}
 
@@ -337,8 +384,8 @@ final class JobState {
 		return recorded != null && claim.isOf(recorded) && recorded.outcome() == JobOutcome.ABANDONED;
 	}
 
-	private void owe(JobExecution run, int attempt) {
-		this.owed.add(0, new OwedRun(run.number(), attempt, run.manual(), run.planned()));
+	private void owe(JobExecution run, int attempt, @Nullable Instant retryAt) {
+		this.owed.add(0, new OwedRun(run.number(), attempt, run.manual(), run.planned(), retryAt));
 	}
 
 	private @Nullable Instant missAllButLast(Step step) {
@@ -346,7 +393,7 @@ final class JobState {
 		if (first == null) {
 			return null;
 		}
-		Instant tick = this.schedule.ticks(first, step.now()).last();
+		Instant tick = this.schedule.ticks(first, this.dates.notAfterEnd(step.now())).last();
 		leaveOut(tick.minusNanos(1), JobOutcome.MISSED, OVERTAKEN, step);
 		return tick;
 	}
@@ -358,7 +405,7 @@ final class JobState {
 	private void leaveOut(Instant until, JobOutcome outcome, String reason, Step step) {
 		Instant first = due(until);
 		if (first != null) {
-			Schedule.Ticks ticks = this.schedule.ticks(first, until);
+			Schedule.Ticks ticks = this.schedule.ticks(first, this.dates.notAfterEnd(until));
 			this.beforeFirstTick = false;
 			this.previous = ticks.last();
 			this.next = ticks.next();
@@ -373,7 +420,15 @@ final class JobState {
 	}
 
 	private @Nullable Instant due(Instant now) {
-		return (this.next != null && !this.next.isAfter(now)) ? this.next : null;
+		return (this.next != null && !this.next.isAfter(now)) ? nextTick() : null;
+	}
+
+	@Nullable Instant nextTick() {
+		return (isPastLastTick()) ? null : this.next;
+	}
+
+	private boolean isPastLastTick() {
+		return this.next != null && this.dates.endsBefore(this.next);
 	}
 
 	private static Instant later(Instant one, Instant other) {
@@ -417,10 +472,34 @@ final class JobState {
 		if (this.mode != Mode.ACTIVE) {
 			return null;
 		}
-		if (manualOnly) {
-			return (this.requested || this.owed.stream().anyMatch(OwedRun::manual)) ? now : null;
+		if (this.requested) {
+			return now;
 		}
-		return (this.requested || !this.owed.isEmpty()) ? now : this.next;
+		for (OwedRun run : this.owed) {
+			if (run.manual() || !manualOnly) {
+				return Objects.requireNonNullElse(run.retryAt(), now);
+			}
+		}
+		return (manualOnly) ? null : nextTick();
+	}
+
+	/**
+	 * Returns the attempt that waits for its backoff, or null.
+	 */
+	@Nullable OwedRun retry() {
+		return (!this.owed.isEmpty() && this.owed.get(0).retryAt() != null) ? this.owed.get(0) : null;
+	}
+
+	private @Nullable Instant nextStart() {
+		if (this.mode != Mode.ACTIVE) {
+			return null;
+		}
+		OwedRun retry = retry();
+		return (retry != null) ? retry.retryAt() : nextTick();
+	}
+
+	boolean hasEnded() {
+		return isPastLastTick() && this.running == null && this.owed.isEmpty() && !this.requested;
 	}
 
 	Schedule schedule() {
@@ -446,10 +525,11 @@ final class JobState {
 	}
 
 	/**
-	 * Returns whether this is a one-time job that has had its run.
+	 * Returns whether this is a one-time job that has had its run, or a schedule that has
+	 * ended.
 	 */
 	boolean isFinished() {
-		return this.schedule.runsOnce() && !awaitsFirstTick() && this.owed.isEmpty() && !this.requested;
+		return hasEnded() || (this.schedule.runsOnce() && !awaitsFirstTick() && this.owed.isEmpty() && !this.requested);
 	}
 
 	Duration missedAfter() {
@@ -469,11 +549,12 @@ final class JobState {
 	}
 
 	/**
-	 * Returns for how long the oldest tick that is not claimed has been due.
+	 * Returns for how long a retry, or else the oldest tick that is not claimed, has been
+	 * due.
 	 */
 	Duration overdue(Instant now) {
-		Instant due = (this.mode == Mode.ACTIVE) ? due(now) : null;
-		return (due != null) ? Duration.between(due, now) : Duration.ZERO;
+		Instant due = nextStart();
+		return (due != null && due.isBefore(now)) ? Duration.between(due, now) : Duration.ZERO;
 	}
 
 	Mode mode() {
@@ -496,9 +577,13 @@ final class JobState {
 	}
 
 	JobInfo describe(String name) {
-		return new JobInfo(name, this.schedule.toString(), this.mode == Mode.PAUSED, this.requested,
-				(this.mode == Mode.ACTIVE) ? this.next : null, (this.running != null) ? this.running.execution() : null,
-				this.last, this.lastSuccess);
+		return describe(name, "");
+	}
+
+	JobInfo describe(String name, String detail) {
+		String text = this.dates.describe(this.schedule) + detail + ((hasEnded()) ? ", ended" : "");
+		return new JobInfo(name, text, this.mode == Mode.PAUSED, this.requested, nextStart(),
+				(this.running != null) ? this.running.execution() : null, this.last, this.lastSuccess);
 	}
 
 	/**
@@ -521,8 +606,9 @@ final class JobState {
 	 *
 	 * @param manual whether it was asked for by hand
 	 * @param planned its tick
+	 * @param retryAt when its backoff ends, or null if it has none
 	 */
-	record OwedRun(long number, int attempt, boolean manual, Instant planned) {
+	record OwedRun(long number, int attempt, boolean manual, Instant planned, @Nullable Instant retryAt) {
 
 	}
 

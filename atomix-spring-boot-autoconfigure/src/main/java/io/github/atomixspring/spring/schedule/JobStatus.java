@@ -32,9 +32,10 @@ import org.jspecify.annotations.Nullable;
  * @param last the last run that has ended
  * @param lastSuccess when a run last succeeded
  * @param handler the name of the {@link JobHandler} bean, if this is a stored schedule
- * @param consecutiveFailures how many runs in a row have not succeeded
- * @param failing whether the job is not paused, and either its last two runs have not
- * succeeded or no instance has the job or its handler
+ * @param consecutiveFailures how many runs in a row have not succeeded, counting each
+ * attempt
+ * @param failing whether the job is neither paused nor ended, and either its last two
+ * runs have not succeeded or no instance has the job or its handler
  * @param problem what is wrong with the job, as a sentence
  * @since 0.1.0
  */
@@ -62,12 +63,15 @@ public record JobStatus(String name, String schedule, boolean paused, boolean re
 		else if (problem == null && state.overdue(now).compareTo(missedAfter) > 0) {
 			problem = "The run scheduled for " + info.next() + " has not started yet";
 		}
-		else if (problem == null && last != null && last.outcome() != JobOutcome.SUCCEEDED) {
-			problem = "Run " + last.number() + " on node '" + last.node() + "' ended as " + last.outcome();
+		else if (problem == null && last != null && last.outcome() != JobOutcome.SUCCEEDED && !state.hasEnded()) {
+			JobState.OwedRun retry = state.retry();
+			// The console recognizes a retry by the beginning of this text.
+			String pending = (retry != null) ? "Attempt " + retry.attempt() + " is pending. " : "";
+			problem = pending + "Run " + last.number() + " on node '" + last.node() + "' ended as " + last.outcome();
 		}
 		return new JobStatus(name, info.schedule(), info.paused(), info.requested(), info.next(), info.running(), last,
 				info.lastSuccess(), state.handler(), state.failures(),
-				!info.paused() && (missing || state.failures() > 1), problem);
+				!info.paused() && !state.hasEnded() && (missing || state.failures() > 1), problem);
 	}
 
 }

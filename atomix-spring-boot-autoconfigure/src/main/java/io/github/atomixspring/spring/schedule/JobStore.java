@@ -37,6 +37,7 @@ import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
+import io.github.atomixspring.session.Session;
 import io.github.atomixspring.transaction.Transaction;
 import io.github.atomixspring.transaction.TransactionalMap;
 import org.jspecify.annotations.Nullable;
@@ -75,8 +76,12 @@ final class JobStore {
 		this.recorded = recorded;
 	}
 
+	Session session() {
+		return this.atomix.session();
+	}
+
 	String node() {
-		return this.atomix.session().node();
+		return session().node();
 	}
 
 	DistributedLock lock(String job) {

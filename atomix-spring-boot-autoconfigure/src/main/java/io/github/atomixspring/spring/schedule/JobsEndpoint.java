@@ -38,8 +38,11 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * These are the requests to {@code /actuator/atomixjobs}:
  * <ul>
  * <li>{@code GET} lists the jobs, optionally with
- * {@code ?filter=report&offset=0&limit=50}.</li>
+ * {@code ?filter=report&offset=0&limit=50}. They are sorted by name or, with
+ * {@code storedLast=true}, as by {@link ClusterJobs#search}.</li>
  * <li>{@code GET /{name}} shows one job and its history.</li>
+ * <li>{@code GET /{name}/argument} shows the argument of a stored schedule. As for the
+ * content of tasks, read-only access is enough.</li>
  * <li>{@code POST /{name}/pause}, {@code POST /{name}/resume}, {@code POST /{name}/run}
  * and {@code POST /{name}/forget} perform an {@link Operation}.</li>
  * </ul>
@@ -81,6 +84,11 @@ public class JobsEndpoint {
 	 */
 	@ReadOperation
 	public PageDescriptor page(@Nullable String filter, @Nullable Integer offset, @Nullable Integer limit) {
+		return page(filter, offset, limit, false);
+	}
+
+	PageDescriptor page(@Nullable String filter, @Nullable Integer offset, @Nullable Integer limit,
+			boolean storedLast) {
 		int skipped = Objects.requireNonNullElse(offset, 0);
 		if (skipped < 0 || (limit != null && limit < 0)) {
 			String message = "'offset' and 'limit' must not be negative";
@@ -88,7 +96,7 @@ public class JobsEndpoint {
 		}
 		int size = Objects.requireNonNullElse(limit, Math.max(DEFAULT_LIMIT, this.jobs.annotatedJobs()));
 		JobPage page = JobPage.of(this.jobs.readStatuses(), Objects.requireNonNullElse(filter, ""),
-				Comparator.comparing(JobStatus::name), skipped, size);
+				(storedLast) ? JobPage.STORED_LAST : Comparator.comparing(JobStatus::name), skipped, size);
 		return new PageDescriptor(page.jobs(), page.total(), page.failing());
 	}
 
@@ -99,6 +107,17 @@ public class JobsEndpoint {
 	@ReadOperation
 	public JobDescriptor job(@Selector String name) {
 		return new JobDescriptor(this.jobs.job(name), this.jobs.history(name));
+	}
+
+	/**
+	 * Returns the argument of a stored schedule.
+	 * @param part the word {@code argument}
+	 * @return the argument, or null if the job has none or another part is asked for
+	 */
+	@ReadOperation
+	public @Nullable ArgumentDescriptor argument(@Selector String name, @Selector String part) {
+		return ("argument".equals(part)) ? this.jobs.argumentJson(name).map(ArgumentDescriptor::new).orElse(null)
+				: null;
 	}
 
 	/**
@@ -175,6 +194,14 @@ public class JobsEndpoint {
 	 */
 	public record JobDescriptor(JobInfo job, List<JobExecution> history) implements OperationResponseBody {
 
+	}
+
+	/**
+	 * The argument of a stored schedule.
+	 *
+	 * @param argument the argument as JSON text
+	 */
+	public record ArgumentDescriptor(String argument) implements OperationResponseBody {
 	}
 
 	/**

@@ -63,10 +63,30 @@ public class JobsEndpointWebExtension {
 	 * @param limit the maximum number of jobs, or null for the default of the endpoint
 	 * @return the response
 	 */
-	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> page(@Nullable String filter, @Nullable Integer offset,
 			@Nullable Integer limit) {
-		return respond(() -> this.endpoint.page(filter, offset, limit));
+		return page(filter, offset, limit, false);
+	}
+
+	/**
+	 * Returns a page of the jobs in one of two orders.
+	 * @param storedLast true for the order of {@link ClusterJobs#search}, or else by name
+	 * @return the response
+	 */
+	@ReadOperation
+	public WebEndpointResponse<OperationResponseBody> page(@Nullable String filter, @Nullable Integer offset,
+			@Nullable Integer limit, @Nullable Boolean storedLast) {
+		return respond(() -> this.endpoint.page(filter, offset, limit, Boolean.TRUE.equals(storedLast)));
+	}
+
+	/**
+	 * Returns the argument of a stored schedule.
+	 * @param part the word {@code argument}
+	 * @return the response
+	 */
+	@ReadOperation
+	public WebEndpointResponse<OperationResponseBody> argument(@Selector String name, @Selector String part) {
+		return respond(() -> this.endpoint.argument(name, part));
 	}
 
 	/**
@@ -89,9 +109,11 @@ public class JobsEndpointWebExtension {
 		return respond(() -> this.endpoint.perform(name, operation));
 	}
 
-	private static WebEndpointResponse<OperationResponseBody> respond(Supplier<OperationResponseBody> call) {
+	private static WebEndpointResponse<OperationResponseBody> respond(Supplier<@Nullable OperationResponseBody> call) {
 		try {
-			return new WebEndpointResponse<>(call.get());
+			OperationResponseBody body = call.get();
+			return (body != null) ? new WebEndpointResponse<>(body)
+					: new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND);
 		}
 		catch (NoSuchJobException ex) {
 			return failure(ex, WebEndpointResponse.STATUS_NOT_FOUND);

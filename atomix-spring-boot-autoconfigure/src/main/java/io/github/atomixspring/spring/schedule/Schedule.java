@@ -61,6 +61,13 @@ record Schedule(Kind kind, List<Cron> crons, Duration interval) {
 	}
 
 	/**
+	 * Returns the first tick of a schedule that begins at a time.
+	 */
+	Instant from(Instant time) {
+		return (this.kind == Kind.CRON) ? after(time.minusNanos(1)) : time;
+	}
+
+	/**
 	 * Corrects a next tick that an earlier release has planned. Those can repeat a time
 	 * of day, or leave it out, when the clocks change. Any other tick stays, so that
 	 * nodes with different time zone data do not correct each other forever.

@@ -369,7 +369,7 @@ class ClusterJobsTests {
 	private ClusterJobs create(Atomix node, Clock clock, Schedule schedule, JobDefinition.Work work) {
 		ClusterJobs jobs = new ClusterJobs(node, clock, Thread::new, this.historySize, this.shutdownTimeout);
 		jobs.add(new JobDefinition(this.name, new JobSettings(schedule, Duration.ZERO, MissedTicks.RUN_ALL,
-				Duration.ofMinutes(1), Overrun.WAIT, this.reruns, this.timeout), work));
+				Duration.ofMinutes(1), Overrun.WAIT, this.reruns, this.timeout, JobRetries.NONE, JobDates.NONE), work));
 		this.started.add(jobs);
 		return jobs;
 	}

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.schedule;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 class JobStateTests {
 
 	private static final Schedule RATE = Schedule.of(Schedule.Kind.FIXED_RATE, Duration.ofSeconds(10));
+
+	private static final JobSchedule EVERY_TEN = JobSchedule.fixedRate(Duration.ofSeconds(10));
+
+	private static final JobSchedule RETRIED = EVERY_TEN.maxAttempts(2).backoff(Duration.ofSeconds(25));
 
 	private final MemoryHistory history = new MemoryHistory(new TreeMap<>());
 
@@ -199,6 +204,8 @@ class JobStateTests {
 		assertThat(codec.encode(read)).asString(StandardCharsets.UTF_8)
 			.isEqualTo(stored.replace("\"firstEntry\"", "\"failures\":0,\"firstEntry\"")
 				.replace("\"declarer\"", "\"beforeFirstTick\":false,\"declarer\"")
+				.replace("\"declarer\"", "\"dates\":{\"startAt\":null,\"endAt\":null},\"declarer\"")
+				.replace("\"rerun\":false", "\"rerun\":false,\"backoff\":null")
 				.replace("\"mode\"", "\"missedAfter\":null,\"mode\""));
 	}
 
@@ -318,18 +325,125 @@ class JobStateTests {
 			.map((moment) -> (moment != null) ? moment.getEpochSecond() : null)).containsExactly(any, manual);
 	}
 
+	@Test
+	void backoffDoublesUpToItsLimitUntilTheAttemptsAreUsedUp() {
+		store(EVERY_TEN.maxAttempts(4).maxBackoff(Duration.ofSeconds(3)), 0);
+		for (int time : List.of(0, 1, 3, 6)) {
+			assertThat(next()).isEqualTo(time);
+			assertThat(claim(time - 1)).isNull();
+			end(claim(time), (time == 1) ? JobOutcome.TIMED_OUT : JobOutcome.FAILED, time);
+		}
+		assertThat(entries()).containsExactly("0 FAILED", "0 TIMED_OUT", "0 FAILED", "0 FAILED");
+		assertThat(next()).isEqualTo(10);
+		assertThat(new JobRetries(null, Duration.ofSeconds(1), null).pauseAfter(5000)).hasHours(1);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = ';',
+			value = { "WAIT; 0 FAILED,0 SUCCEEDED,10 MISSED,20 SUCCEEDED", "SKIP; 0 FAILED,10 SKIPPED x2,0 SUCCEEDED" })
+	void ticksDuringABackoffFollowTheOverrunPolicy(Overrun overrun, String expected) {
+		store(RETRIED.overrun(overrun), 0);
+		end(claim(0), JobOutcome.FAILED, 0);
+		assertThat(status(24).problem()).startsWith("Attempt 2 is pending");
+		assertThat(this.state.overdue(at(27).now())).hasSeconds(2);
+		runAt(10, 20, 25, 25);
+		assertThat(entries()).containsExactly(expected.split(","));
+	}
+
+	@Test
+	void fixedDelayCountsFromTheLastAttempt() {
+		store(JobSchedule.fixedDelay(Duration.ofSeconds(10)).backoff(Duration.ofSeconds(25)).overrun(Overrun.SKIP), 0);
+		end(claim(0), JobOutcome.FAILED, 0);
+		runAt(10, 25);
+		assertThat(entries()).containsExactly("0 FAILED", "0 SUCCEEDED");
+		assertThat(next()).isEqualTo(35);
+	}
+
+	@Test
+	void retryOutlastsAPauseAndAChange() {
+		store(RETRIED, 0);
+		end(claim(0), JobOutcome.FAILED, 0);
+		this.state.pause();
+		assertThat(claim(30)).isNull();
+		this.state.resume();
+		store(EVERY_TEN.initialDelay(Schedule.NEVER), 31);
+		assertThat(claim(31).execution().attempt()).isEqualTo(2);
+	}
+
+	@Test
+	void requestStartsTheRetryInsteadOfAnExtraRun() {
+		store(RETRIED, 0);
+		end(claim(0), JobOutcome.FAILED, 0);
+		this.state.request();
+		runAt(1, 2);
+		assertThat(entries()).containsExactly("0 FAILED", "0 SUCCEEDED");
+	}
+
+	@Test
+	void crashCountsAsAnAttemptAndItsLateFailureKeepsTheRetry() {
+		store(RETRIED.maxAttempts(3), 0);
+		ClaimedRun lost = claim(0);
+		end(claim(1), JobOutcome.FAILED, 1);
+		end(lost, JobOutcome.FAILED, 2);
+		assertThat(claim(50)).isNull();
+		assertThat(claim(51).execution().attempt()).isEqualTo(3);
+	}
+
+	@Test
+	void ticksStayWithinTheDatesAndGoOnAfterAnExtension() {
+		JobSchedule dated = EVERY_TEN.maxAttempts(2).startAt(at(105).now()).endAt(at(125).now());
+		store(dated, 0);
+		assertThat(status(0).problem()).isNull();
+		runAt(0, 104, 105);
+		end(claim(200), JobOutcome.FAILED, 200);
+		assertThat(this.state.hasEnded()).isFalse();
+		end(claim(201), JobOutcome.FAILED, 201);
+		assertThat(claim(300)).isNull();
+		assertThat(status(300)).extracting(JobStatus::problem, JobStatus::failing, JobStatus::next)
+			.containsExactly(null, false, null);
+		assertThat(status(300).schedule()).endsWith(", ended");
+		store(dated.endAt(Instant.MAX), 300);
+		runAt(300, 305);
+		assertThat(entries()).containsExactly("105 SUCCEEDED", "115 MISSED", "125 FAILED", "125 FAILED",
+				"135 SKIPPED x17", "305 SUCCEEDED");
+	}
+
+	@Test
+	void firstDateOfACronHoldsAtAChangeOfTheClocksAndCanBeRemoved() {
+		JobSchedule hourly = JobSchedule.cron("@hourly", ZoneId.of("Europe/Paris"));
+		int change = (int) Instant.parse("2027-03-28T01:00:00Z").getEpochSecond();
+		store(hourly.startAt(at(change + 36_000).now()), change);
+		assertThat(claim(change + 1)).isNull();
+		assertThat(next()).isEqualTo(change + 36_000);
+		store(hourly, change + 2);
+		assertThat(next()).isEqualTo(change + 3600);
+	}
+
+	private void store(JobSchedule schedule, int time) {
+		this.job = schedule.settings();
+		if (this.state == null) {
+			this.state = JobState.create(this.job, at(time).now());
+		}
+		this.state.store(new StoredSchedule("handler", "1", this.job), at(time));
+	}
+
+	private JobStatus status(int time) {
+		return JobStatus.of("job", this.state, at(time).now(), Duration.ofSeconds(2), false, null);
+	}
+
 	private static Schedule cron(String expression, String zone) {
 		return Schedule.of(List.of(new Schedule.Cron(expression, zone)));
 	}
 
 	private void create(Schedule schedule, MissedTicks missed, Overrun overrun, int reruns) {
-		this.job = new JobSettings(schedule, Duration.ZERO, missed, Duration.ofSeconds(2), overrun, reruns, null);
+		this.job = new JobSettings(schedule, Duration.ZERO, missed, Duration.ofSeconds(2), overrun, reruns, null,
+				JobRetries.NONE, JobDates.NONE);
 		this.state = JobState.create(this.job, Instant.EPOCH);
 	}
 
 	private JobSettings with(Schedule schedule, Duration initialDelay) {
 		return new JobSettings(schedule, initialDelay, this.job.missed(), this.job.missedAfter(), this.job.overrun(),
-				this.job.reruns(), null);
+				this.job.reruns(), null, JobRetries.NONE, JobDates.NONE);
 	}
 
 	private void runAt(int... times) {

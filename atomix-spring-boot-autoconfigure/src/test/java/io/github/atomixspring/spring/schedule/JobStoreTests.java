@@ -54,7 +54,8 @@ class JobStoreTests {
 	private static final String JOB = "claimed";
 
 	private final JobSettings settings = new JobSettings(Schedule.of(Schedule.Kind.FIXED_RATE, Duration.ofHours(1)),
-			Duration.ZERO, MissedTicks.RUN_LAST, Duration.ofHours(1), Overrun.WAIT, 0, null);
+			Duration.ZERO, MissedTicks.RUN_LAST, Duration.ofHours(1), Overrun.WAIT, 0, null, JobRetries.NONE,
+			JobDates.NONE);
 
 	private final List<JobExecution> recorded = new ArrayList<>();
 
