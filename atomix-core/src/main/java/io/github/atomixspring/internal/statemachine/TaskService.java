@@ -37,9 +37,7 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyValue;
-import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.LogEntry;
-import io.github.atomixspring.internal.protocol.OmitIfNull;
 import io.github.atomixspring.internal.protocol.OutboxMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
@@ -48,6 +46,12 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.statemachine.QueuedTask.Delay;
+import io.github.atomixspring.internal.statemachine.TaskSnapshot.Attempt;
+import io.github.atomixspring.internal.statemachine.TaskSnapshot.ConsumerEntry;
+import io.github.atomixspring.internal.statemachine.TaskSnapshot.Details;
+import io.github.atomixspring.internal.statemachine.TaskSnapshot.Part;
+import io.github.atomixspring.internal.statemachine.TaskSnapshot.TaskEntry;
+import io.github.atomixspring.internal.statemachine.TaskSnapshot.Tasks;
 import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -733,81 +737,6 @@ final class TaskService extends Service {
 
 		Consumer(int parallelism) {
 			this.parallelism = parallelism;
-		}
-
-	}
-
-	/**
-	 * A task queue without its tasks.
-	 *
-	 * @param born see {@link TaskService#born}
-	 * @param completed how many tasks are done
-	 * @param ready those that can take a task, in the order of their turns
-	 */
-	@Kind(71)
-	record Part(long born, long completed, List<ConsumerEntry> consumers, List<Request> ready) implements SnapshotPart {
-
-	}
-
-	/**
-	 * Tasks of a queue: first those that are assigned, by token, then the others in
-	 * order.
-	 */
-	@Kind(72)
-	record Tasks(List<TaskEntry> tasks) implements SnapshotPart {
-
-	}
-
-	/**
-	 * A consumer.
-	 *
-	 * @param consumer its session and number
-	 * @param parallelism how many tasks it takes at a time
-	 */
-	record ConsumerEntry(Request consumer, int parallelism) {
-
-	}
-
-	/**
-	 * A task.
-	 *
-	 * @param position its place in the line
-	 * @param deliveries how often it was assigned
-	 * @param request the request of the one who awaits it, or null
-	 * @param content the task itself
-	 * @param token the token of the assignment, or zero
-	 * @param consumer who has it, or null
-	 * @param details what earlier releases do not know, or null if there is nothing
-	 */
-	record TaskEntry(long id, long position, int deliveries, @Nullable Request request, byte[] content, long token,
-			@Nullable Request consumer, @OmitIfNull @Nullable Details details) {
-
-		int size() {
-			Failure failure = (this.details != null) ? this.details.failure() : null;
-			return this.content.length + ((failure != null) ? failure.length() : 0);
-		}
-
-	}
-
-	/**
-	 * What a task can have from {@link FeatureLevel#DELAYED_TASKS} on.
-	 */
-	record Details(@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
-			boolean withdrawn, boolean doubtful, @OmitIfNull @Nullable Attempt attempt) {
-
-		static final Details NONE = new Details(null, null, null, false, false, false, null);
-
-	}
-
-	/**
-	 * What a task can have from {@link FeatureLevel#SUSPECT_TASKS} on.
-	 */
-	record Attempt(@Nullable Suspicion suspicion, boolean announced) {
-
-		static final Attempt NONE = new Attempt(null, false);
-
-		static @Nullable Attempt of(@Nullable Suspicion suspicion, boolean announced) {
-			return (suspicion != null || announced) ? new Attempt(suspicion, announced) : null;
 		}
 
 	}
