@@ -17,6 +17,7 @@
 package io.github.atomixspring.messaging;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -28,9 +29,11 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.runtime.TaskDelivery;
+import io.github.atomixspring.internal.runtime.TaskHeaders;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.session.PrimitiveSession;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,6 +75,30 @@ abstract class AbstractDeliveredTask<T> implements Task<T>, TaskDelivery {
 	}
 
 	@Override
+	public final @Nullable String key() {
+		return remarks().key();
+	}
+
+	@Override
+	public final @Nullable String orderingKey() {
+		return remarks().orderingKey();
+	}
+
+	@Override
+	public final Map<String, String> headers() {
+		return TaskHeaders.decode(remarks().headers());
+	}
+
+	@Override
+	public final long dueAt() {
+		return remarks().dueAt();
+	}
+
+	private DeliveryMessages.Remarks remarks() {
+		return Objects.requireNonNullElse(this.delivery.assignment().remarks(), DeliveryMessages.Remarks.NONE);
+	}
+
+	@Override
 	public final int deliveryCount() {
 		return this.delivery.assignment().delivery();
 	}
@@ -104,9 +131,8 @@ abstract class AbstractDeliveredTask<T> implements Task<T>, TaskDelivery {
 
 	@Override
 	public final boolean announce(boolean lastAttempt) {
-		DeliveryMessages.Remarks remarks = this.delivery.assignment().remarks();
 		try {
-			boolean cancelable = remarks != null && remarks.cancelable()
+			boolean cancelable = remarks().cancelable()
 					&& TaskSubmissions.awaitOutbox(this.session.scheduler(), this.queue.name());
 			if (!cancelable && (!lastAttempt || this.session.featureLevel() < FeatureLevel.SUSPECT_TASKS)) {
 				return true;

@@ -49,6 +49,23 @@ public interface AsyncDistributedTaskQueue<T> {
 	}
 
 	/**
+	 * See {@link DistributedTaskQueue#submitIfAbsent}.
+	 * @return a future that completes when that of {@link #submit(Object, TaskOptions)}
+	 * would
+	 */
+	default CompletableFuture<Boolean> submitIfAbsent(T task, TaskOptions options) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
+	}
+
+	/**
+	 * See {@link DistributedTaskQueue#inOrder}. Calls keep their order without waiting
+	 * for each other, but one that fails does not stop those after it.
+	 */
+	default AsyncTaskSubmitter<T> inOrder(String orderingKey) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support ordering keys");
+	}
+
+	/**
 	 * See {@link DistributedTaskQueue#cancel(String)}.
 	 * @param key the key of the task
 	 * @return whether the call was in time
@@ -96,6 +113,14 @@ public interface AsyncDistributedTaskQueue<T> {
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> consume(ConsumerOptions options, TaskHandler<T> handler);
+
+	/**
+	 * See {@link DistributedTaskQueue#consume(ConsumerOptions, int, TaskHandler)}.
+	 */
+	default CompletableFuture<Registration> consume(ConsumerOptions options, int clusterConcurrency,
+			TaskHandler<T> handler) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support a cluster concurrency");
+	}
 
 	/**
 	 * See {@link DistributedTaskQueue#statistics()}.

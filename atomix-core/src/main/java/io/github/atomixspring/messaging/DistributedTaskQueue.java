@@ -74,6 +74,59 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	}
 
 	/**
+	 * Submits a task unless the queue has a pending, delayed, running or dead task with
+	 * the same key. A key is free again when its task is done, canceled or deleted.
+	 * <p>
+	 * A call that waits for the commit of a transaction is decided after that commit, in
+	 * its turn among the other calls for the key, and returns true. It never replaces an
+	 * earlier call, and a later {@code submit} or cancellation still wins. What
+	 * {@link #inOrder} says about the outbox and the feature level applies here too.
+	 * @param options when and how to submit it, {@linkplain TaskOptions#withKey with a
+	 * key}
+	 * @return false if the task was not submitted because its key is taken
+	 * @throws IllegalArgumentException if the options have no key
+	 */
+	default boolean submitIfAbsent(T task, TaskOptions options) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
+	}
+
+	/**
+	 * Returns a submitter whose tasks run one at a time and in the order of their
+	 * submission, across all instances. Tasks with other ordering keys run meanwhile.
+	 * <ul>
+	 * <li>A task holds its ordering key through retries and crashes. <b>A dead task holds
+	 * it until it is retried or deleted</b>, which {@link TaskQueueStatus#blockedKeys()}
+	 * shows.</li>
+	 * <li>A delayed task joins the end of the line when it falls due.</li>
+	 * <li>A task that replaces another one joins the end of the line. A running task that
+	 * is replaced or canceled holds the key until its attempt ends.</li>
+	 * <li>Tasks that wait for their key count as pending, and toward the capacity.</li>
+	 * <li>A consumer that has lost its task may still be working on it. Use
+	 * {@link Task#fencingToken()} to reject its writes.</li>
+	 * </ul>
+	 * <p>
+	 * Tasks that {@linkplain TaskOptions#afterCommit() wait for a commit} keep the order
+	 * of the calls in their transaction, and follow those of all transactions that had
+	 * committed before the call. If a row lock orders your transactions, take it before
+	 * you submit. With JPA, that may need a flush.
+	 * <p>
+	 * A call fails rather than overtake another one. If it waits for a commit, it needs a
+	 * row in the outbox, and throws an {@link IllegalStateException} where none can be
+	 * written, as in a reactive transaction. A read-only transaction submits at once,
+	 * unless the options ask for the commit. A call that takes effect at once first has
+	 * the queue's rows forwarded. If that is impossible, it throws a
+	 * {@code LimitExceededException} for a full queue, or else an
+	 * {@code UnavailableException}.
+	 * <p>
+	 * Below feature level 5, submitting throws a {@code CommandRejectedException}, also
+	 * in a transaction.
+	 * @param orderingKey for example the id of a customer, of at most 256 characters
+	 */
+	default TaskSubmitter<T> inOrder(String orderingKey) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support ordering keys");
+	}
+
+	/**
 	 * Cancels the task that has a key. Whether it is delayed, pending, waiting for a
 	 * retry or dead, it is removed. If a consumer has it, that consumer is not
 	 * interrupted, but the task is not retried. This takes effect at once, also in a
@@ -149,6 +202,20 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * those that it is still processing
 	 */
 	Registration consume(ConsumerOptions options, TaskHandler<T> handler);
+
+	/**
+	 * Adds a consumer that also limits how many tasks of the queue run at a time in the
+	 * whole cluster. The smallest limit among the registered consumers holds for all of
+	 * them. Tasks that are already running go on, and those of a crashed instance count
+	 * until its session ends.
+	 * @param clusterConcurrency the limit, or 0 for none
+	 * @return see {@link #consume(ConsumerOptions, TaskHandler)}
+	 * @throws io.github.atomixspring.primitive.CommandRejectedException if there is a
+	 * limit, and the cluster has not reached feature level 5
+	 */
+	default Registration consume(ConsumerOptions options, int clusterConcurrency, TaskHandler<T> handler) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support a cluster concurrency");
+	}
 
 	/**
 	 * Counts the tasks, except for the delayed and dead ones, which

@@ -64,7 +64,7 @@ final class LocalConsumer {
 
 	private final DeliveryMessages.Consume registration;
 
-	private final Function<Command, CompletableFuture<Result>> operations;
+	private final Function<DeliveryMessages.Consume, CompletableFuture<Result>> operations;
 
 	private final Executor executor;
 
@@ -102,7 +102,8 @@ final class LocalConsumer {
 	 * @param receiver called for each delivery
 	 */
 	LocalConsumer(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, DeliveryMessages.Consume registration,
-			Function<Command, CompletableFuture<Result>> operations, Executor executor, Consumer<Delivery> receiver) {
+			Function<DeliveryMessages.Consume, CompletableFuture<Result>> operations, Executor executor,
+			Consumer<Delivery> receiver) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;

@@ -85,6 +85,15 @@ final class LocalConsumers {
 	 */
 	CompletableFuture<Registration> add(LongFunction<DeliveryMessages.Consume> command, Executor executor,
 			Consumer<Delivery> receiver) {
+		return add(command, this.operations::apply, executor, receiver);
+	}
+
+	/**
+	 * Adds a consumer that has its own way to submit its registration.
+	 */
+	CompletableFuture<Registration> add(LongFunction<DeliveryMessages.Consume> command,
+			Function<DeliveryMessages.Consume, CompletableFuture<Result>> register, Executor executor,
+			Consumer<Delivery> receiver) {
 		return this.mailbox.start(() -> {
 			PrimitiveClosedException reason = this.closed;
 			if (reason != null) {
@@ -92,7 +101,7 @@ final class LocalConsumers {
 			}
 			long number = this.nextNumber++;
 			LocalConsumer localConsumer = new LocalConsumer(this.session, this.id, this.mailbox, command.apply(number),
-					this.operations, executor, receiver);
+					register, executor, receiver);
 			this.localConsumers.put(number, localConsumer);
 			return Futures.registered(localConsumer.open(), () -> remove(localConsumer));
 		});

@@ -22,28 +22,35 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.TaskControlMessages;
+import io.github.atomixspring.internal.protocol.TaskControlMessages.Cursor;
+import io.github.atomixspring.internal.protocol.TaskControlMessages.WholeTask;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.internal.proxy.Names;
 import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.runtime.Futures;
+import io.github.atomixspring.internal.runtime.TaskTransfer;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.Sessions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link TaskQueueAdmin} over the sessions of its node.
  */
-final class SessionTaskQueueAdmin implements TaskQueueAdmin {
+final class SessionTaskQueueAdmin implements TaskQueueAdmin, TaskTransfer {
 
 	private final Sessions sessions;
 
@@ -53,6 +60,15 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin {
 
 	@Override
 	public CompletableFuture<List<TaskQueueSummary>> queues() {
+		return forAllQueues(this::count);
+	}
+
+	@Override
+	public CompletableFuture<List<TaskQueueStatus>> statuses() {
+		return forAllQueues(this::readStatus);
+	}
+
+	private <T> CompletableFuture<List<T>> forAllQueues(Function<PrimitiveId, CompletableFuture<T>> read) {
 		Query list = new Query.ListPrimitives(PrimitiveType.TASK_QUEUE.code());
 		CompletableFuture<List<Result>> partitions = Futures.collect(IntStream.range(0, this.sessions.partitions())
 			.mapToObj((partition) -> this.sessions.of(partition).query(list, ReadConsistency.LINEARIZABLE))
@@ -61,7 +77,7 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin {
 			.expose(partitions.thenCompose((results) -> Futures.collect(results.stream()
 				.flatMap((result) -> ((Result.Primitives) result).ids().stream())
 				.sorted(Comparator.comparing(PrimitiveId::name))
-				.map(this::count)
+				.map(read)
 				.toList())));
 	}
 
@@ -71,16 +87,54 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin {
 		return this.sessions.of(queue).expose(count(id));
 	}
 
+	@Override
+	public CompletableFuture<TaskQueueStatus> status(String queue) {
+		PrimitiveId id = idOf(queue);
+		return this.sessions.of(queue).expose(readStatus(id));
+	}
+
 	private CompletableFuture<TaskQueueSummary> count(PrimitiveId id) {
+		return readStatus(id).thenApply(TaskQueueStatus::summary);
+	}
+
+	private CompletableFuture<TaskQueueStatus> readStatus(PrimitiveId id) {
+		return readCounts(id).thenApply((counts) -> new TaskQueueStatus(
+				new TaskQueueSummary(id.name(), counts.pending(), counts.delayed(), counts.running(), counts.dead(),
+						counts.completed(), counts.consumers()),
+				counts.paused(), counts.clusterConcurrency(), counts.blockedKeys()));
+	}
+
+	private CompletableFuture<TaskMessages.Counts> readCounts(PrimitiveId id) {
 		return this.sessions.of(id.name())
 			.query(new TaskMessages.Count(id, true), ReadConsistency.LINEARIZABLE)
-			.thenApply(TaskMessages.Counts.class::cast)
-			.thenApply((counts) -> new TaskQueueSummary(id.name(), counts.pending(), counts.delayed(), counts.running(),
-					counts.dead(), counts.completed(), counts.consumers()));
+			.thenApply(TaskMessages.Counts.class::cast);
+	}
+
+	@Override
+	public CompletableFuture<Optional<TaskDetails>> find(String queue, String key) {
+		Query find = new TaskControlMessages.Find(idOf(queue), TaskOptions.checkKey(key));
+		PrimitiveSession session = this.sessions.of(queue);
+		return session.expose(
+				TaskFeatureLevel.explained(queue, "Finding a task", session.query(find, ReadConsistency.LINEARIZABLE))
+					.thenApply((listing) -> ((TaskMessages.Listing) listing).tasks()
+						.stream()
+						.findFirst()
+						.map((task) -> new TaskDetails(describe(task),
+								TaskState.valueOf(Objects.requireNonNull(task.state())), task.orderingKey()))));
 	}
 
 	@Override
 	public CompletableFuture<List<TaskInfo>> tasks(String queue, TaskState state, int offset, int limit) {
+		return list(queue, state, offset, limit, SessionTaskQueueAdmin::describe);
+	}
+
+	@Override
+	public CompletableFuture<List<TaskDetails>> details(String queue, TaskState state, int offset, int limit) {
+		return list(queue, state, offset, limit, (task) -> new TaskDetails(describe(task), state, task.orderingKey()));
+	}
+
+	private <T> CompletableFuture<List<T>> list(String queue, TaskState state, int offset, int limit,
+			Function<TaskMessages.Listed, T> description) {
 		Objects.requireNonNull(state, "'state' must not be null");
 		if (offset < 0) {
 			throw new IllegalArgumentException("'offset' must not be negative, but is " + offset);
@@ -89,10 +143,7 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin {
 		Query page = new TaskMessages.Page(idOf(queue), state.name(), offset, limit);
 		PrimitiveSession session = this.sessions.of(queue);
 		return session.expose(TaskFeatureLevel.explained(queue, session.query(page, ReadConsistency.LINEARIZABLE))
-			.thenApply((listing) -> ((TaskMessages.Listing) listing).tasks()
-				.stream()
-				.map(SessionTaskQueueAdmin::describe)
-				.toList()));
+			.thenApply((listing) -> ((TaskMessages.Listing) listing).tasks().stream().map(description).toList()));
 	}
 
 	private static TaskInfo describe(TaskMessages.Listed task) {
@@ -147,6 +198,66 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin {
 			return session.submit(new Command.Destroy(id))
 				.thenApply((destroyed) -> tasks.pending() + tasks.delayed() + tasks.dead());
 		}));
+	}
+
+	@Override
+	public CompletableFuture<Void> pause(String queue) {
+		return setPaused(queue, true);
+	}
+
+	@Override
+	public CompletableFuture<Void> resume(String queue) {
+		return setPaused(queue, false);
+	}
+
+	private CompletableFuture<Void> setPaused(String queue, boolean paused) {
+		Command pause = new TaskControlMessages.Pause(idOf(queue), paused);
+		PrimitiveSession session = this.sessions.of(queue);
+		return session
+			.expose(TaskFeatureLevel.explained(queue, "A pause", session.submit(pause)).thenApply((done) -> null));
+	}
+
+	@Override
+	public Stream<Item> export(String queue) {
+		PrimitiveId id = idOf(queue);
+		return Stream
+			.iterate(Optional.of(exportPage(id, null)), Optional::isPresent,
+					(page) -> page.map(TaskControlMessages.Exported::next).map((cursor) -> exportPage(id, cursor)))
+			.flatMap((page) -> page.orElseThrow().tasks().stream())
+			.map(TransferredTasks::toItem);
+	}
+
+	private TaskControlMessages.Exported exportPage(PrimitiveId id, @Nullable Cursor after) {
+		PrimitiveSession session = this.sessions.of(id.name());
+		return (TaskControlMessages.Exported) session.await(TaskFeatureLevel.explained(id.name(), "An export",
+				session.query(new TaskControlMessages.Export(id, after), ReadConsistency.LINEARIZABLE)));
+	}
+
+	@Override
+	public void check(String queue, Item task) {
+		idOf(queue);
+		TransferredTasks.toMessage(task, 0);
+	}
+
+	@Override
+	public void add(String queue, List<Item> tasks) {
+		PrimitiveId id = idOf(queue);
+		PrimitiveSession session = this.sessions.of(queue);
+		int added = 0;
+		do {
+			List<WholeTask> batch = TransferredTasks.firstBatch(tasks.subList(added, tasks.size()),
+					session.scheduler().wallMillis());
+			session.await(TaskFeatureLevel.explained(queue, "An import",
+					session.submit(new TaskControlMessages.Import(id, batch))));
+			added += batch.size();
+		}
+		while (added < tasks.size());
+	}
+
+	@Override
+	public long capacity(String queue) {
+		PrimitiveId id = idOf(queue);
+		return this.sessions.of(queue).await(readCounts(id)).capacity();
 	}
 
 	private <T> CompletableFuture<T> submit(Command command, Function<Long, T> outcome) {

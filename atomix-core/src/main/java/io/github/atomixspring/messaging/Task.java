@@ -19,6 +19,8 @@ package io.github.atomixspring.messaging;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A task that was handed to a consumer.
  * <p>
@@ -36,6 +38,22 @@ public interface Task<T> {
 	 * Tasks submitted later have greater ones.
 	 */
 	long id();
+
+	/**
+	 * Returns the {@linkplain TaskOptions#withKey key} of the task.
+	 * @return the key, or null if it has none or the cluster is below feature level 5
+	 */
+	default @Nullable String key() {
+		return null;
+	}
+
+	/**
+	 * Returns the {@linkplain DistributedTaskQueue#inOrder ordering key} of the task, or
+	 * null if it has none.
+	 */
+	default @Nullable String orderingKey() {
+		return null;
+	}
 
 	/**
 	 * Returns the payload of the task.

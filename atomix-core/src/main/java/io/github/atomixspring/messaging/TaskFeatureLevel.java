@@ -29,9 +29,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskFeatureLevel {
 
-	static final String REQUIREMENT = "Delays, keys and the dead-letter queue of tasks need the feature level "
-			+ FeatureLevel.DELAYED_TASKS + ", which the cluster has not reached. Upgrade all members. "
+	private static final String REMEDY = ", which the cluster has not reached. Upgrade all members. "
 			+ "The level rises within two minutes after the last old member has gone";
+
+	static final String REQUIREMENT = "Delays, keys and the dead-letter queue of tasks need the feature level "
+			+ FeatureLevel.DELAYED_TASKS + REMEDY;
 
 	private TaskFeatureLevel() {
 	}
@@ -42,10 +44,22 @@ final class TaskFeatureLevel {
 	}
 
 	static <T> CompletableFuture<T> explained(String queue, CompletableFuture<T> operation) {
-		return operation.exceptionallyCompose(
-				(failure) -> CompletableFuture.failedFuture(isTooLow(failure) ? new CommandRejectedException(
-						"The task queue '" + queue + "' has refused the operation. " + REQUIREMENT,
-						ErrorCode.UNSUPPORTED.code()) : failure));
+		return withReason(queue, REQUIREMENT, operation);
+	}
+
+	/**
+	 * Explains the refusal of a feature of {@link FeatureLevel#TASK_CONTROL}.
+	 * @param feature its name, as the subject of a sentence
+	 */
+	static <T> CompletableFuture<T> explained(String queue, String feature, CompletableFuture<T> operation) {
+		return withReason(queue, feature + " needs the feature level " + FeatureLevel.TASK_CONTROL + REMEDY, operation);
+	}
+
+	private static <T> CompletableFuture<T> withReason(String queue, String reason, CompletableFuture<T> operation) {
+		return operation.exceptionallyCompose((failure) -> CompletableFuture.failedFuture(isTooLow(failure)
+				? new CommandRejectedException("The task queue '" + queue + "' has refused the operation. " + reason,
+						ErrorCode.UNSUPPORTED.code())
+				: failure));
 	}
 
 }

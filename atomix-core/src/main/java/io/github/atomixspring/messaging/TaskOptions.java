@@ -83,7 +83,8 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 	 * the same key, as if that had been {@linkplain DistributedTaskQueue#cancel(String)
 	 * canceled} first.
 	 * <p>
-	 * If the earlier task is running, its replacement may run at the same time. A key is
+	 * If the earlier task is running, its replacement may run at the same time, unless
+	 * both have the same {@linkplain DistributedTaskQueue#inOrder ordering key}. A key is
 	 * free again when its task is done.
 	 * @param newKey the key, of at most 256 characters
 	 * @return the options
@@ -152,9 +153,13 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 	}
 
 	static String checkKey(String key) {
-		if (Names.check("key", key).length() > TaskMessages.MAX_KEY_LENGTH) {
-			throw new IllegalArgumentException(
-					"'key' must have at most " + TaskMessages.MAX_KEY_LENGTH + " characters, not " + key.length());
+		return checkKey("key", key);
+	}
+
+	static String checkKey(String name, String key) {
+		if (Names.check(name, key).length() > TaskMessages.MAX_KEY_LENGTH) {
+			throw new IllegalArgumentException("'" + name + "' must have at most " + TaskMessages.MAX_KEY_LENGTH
+					+ " characters, not " + key.length());
 		}
 		return key;
 	}

@@ -17,6 +17,7 @@
 package io.github.atomixspring.messaging;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -44,7 +45,8 @@ public interface TaskQueueAdmin {
 	/**
 	 * Lists tasks. Pending and delayed tasks come in the order in which they will be
 	 * delivered, running ones in the order in which they were delivered, and dead ones in
-	 * the order in which they were submitted.
+	 * the order in which they were submitted. Tasks that wait for their ordering key come
+	 * after the other pending ones, sorted by that key.
 	 * @param queue the name of the queue
 	 * @param state which tasks to list
 	 * @param offset how many tasks to skip
@@ -92,8 +94,60 @@ public interface TaskQueueAdmin {
 	 * queue has a consumer
 	 */
 	default CompletableFuture<Long> forget(String queue) {
+		return unsupported("forget queues");
+	}
+
+	/**
+	 * Stops the delivery of tasks in the whole cluster, until {@link #resume} is called.
+	 * Running tasks go on, and tasks can still be submitted. The pause is stored like a
+	 * task, even if the queue is empty or does not exist yet.
+	 * @return fails with a {@code CommandRejectedException} below feature level 5
+	 */
+	default CompletableFuture<Void> pause(String queue) {
+		return unsupported("pause queues");
+	}
+
+	/**
+	 * Ends the {@linkplain #pause pause} of a queue, if it has one.
+	 */
+	default CompletableFuture<Void> resume(String queue) {
+		return unsupported("resume queues");
+	}
+
+	/**
+	 * Like {@link #queue}, and also tells what keeps tasks from running.
+	 */
+	default CompletableFuture<TaskQueueStatus> status(String queue) {
+		return unsupported("report a status");
+	}
+
+	/**
+	 * Returns the {@link #status} of all queues, sorted by name.
+	 */
+	default CompletableFuture<List<TaskQueueStatus>> statuses() {
+		return unsupported("report a status");
+	}
+
+	/**
+	 * Finds the pending, delayed, running or dead task that has a
+	 * {@linkplain TaskOptions#withKey key}. It does not look into the outbox.
+	 * @return fails with a {@code CommandRejectedException} if the leader runs a release
+	 * from before feature level 5
+	 */
+	default CompletableFuture<Optional<TaskDetails>> find(String queue, String key) {
+		return unsupported("find tasks");
+	}
+
+	/**
+	 * Like {@link #tasks}, with the ordering key of each task.
+	 */
+	default CompletableFuture<List<TaskDetails>> details(String queue, TaskState state, int offset, int limit) {
+		return unsupported("list details");
+	}
+
+	private <T> CompletableFuture<T> unsupported(String action) {
 		return CompletableFuture
-			.failedFuture(new UnsupportedOperationException(getClass().getName() + " cannot forget queues"));
+			.failedFuture(new UnsupportedOperationException(getClass().getName() + " cannot " + action));
 	}
 
 }

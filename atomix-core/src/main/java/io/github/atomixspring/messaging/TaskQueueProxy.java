@@ -30,9 +30,11 @@ import io.github.atomixspring.internal.protocol.ReceiptMessages;
 import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.protocol.TaskControlMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.runtime.TaskDelivery;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -41,6 +43,7 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,7 +99,17 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	@Override
 	public void submit(T task, TaskOptions options) {
-		awaitUnlessDeferred(this.submissions.submit(encode(task), options));
+		awaitUnlessDeferred(this.submissions.submit(encode(task), options, null, false));
+	}
+
+	@Override
+	public boolean submitIfAbsent(T task, TaskOptions options) {
+		return new Submitter(null).submitIfAbsent(task, options);
+	}
+
+	@Override
+	public TaskSubmitter<T> inOrder(String orderingKey) {
+		return new Submitter(TaskOptions.checkKey("orderingKey", orderingKey));
 	}
 
 	@Override
@@ -107,6 +120,10 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	@Override
 	public void cancelAfterCommit(String key) {
 		awaitUnlessDeferred(this.submissions.cancelAfterCommit(key));
+	}
+
+	private CompletableFuture<Void> expose(TaskSubmissions.Outcome outcome) {
+		return session().expose(outcome.future().thenApply((result) -> null));
 	}
 
 	private void awaitUnlessDeferred(TaskSubmissions.Outcome outcome) {
@@ -176,7 +193,8 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	private LongFunction<Command> request(T task) {
 		byte[] bytes = encode(task);
-		return (number) -> new TaskMessages.Submit(id(), number, true, bytes);
+		TaskMessages.Origin origin = this.submissions.origin();
+		return (number) -> new TaskMessages.Submit(id(), number, true, bytes, origin);
 	}
 
 	private byte[] encode(T task) {
@@ -190,15 +208,32 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	@Override
 	public Registration consume(ConsumerOptions options, TaskHandler<T> handler) {
-		return await(add(options, handler));
+		return consume(options, 0, handler);
 	}
 
-	private CompletableFuture<Registration> add(ConsumerOptions options, TaskHandler<T> handler) {
+	@Override
+	public Registration consume(ConsumerOptions options, int clusterConcurrency, TaskHandler<T> handler) {
+		return await(add(options, clusterConcurrency, handler));
+	}
+
+	private CompletableFuture<Registration> add(ConsumerOptions options, int clusterConcurrency,
+			TaskHandler<T> handler) {
+		Arguments.between("clusterConcurrency", clusterConcurrency, 0, Integer.MAX_VALUE);
 		Objects.requireNonNull(options, "'options' must not be null");
 		Objects.requireNonNull(handler, "'handler' must not be null");
 		return ifOpen(() -> this.localConsumers.add(
 				(number) -> new DeliveryMessages.Consume(id(), number, "", options.parallelism()),
-				session().callbackExecutor(), (delivery) -> handle(delivery, options.acknowledgement(), handler)));
+				(consume) -> register(consume, clusterConcurrency), session().callbackExecutor(),
+				(delivery) -> handle(delivery, options.acknowledgement(), handler)));
+	}
+
+	private CompletableFuture<Result> register(DeliveryMessages.Consume consume, int clusterConcurrency) {
+		if (clusterConcurrency == 0) {
+			return pass(consume);
+		}
+		return TaskFeatureLevel.explained(name(), "A cluster concurrency",
+				pass(new TaskControlMessages.ConsumeLimited(id(), consume.consumer(), consume.parallelism(),
+						clusterConcurrency)));
 	}
 
 	/**
@@ -315,7 +350,17 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 		@Override
 		public CompletableFuture<Void> submit(T task, TaskOptions options) {
-			return expose(TaskQueueProxy.this.submissions.submit(encode(task), options));
+			return expose(TaskQueueProxy.this.submissions.submit(encode(task), options, null, false));
+		}
+
+		@Override
+		public CompletableFuture<Boolean> submitIfAbsent(T task, TaskOptions options) {
+			return new AsyncSubmitter(null).submitIfAbsent(task, options);
+		}
+
+		@Override
+		public AsyncTaskSubmitter<T> inOrder(String orderingKey) {
+			return new AsyncSubmitter(TaskOptions.checkKey("orderingKey", orderingKey));
 		}
 
 		@Override
@@ -326,10 +371,6 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 		@Override
 		public CompletableFuture<Void> cancelAfterCommit(String key) {
 			return expose(TaskQueueProxy.this.submissions.cancelAfterCommit(key));
-		}
-
-		private CompletableFuture<Void> expose(TaskSubmissions.Outcome outcome) {
-			return session().expose(outcome.future().thenApply((result) -> null));
 		}
 
 		@Override
@@ -356,12 +397,61 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 		@Override
 		public CompletableFuture<Registration> consume(ConsumerOptions options, TaskHandler<T> handler) {
-			return session().expose(add(options, handler));
+			return consume(options, 0, handler);
+		}
+
+		@Override
+		public CompletableFuture<Registration> consume(ConsumerOptions options, int clusterConcurrency,
+				TaskHandler<T> handler) {
+			return session().expose(add(options, clusterConcurrency, handler));
 		}
 
 		@Override
 		public CompletableFuture<TaskQueueStatistics> statistics() {
 			return session().expose(count());
+		}
+
+	}
+
+	private final class Submitter implements TaskSubmitter<T> {
+
+		private final @Nullable String orderingKey;
+
+		Submitter(@Nullable String orderingKey) {
+			this.orderingKey = orderingKey;
+		}
+
+		@Override
+		public void submit(T task, TaskOptions options) {
+			awaitUnlessDeferred(TaskQueueProxy.this.submissions.submit(encode(task), options, this.orderingKey, false));
+		}
+
+		@Override
+		public boolean submitIfAbsent(T task, TaskOptions options) {
+			TaskSubmissions.Outcome outcome = TaskQueueProxy.this.submissions.submit(encode(task), options,
+					this.orderingKey, true);
+			return outcome.deferred() || await(outcome.added());
+		}
+
+	}
+
+	private final class AsyncSubmitter implements AsyncTaskSubmitter<T> {
+
+		private final @Nullable String orderingKey;
+
+		AsyncSubmitter(@Nullable String orderingKey) {
+			this.orderingKey = orderingKey;
+		}
+
+		@Override
+		public CompletableFuture<Void> submit(T task, TaskOptions options) {
+			return expose(TaskQueueProxy.this.submissions.submit(encode(task), options, this.orderingKey, false));
+		}
+
+		@Override
+		public CompletableFuture<Boolean> submitIfAbsent(T task, TaskOptions options) {
+			return session()
+				.expose(TaskQueueProxy.this.submissions.submit(encode(task), options, this.orderingKey, true).added());
 		}
 
 	}

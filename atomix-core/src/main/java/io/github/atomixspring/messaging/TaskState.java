@@ -24,7 +24,7 @@ package io.github.atomixspring.messaging;
 public enum TaskState {
 
 	/**
-	 * The task is due, and waits for a consumer.
+	 * The task is due, and waits for a consumer or for its ordering key.
 	 */
 	PENDING,
 

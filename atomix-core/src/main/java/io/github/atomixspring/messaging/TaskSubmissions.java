@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.messaging;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
@@ -23,12 +24,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.OutboxMessages;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.runtime.CallerTransaction;
 import io.github.atomixspring.internal.runtime.OutboxCall;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.TaskHeaders;
+import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,12 +69,32 @@ final class TaskSubmissions {
 		return TRANSACTION != null && TRANSACTION.awaitRows(node, queue);
 	}
 
-	Outcome submit(byte[] task, TaskOptions options) {
+	/**
+	 * Returns the origin of a task that the calling thread submits now.
+	 */
+	TaskMessages.@Nullable Origin origin() {
+		return sendsOrigin()
+				? new TaskMessages.Origin(this.node.wallMillis(), TaskHeaders.capture(this.node, this.queue)) : null;
+	}
+
+	// Before its session is open, a node does not know the level. If that turns out to be
+	// too low, all members ignore the origin alike.
+	private boolean sendsOrigin() {
+		PrimitiveSession session = this.operations.session();
+		return session.featureLevel() >= FeatureLevel.TASK_CONTROL || session.id() == 0;
+	}
+
+	Outcome submit(byte[] task, TaskOptions options, @Nullable String orderingKey, boolean ifAbsent) {
 		Objects.requireNonNull(options, "'options' must not be null");
+		if (ifAbsent && options.key() == null) {
+			throw new IllegalArgumentException("submitIfAbsent on the task queue '" + this.queue
+					+ "' needs a key. Set one with TaskOptions.withKey");
+		}
+		String headers = TaskHeaders.capture(this.node, this.queue);
 		return make(() -> {
 			long now = this.node.wallMillis();
 			long delay = options.delayMillis(now);
-			return new OutboxCall(this.queue, options.key(), task, delay, now + delay);
+			return new OutboxCall(this.queue, options.key(), task, delay, now + delay, orderingKey, headers, ifAbsent);
 		}, options.transactional());
 	}
 
@@ -92,6 +117,9 @@ final class TaskSubmissions {
 					"Waiting for a commit needs atomix-spring-boot-starter, which knows the caller's transaction");
 		}
 		OutboxCall call = builder.get();
+		if (call.needsOrder() && TRANSACTION != null && TRANSACTION.writesRow(this.node, afterCommit)) {
+			requireLevel(call);
+		}
 		CompletableFuture<?> deferred = (TRANSACTION != null && !this.closed.getAsBoolean())
 				? TRANSACTION.defer(this.operations.session(), call, afterCommit, () -> send(builder.get(), true))
 				: null;
@@ -100,8 +128,25 @@ final class TaskSubmissions {
 			this.operations.pass(() -> CompletableFuture.completedFuture(call));
 			return new Outcome(deferred, true);
 		}
-		drop(call.key());
+		if (!call.ifAbsent()) {
+			drop(call.key());
+		}
 		return new Outcome(send(call, false), false);
+	}
+
+	// The level may have risen since this node heard of it, so an empty command asks.
+	private void requireLevel(OutboxCall call) {
+		PrimitiveSession session = this.operations.session();
+		if (session.featureLevel() < FeatureLevel.TASK_CONTROL) {
+			session.await(explained(call,
+					this.operations.submit(new OutboxMessages.Forward(this.operations.id(), List.of()), Result.class)));
+		}
+	}
+
+	private CompletableFuture<Result> explained(OutboxCall call, CompletableFuture<Result> operation) {
+		return call.needsOrder() ? TaskFeatureLevel.explained(this.queue,
+				call.ifAbsent() ? "submitIfAbsent" : "An ordering key", operation)
+				: TaskFeatureLevel.explained(this.queue, operation);
 	}
 
 	private boolean drop(@Nullable String key) {
@@ -109,15 +154,15 @@ final class TaskSubmissions {
 	}
 
 	private CompletableFuture<Result> send(OutboxCall call, boolean committed) {
-		Command command = new OutboxMessages.Call(call.key(), call.content(), call.delay(), call.dueAt())
-			.toCommand(this.operations.id());
-		Supplier<CompletableFuture<Result>> submission = () -> TaskFeatureLevel.explained(this.queue,
+		Command command = OutboxMessages.Call.of(call).toCommand(this.operations.id(), sendsOrigin());
+		Supplier<CompletableFuture<Result>> submission = () -> explained(call,
 				this.operations.submit(command, Result.class));
-		if (TRANSACTION == null || call.key() == null) {
+		if (TRANSACTION == null || (call.key() == null && !call.needsOrder())) {
 			return submission.get();
 		}
-		CompletableFuture<Void> earlier = TRANSACTION.flush(this.node, this.queue);
-		if (!committed) {
+		CompletableFuture<Void> earlier = call.needsOrder() ? TRANSACTION.drain(this.node, this.queue)
+				: TRANSACTION.flush(this.node, this.queue);
+		if (!committed && call.key() != null) {
 			earlier = CompletableFuture.allOf(earlier, TRANSACTION.afterEarlierCall(this.node, this.queue, call.key()));
 		}
 		return this.operations.withLocated(earlier, (flushed) -> submission.get());
@@ -129,6 +174,10 @@ final class TaskSubmissions {
 	 * @param deferred whether the future completes only after the caller's transaction
 	 */
 	record Outcome(CompletableFuture<?> future, boolean deferred) {
+
+		CompletableFuture<Boolean> added() {
+			return this.future.thenApply((result) -> !(result instanceof Result.Flag flag) || flag.value());
+		}
 
 	}
 

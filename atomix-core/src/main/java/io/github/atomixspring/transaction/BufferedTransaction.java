@@ -140,14 +140,11 @@ final class BufferedTransaction implements Transaction, OutboxTransaction {
 	public void sendNow(OutboxCall call) {
 		Forward forward = toForward(call.destination(), List.of(call));
 		PrimitiveSession session = this.router.include(forward.target());
-		session.await(session.submit(forward.calls().get(0).toCommand(forward.target())));
+		session.await(session.submit(forward.calls().get(0).toCommand(forward.target(), false)));
 	}
 
 	private static Forward toForward(String queue, List<OutboxCall> calls) {
-		return new Forward(PrimitiveId.of(PrimitiveType.TASK_QUEUE, queue),
-				calls.stream()
-					.map((call) -> new Call(call.key(), call.content(), Math.max(0, call.delay()), call.dueAt()))
-					.toList());
+		return new Forward(PrimitiveId.of(PrimitiveType.TASK_QUEUE, queue), calls.stream().map(Call::of).toList());
 	}
 
 	private void require(DistributedPrimitive guard, long number, String parameter) {

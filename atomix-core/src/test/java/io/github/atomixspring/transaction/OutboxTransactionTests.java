@@ -106,10 +106,13 @@ class OutboxTransactionTests {
 	}
 
 	@Test
-	void repeatedKeyIsRefused() {
+	void callsForOneKeyNeedRoomForOneTask() {
 		this.cluster.raise(FeatureLevel.OUTBOX);
-		assertThatExceptionOfType(AtomixException.class).isThrownBy(() -> commit(submission("a"), submission("a")));
-		assertThat(consumeAll()).isEmpty();
+		OutboxCall ifAbsent = new OutboxCall("q", "a", new byte[] { 'x' }, 0, 0, null, null, true);
+		commit(submission("b"), submission("a"), submission("a"), ifAbsent);
+		assertThatExceptionOfType(AtomixException.class)
+			.isThrownBy(() -> commit(OutboxCall.cancellation("q", "a"), submission("c"), ifAbsent));
+		assertThat(consumeAll()).containsExactly("b", "a");
 	}
 
 	@ParameterizedTest

@@ -91,7 +91,7 @@ public final class DeliveryMessages {
 
 		@Override
 		public long weight() {
-			return this.content.length;
+			return this.content.length + this.assignment.weight();
 		}
 
 	}
@@ -103,6 +103,11 @@ public final class DeliveryMessages {
 	public record Assignments(List<Assignment> assignments) implements Result {
 		public Assignments {
 			assignments = List.copyOf(assignments);
+		}
+
+		@Override
+		public long weight() {
+			return this.assignments.stream().mapToLong(Assignment::weight).sum();
 		}
 
 	}
@@ -126,6 +131,11 @@ public final class DeliveryMessages {
 			return (this.remarks != null) ? this.remarks.suspicion() : null;
 		}
 
+		long weight() {
+			return (this.remarks != null) ? TaskMessages.length(this.remarks.key())
+					+ TaskMessages.length(this.remarks.orderingKey()) + TaskMessages.length(this.remarks.headers()) : 0;
+		}
+
 	}
 
 	/**
@@ -134,8 +144,15 @@ public final class DeliveryMessages {
 	 * @param suspicion not null if it may have crashed a consumer
 	 * @param cancelable whether it has a key and has waited, so that its cancellation may
 	 * be on the way
+	 * @param dueAt when this attempt was due by the wall clock, or zero
 	 */
-	public record Remarks(@Nullable Suspicion suspicion, boolean cancelable) {
+	public record Remarks(@Nullable Suspicion suspicion, boolean cancelable, long dueAt, @Nullable String key,
+			@Nullable String orderingKey, @Nullable String headers) {
+
+		/**
+		 * Stands for remarks that were left out.
+		 */
+		public static final Remarks NONE = new Remarks(null, false, 0, null, null, null);
 
 	}
 

@@ -147,6 +147,12 @@ public final class FeatureLevel {
 	public static final int ARCHIVE_BARRIERS = 5;
 
 	/**
+	 * Tasks can have an ordering key, headers and a due time, and can be imported. A task
+	 * queue can be paused, and can have a concurrency for the whole cluster.
+	 */
+	public static final int TASK_CONTROL = 5;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
 	public static final int LATEST = OUTBOX;

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
+import io.github.atomixspring.internal.runtime.OutboxCall;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,20 +53,34 @@ public final class OutboxMessages {
 	}
 
 	/**
-	 * The fields of a {@link TaskMessages.Schedule}, or only the key of a
-	 * {@link TaskMessages.Withdraw}.
+	 * An {@link OutboxCall} without its destination, and with a delay that is not
+	 * negative.
 	 */
-	public record Call(@Nullable String key, byte @Nullable [] task, long delay, long dueAt) {
+	public record Call(@Nullable String key, byte @Nullable [] task, long delay, long dueAt,
+			@Nullable String orderingKey, @Nullable String headers, boolean ifAbsent) {
+
+		public static Call of(OutboxCall call) {
+			return new Call(call.key(), call.content(), Math.max(0, call.delay()), call.dueAt(), call.orderingKey(),
+					call.headers(), call.ifAbsent());
+		}
 
 		/**
 		 * Returns the command that does the same at the lowest feature level.
+		 * @param withOrigin whether to include the headers and the time of the submission
 		 */
-		public Command toCommand(PrimitiveId queue) {
+		public Command toCommand(PrimitiveId queue, boolean withOrigin) {
 			if (this.task == null) {
 				return new TaskMessages.Withdraw(queue, (this.key != null) ? this.key : "");
 			}
-			return (this.delay == 0 && this.key == null) ? new TaskMessages.Submit(queue, 0, false, this.task)
-					: new TaskMessages.Schedule(queue, this.task, this.delay, this.dueAt, this.key);
+			if (this.orderingKey != null || this.ifAbsent) {
+				return new TaskControlMessages.Add(queue, this);
+			}
+			if (this.delay == 0 && this.key == null) {
+				return new TaskMessages.Submit(queue, 0, false, this.task,
+						withOrigin ? new TaskMessages.Origin(this.dueAt, this.headers) : null);
+			}
+			return new TaskMessages.Schedule(queue, this.task, this.delay, this.dueAt, this.key,
+					withOrigin ? this.headers : null);
 		}
 
 	}

@@ -61,17 +61,42 @@ public final class TaskMessages {
 	}
 
 	/**
+	 * Returns the length of a key or of headers, which a task need not have.
+	 */
+	public static int length(@Nullable String text) {
+		return (text != null) ? text.length() : 0;
+	}
+
+	/**
 	 * Submits a task. Answers {@link ReceiptMessages.Receipt} with the id of the task.
 	 *
 	 * @param target the queue
 	 * @param request the number of the request, unique in the session
 	 * @param awaited whether to tell when the task is done
+	 * @param origin when and with which headers it was submitted, or null
 	 */
 	@Kind(76)
-	public record Submit(PrimitiveId target, long request, boolean awaited, byte[] task) implements Command {
+	public record Submit(PrimitiveId target, long request, boolean awaited, byte[] task,
+			@OmitIfNull @Nullable Origin origin) implements Command {
+
 		public Submit {
 			RequiredFields.check(target, task);
 		}
+
+		public Submit(PrimitiveId target, long request, boolean awaited, byte[] task) {
+			this(target, request, awaited, task, null);
+		}
+
+	}
+
+	/**
+	 * Where a task comes from. All members ignore it below
+	 * {@link FeatureLevel#TASK_CONTROL}.
+	 *
+	 * @param time the wall clock of the sender
+	 * @param headers as {@code TaskHeaders} encodes them
+	 */
+	public record Origin(long time, @OmitIfNull @Nullable String headers) {
 
 	}
 
@@ -97,12 +122,18 @@ public final class TaskMessages {
 	 * @param delay the delay, or zero
 	 * @param dueAt when the delay ends by the wall clock of the sender
 	 * @param key withdraws the task that has this key, and passes to the new one
+	 * @param headers as in {@link Origin}
 	 */
 	@Kind(200)
-	public record Schedule(PrimitiveId target, byte[] task, long delay, long dueAt,
-			@Nullable String key) implements Command {
+	public record Schedule(PrimitiveId target, byte[] task, long delay, long dueAt, @Nullable String key,
+			@OmitIfNull @Nullable String headers) implements Command {
+
 		public Schedule {
 			RequiredFields.check(target, task);
+		}
+
+		public Schedule(PrimitiveId target, byte[] task, long delay, long dueAt, @Nullable String key) {
+			this(target, task, delay, dueAt, key, null);
 		}
 
 		@Override
@@ -376,15 +407,17 @@ public final class TaskMessages {
 	 * @param preview the first bytes of the task
 	 * @param size the number of all its bytes
 	 * @param dueAt when its delay ends by the wall clock, or zero
+	 * @param state the name of its {@code TaskState}, or null from an earlier release
 	 */
 	public record Listed(long id, @Nullable String key, byte[] preview, int size, int deliveries, long dueAt,
-			@Nullable Failure failure) {
+			@Nullable Failure failure, @Nullable String state, @Nullable String orderingKey) {
+
 		public Listed {
 			RequiredFields.check(preview);
 		}
 
 		long weight() {
-			return this.preview.length + ((this.key != null) ? this.key.length() : 0)
+			return this.preview.length + length(this.key) + length(this.orderingKey)
 					+ ((this.failure != null) ? this.failure.length() : 0);
 		}
 
@@ -414,10 +447,12 @@ public final class TaskMessages {
 	 * @param pending the tasks that are due and wait for a consumer
 	 * @param running the tasks that are assigned
 	 * @param completed the tasks done since the queue was created
+	 * @param clusterConcurrency how many tasks may run at a time, or zero for any number
+	 * @param blockedKeys the ordering keys that dead tasks hold
 	 */
 	@Kind(72)
-	public record Counts(long pending, long running, long completed, int consumers, long delayed,
-			long dead) implements Result {
+	public record Counts(long pending, long running, long completed, int consumers, long delayed, long dead,
+			boolean paused, int clusterConcurrency, long blockedKeys, long capacity) implements Result {
 
 	}
 

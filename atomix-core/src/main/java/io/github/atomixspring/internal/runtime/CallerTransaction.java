@@ -34,6 +34,13 @@ public interface CallerTransaction {
 	void expectCalls();
 
 	/**
+	 * Returns whether a call that {@linkplain OutboxCall#needsOrder() needs order} would
+	 * be written to the outbox, where the cluster could no longer refuse it.
+	 * @param requested as for {@link #defer}
+	 */
+	boolean writesRow(Scheduler node, boolean requested);
+
+	/**
 	 * Puts off a call until the transaction has committed.
 	 * {@code internal.spring.outbox.SpringCallerTransaction} in
 	 * {@code atomix-spring-boot-autoconfigure} implements this.
@@ -60,6 +67,11 @@ public interface CallerTransaction {
 	 * @return completes when that call can be made
 	 */
 	CompletableFuture<Void> flush(Scheduler node, String destination);
+
+	/**
+	 * Like {@link #flush}, but fails if any of those rows may be left.
+	 */
+	CompletableFuture<Void> drain(Scheduler node, String destination);
 
 	/**
 	 * Waits for a committed call with the same key that is being sent from memory, whose

@@ -26,11 +26,26 @@ import org.jspecify.annotations.Nullable;
  * @param content what is added, or null for a cancellation
  * @param delay the milliseconds until it is due, which are negative if it is overdue
  * @param dueAt when it is due by the wall clock
+ * @param headers as {@link TaskHeaders} encodes them
+ * @param ifAbsent whether it does nothing if its key is taken, instead of replacing
  */
-public record OutboxCall(String destination, @Nullable String key, byte @Nullable [] content, long delay, long dueAt) {
+public record OutboxCall(String destination, @Nullable String key, byte @Nullable [] content, long delay, long dueAt,
+		@Nullable String orderingKey, @Nullable String headers, boolean ifAbsent) {
+
+	public OutboxCall(String destination, @Nullable String key, byte @Nullable [] content, long delay, long dueAt) {
+		this(destination, key, content, delay, dueAt, null, null, false);
+	}
 
 	public static OutboxCall cancellation(String destination, String key) {
 		return new OutboxCall(destination, key, null, 0, 0);
+	}
+
+	/**
+	 * Returns whether its effect depends on the calls before it, so that it must fail
+	 * rather than overtake them.
+	 */
+	public boolean needsOrder() {
+		return this.orderingKey != null || this.ifAbsent;
 	}
 
 	public boolean cancels() {

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.runtime;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -24,6 +25,18 @@ import java.util.concurrent.CompletableFuture;
  * the public API.
  */
 public interface TaskDelivery {
+
+	/**
+	 * Returns what {@link TaskHeaders} attached to the task when it was submitted.
+	 */
+	Map<String, String> headers();
+
+	/**
+	 * Returns when this attempt was due by the wall clock. For the first attempt of a
+	 * task without a delay, that is when it was submitted.
+	 * @return the time, or zero if it is unknown, as after a crash or an immediate retry
+	 */
+	long dueAt();
 
 	/**
 	 * Makes this delivery count, also if its consumer is closed before it is settled.

@@ -33,10 +33,21 @@ import org.jspecify.annotations.Nullable;
  * @param failure its last failure, or null
  * @param dead whether it is in the dead-letter queue
  * @param suspicion not null if its last attempt may have crashed the consumer
+ * @param dueAt when its next attempt fell due by the wall clock, or zero
+ * @param headers what its submitter has attached, or null
+ * @param place its ordering key and its place in that key's line, or null
  */
 record QueuedTask(long id, long position, int deliveries, @Nullable Request request, byte[] content,
 		@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
-		@Nullable Suspicion suspicion) {
+		@Nullable Suspicion suspicion, long dueAt, @Nullable String headers, @Nullable Place place) {
+
+	@Nullable String orderingKey() {
+		return (this.place != null) ? this.place.key() : null;
+	}
+
+	boolean isInLine() {
+		return this.place != null && this.place.number() != 0;
+	}
 
 	boolean wasDelivered() {
 		// A task that an operator has retried counts its deliveries from zero again.
@@ -49,7 +60,7 @@ record QueuedTask(long id, long position, int deliveries, @Nullable Request requ
 
 	QueuedTask withDeliveries(int count) {
 		return new QueuedTask(this.id, this.position, count, this.request, this.content, this.key, this.delay,
-				this.failure, this.dead, this.suspicion);
+				this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place);
 	}
 
 	QueuedTask undelivered() {
@@ -58,22 +69,23 @@ record QueuedTask(long id, long position, int deliveries, @Nullable Request requ
 
 	QueuedTask withSuspicion(@Nullable Suspicion newSuspicion) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.request, this.content, this.key, this.delay,
-				this.failure, this.dead, newSuspicion);
+				this.failure, this.dead, newSuspicion, this.dueAt, this.headers, this.place);
 	}
 
-	QueuedTask pendingAt(long newPosition) {
+	QueuedTask pendingAt(long newPosition, long newDueAt) {
 		return new QueuedTask(this.id, newPosition, this.deliveries, this.request, this.content, this.key, null,
-				(this.failure != null) ? this.failure.withoutStackTrace() : null, false, this.suspicion);
+				(this.failure != null) ? this.failure.withoutStackTrace() : null, false, this.suspicion, newDueAt,
+				this.headers, (this.place != null) ? this.place.joined(newPosition) : null);
 	}
 
 	QueuedTask delayed(Delay newDelay) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.request, this.content, this.key, newDelay,
-				this.failure, false, this.suspicion);
+				this.failure, false, this.suspicion, this.dueAt, this.headers, this.place);
 	}
 
 	QueuedTask failed(Failure newFailure, boolean nowDead) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.request, this.content, this.key, null,
-				newFailure, nowDead, null);
+				newFailure, nowDead, null, this.dueAt, this.headers, this.place);
 	}
 
 	/**
@@ -84,6 +96,21 @@ record QueuedTask(long id, long position, int deliveries, @Nullable Request requ
 	 * @param node the node that has set the delay
 	 */
 	record Delay(long deadline, long dueAt, String node) {
+
+	}
+
+	/**
+	 * The place of a task in the line of its ordering key. Once the task has joined the
+	 * line, it never changes.
+	 *
+	 * @param number greater for tasks that have joined later, or zero until then
+	 * @param firstDueAt when the task was to join by the wall clock
+	 */
+	record Place(String key, long number, long firstDueAt) {
+
+		Place joined(long newNumber) {
+			return (this.number == 0) ? new Place(this.key, newNumber, this.firstDueAt) : this;
+		}
 
 	}
 

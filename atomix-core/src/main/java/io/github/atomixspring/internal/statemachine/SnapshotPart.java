@@ -33,10 +33,10 @@ import io.github.atomixspring.internal.protocol.Setting;
 public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Session, SnapshotPart.Primitive,
 		SnapshotPart.Level, SnapshotPart.KeyMigration, SnapshotPart.Restored, SnapshotPart.Restoring, ChosenLimits.Part,
 		LockService.Part, LockService.GrantTime, ElectionService.Part, Cells.Part, LongService.Part,
-		SemaphoreService.Part, IdService.Part, TopicService.Part, TaskSnapshot.Part, TaskSnapshot.Tasks, BusService.Part,
-		BusService.Messages, LatchService.Part, BarrierService.Part, QueueService.Part, GroupMembers.Part,
-		GroupMail.QueuePart, GroupMail.MessagePart, GroupRequests.Part, MultimapService.Part, DurabilityMarks.CachePart,
-		DurabilityMarks.BestEffortPart {
+		SemaphoreService.Part, IdService.Part, TopicService.Part, TaskSnapshot.Part, TaskSnapshot.Tasks,
+		BusService.Part, BusService.Messages, LatchService.Part, BarrierService.Part, QueueService.Part,
+		GroupMembers.Part, GroupMail.QueuePart, GroupMail.MessagePart, GroupRequests.Part, MultimapService.Part,
+		DurabilityMarks.CachePart, DurabilityMarks.BestEffortPart {
 
 	/**
 	 * The state as a whole.

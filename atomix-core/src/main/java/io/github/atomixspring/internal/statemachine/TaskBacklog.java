@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.statemachine.QueuedTask.Delay;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ final class TaskBacklog {
 	private final PrimitiveId queue;
 
 	/**
-	 * The pending tasks, by their places in the line.
+	 * The pending tasks that can be assigned, by their positions.
 	 */
 	private final TreeMap<Long, QueuedTask> pending = new TreeMap<>();
 
@@ -64,6 +65,10 @@ final class TaskBacklog {
 
 	private final TreeMap<String, QueuedTask> keys = new TreeMap<>();
 
+	private final TaskLines lines = new TaskLines();
+
+	private int blockedKeys;
+
 	/**
 	 * The deadline of the timer, or null if there is none.
 	 */
@@ -78,8 +83,15 @@ final class TaskBacklog {
 	}
 
 	void add(QueuedTask task, Context context) {
+		if (task.key() != null) {
+			this.keys.put(task.key(), task);
+		}
+		if (!this.lines.admit(task)) {
+			return;
+		}
 		if (task.dead()) {
 			this.dead.put(task.id(), task);
+			this.blockedKeys += task.isInLine() ? 1 : 0;
 		}
 		else if (task.delay() != null) {
 			this.delayed.add(task);
@@ -88,9 +100,6 @@ final class TaskBacklog {
 		}
 		else {
 			this.pending.put(task.position(), task);
-		}
-		if (task.key() != null) {
-			this.keys.put(task.key(), task);
 		}
 	}
 
@@ -116,12 +125,34 @@ final class TaskBacklog {
 	 * Adds a task as a pending one, behind all others.
 	 */
 	void append(QueuedTask task, Context context) {
-		add(task.pendingAt(context.nextNumber()), context);
+		add(task.pendingAt(context.nextNumber(), 0), context);
 	}
 
+	/**
+	 * Removes a task for good.
+	 */
+	void discard(QueuedTask task, Context context) {
+		remove(task, context);
+		releaseKey(task);
+	}
+
+	/**
+	 * Passes on the ordering key of a task that will not come back.
+	 */
+	void releaseKey(QueuedTask task) {
+		QueuedTask next = this.lines.leave(task);
+		if (next != null) {
+			this.pending.put(next.position(), next);
+		}
+	}
+
+	/**
+	 * Removes a task that changes its state, and so keeps its ordering key.
+	 */
 	void remove(QueuedTask task, Context context) {
 		if (task.dead()) {
 			this.dead.remove(task.id());
+			this.blockedKeys -= task.isInLine() ? 1 : 0;
 		}
 		else if (task.delay() != null) {
 			this.delayed.remove(task);
@@ -156,7 +187,8 @@ final class TaskBacklog {
 		while (!this.delayed.isEmpty() && delayOf(this.delayed.first()).deadline() <= context.time()) {
 			QueuedTask task = this.delayed.first();
 			remove(task, context);
-			append(task, context);
+			long dueAt = (context.level() >= FeatureLevel.TASK_CONTROL) ? delayOf(task).dueAt() : 0;
+			add(task.pendingAt(context.nextNumber(), dueAt), context);
 		}
 	}
 
@@ -219,12 +251,35 @@ final class TaskBacklog {
 		return (found != null) ? List.of(found) : all().filter((task) -> task.id() == id).limit(1).toList();
 	}
 
+	/**
+	 * Returns all tasks. Those that hold an ordering key come before those that wait for
+	 * one, so adding them in this order restores the lines.
+	 */
 	Stream<QueuedTask> all() {
-		return Stream.of(pending(), delayed(), dead()).flatMap(Collection::stream);
+		return Stream.of(this.pending.values(), delayed(), dead(), this.lines.waiting()).flatMap(Collection::stream);
 	}
 
-	Collection<QueuedTask> pending() {
-		return this.pending.values();
+	Stream<QueuedTask> pending() {
+		return Stream.concat(this.pending.values().stream(), this.lines.waiting().stream());
+	}
+
+	int pendingCount() {
+		return this.pending.size() + this.lines.waiting().size();
+	}
+
+	boolean hasAssignable() {
+		return !this.pending.isEmpty();
+	}
+
+	TaskLines lines() {
+		return this.lines;
+	}
+
+	/**
+	 * Returns how many ordering keys are held by dead tasks.
+	 */
+	int blockedKeys() {
+		return this.blockedKeys;
 	}
 
 	Collection<QueuedTask> delayed() {
@@ -236,7 +291,7 @@ final class TaskBacklog {
 	}
 
 	int size() {
-		return this.pending.size() + this.delayed.size() + this.dead.size();
+		return pendingCount() + this.delayed.size() + this.dead.size();
 	}
 
 }

@@ -17,13 +17,12 @@
 package io.github.atomixspring.internal.statemachine;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
@@ -39,16 +38,21 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.OutboxMessages;
+import io.github.atomixspring.internal.protocol.OutboxMessages.Call;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.TaskControlMessages;
+import io.github.atomixspring.internal.protocol.TaskControlMessages.WholeTask;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.statemachine.QueuedTask.Delay;
+import io.github.atomixspring.internal.statemachine.QueuedTask.Place;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Attempt;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.ConsumerEntry;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Details;
+import io.github.atomixspring.internal.statemachine.TaskSnapshot.Limit;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Part;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.TaskEntry;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Tasks;
@@ -65,7 +69,8 @@ import org.jspecify.annotations.Nullable;
  * turn.
  * <p>
  * A key belongs to one task at most. A task that loses its key is withdrawn: it is
- * removed, or, if a consumer has it, is not assigned again.
+ * removed, or, if a consumer has it, is not assigned again. Ordering keys are another
+ * matter, which {@link TaskLines} describes.
  */
 final class TaskService extends Service {
 
@@ -73,8 +78,6 @@ final class TaskService extends Service {
 	 * How many dead tasks a queue may have before further ones lose their stack traces.
 	 */
 	static final int MAX_STACK_TRACES = 1_000;
-
-	private static final int PREVIEW_BYTES = 1_000;
 
 	private final Receipts receipts = new Receipts(this);
 
@@ -104,6 +107,19 @@ final class TaskService extends Service {
 
 	private long completed;
 
+	private boolean paused;
+
+	/**
+	 * The smallest limit that a consumer has set for the running tasks, or zero.
+	 */
+	private int clusterConcurrency;
+
+	/**
+	 * The id of the first task that the current command has created. Such tasks have not
+	 * waited. Between commands, no id is this great.
+	 */
+	private long firstFresh = Long.MAX_VALUE;
+
 	TaskService(PrimitiveId id) {
 		super(id);
 		this.backlog = new TaskBacklog(id);
@@ -112,8 +128,8 @@ final class TaskService extends Service {
 	@Override
 	Result apply(Command command, long session, Context context) {
 		Result result = perform(command, session, context);
-		// A consumer that takes a task now was idle, so the task is the new one.
-		assign(command instanceof TaskMessages.Schedule || command instanceof OutboxMessages.Forward, context);
+		assign(context);
+		this.firstFresh = Long.MAX_VALUE;
 		return result;
 	}
 
@@ -122,7 +138,11 @@ final class TaskService extends Service {
 			return submit(submit, new Request(session, submit.request()), context);
 		}
 		if (command instanceof TaskMessages.Schedule schedule) {
-			return schedule(schedule, session, context);
+			return schedule(new Call(schedule.key(), schedule.task(), schedule.delay(), schedule.dueAt(), null,
+					schedule.headers(), false), session, context);
+		}
+		if (command instanceof TaskControlMessages.Add add) {
+			return schedule(add.call(), session, context);
 		}
 		if (command instanceof OutboxMessages.Forward forward) {
 			return forward(forward, session, context);
@@ -159,7 +179,18 @@ final class TaskService extends Service {
 			return new Result.Done();
 		}
 		if (command instanceof DeliveryMessages.Consume consume) {
-			return consume(new Request(session, consume.consumer()), consume.parallelism(), context);
+			return consume(new Request(session, consume.consumer()), consume.parallelism(), null, context);
+		}
+		if (command instanceof TaskControlMessages.ConsumeLimited consume) {
+			return consume(new Request(session, consume.consumer()), consume.parallelism(),
+					new Limit(consume.clusterConcurrency()), context);
+		}
+		if (command instanceof TaskControlMessages.Pause pause) {
+			this.paused = pause.paused();
+			return new Result.Done();
+		}
+		if (command instanceof TaskControlMessages.Import batch) {
+			return importAll(batch.tasks(), session, context);
 		}
 		if (command instanceof DeliveryMessages.Cancel cancel) {
 			return new Result.Flag(
@@ -181,7 +212,10 @@ final class TaskService extends Service {
 			return ErrorCode.LIMIT
 				.failure("The task queue '" + id().name() + "' has " + Waiters.LIMIT + " tasks that are awaited");
 		}
-		QueuedTask task = newTask(submit.awaited() ? request : null, submit.task(), null, context);
+		TaskMessages.Origin origin = submit.origin();
+		Call call = new Call(null, submit.task(), 0, (origin != null) ? origin.time() : 0, null,
+				(origin != null) ? origin.headers() : null, false);
+		QueuedTask task = newTask(submit.awaited() ? request : null, call, true, context);
 		this.backlog.add(task, context);
 		if (submit.awaited()) {
 			this.receipts.await(request, task.id());
@@ -189,24 +223,70 @@ final class TaskService extends Service {
 		return new Receipt(task.id(), submit.awaited() ? Receipt.AWAITED : Receipt.DONE);
 	}
 
-	private Result schedule(TaskMessages.Schedule schedule, long session, Context context) {
-		String key = schedule.key();
-		if (schedule.delay() < 0 || (key != null && key.length() > TaskMessages.MAX_KEY_LENGTH)) {
-			return ErrorCode.ILLEGAL.failure("The delay of a task is negative, or its key is too long");
+	private Result schedule(Call call, long session, Context context) {
+		String key = call.key();
+		if (call.task() == null || !isValid(call)) {
+			return invalid();
 		}
-		if (this.backlog.size() >= capacity() && (key == null || this.backlog.withKey(key) == null)) {
+		boolean replaces = key != null && this.backlog.withKey(key) != null;
+		if (call.ifAbsent() && (replaces || (key != null && this.runningKeys.containsKey(key)))) {
+			return new Result.Flag(false);
+		}
+		if (this.backlog.size() >= capacity() && !replaces) {
 			return full();
 		}
 		if (key != null) {
 			withdraw(key, context);
 		}
-		QueuedTask task = newTask(null, schedule.task(), key, context);
-		if (schedule.delay() > 0) {
-			task = task.delayed(delay(schedule.delay(), schedule.dueAt(), session, context));
-			task = (context.level() >= FeatureLevel.ORDERED_DELAYS) ? this.backlog.inOrder(task) : task;
-		}
-		this.backlog.add(task, context);
+		QueuedTask task = newTask(null, call, call.delay() == 0, context);
+		this.backlog.add(withDelay(task, call, session, context), context);
 		return new Receipt(task.id(), Receipt.DONE);
+	}
+
+	private static boolean isValid(Call call) {
+		return call.delay() >= 0 && TaskMessages.length(call.key()) <= TaskMessages.MAX_KEY_LENGTH
+				&& TaskMessages.length(call.orderingKey()) <= TaskMessages.MAX_KEY_LENGTH;
+	}
+
+	private static Result.Failure invalid() {
+		return ErrorCode.ILLEGAL.failure("The delay of a task is negative, or its key is too long");
+	}
+
+	private QueuedTask withDelay(QueuedTask task, Call call, long session, Context context) {
+		if (call.delay() == 0) {
+			return task;
+		}
+		QueuedTask delayed = task.delayed(delay(call.delay(), call.dueAt(), session, context));
+		return (context.level() >= FeatureLevel.ORDERED_DELAYS) ? this.backlog.inOrder(delayed) : delayed;
+	}
+
+	private Result importAll(List<WholeTask> tasks, long session, Context context) {
+		List<Call> calls = tasks.stream().map(WholeTask::call).toList();
+		Result refusal = calls.stream().anyMatch((call) -> call.task() == null || call.ifAbsent())
+				? ErrorCode.ILLEGAL.failure("An imported task needs content, and cannot be conditional")
+				: refusal(calls);
+		if (refusal != null) {
+			return refusal;
+		}
+		tasks.forEach((task) -> importOne(task, session, context));
+		return new Result.Done();
+	}
+
+	private void importOne(WholeTask whole, long session, Context context) {
+		Call call = whole.call();
+		if (call.key() != null) {
+			withdraw(call.key(), context);
+		}
+		// Only the first task of a line can be dead or delayed. Behind it, a dead task
+		// joins when it is retried, and a backoff gives way to the wait for the key.
+		boolean behind = call.orderingKey() != null && this.backlog.lines().isHeld(call.orderingKey());
+		boolean joins = whole.dead() ? !behind : whole.inLine() || call.delay() == 0;
+		QueuedTask task = newTask(null, call, joins, context).withDeliveries(whole.deliveries());
+		Failure failure = whole.failure();
+		if (failure != null) {
+			task = task.failed(whole.dead() ? failure : failure.withoutStackTrace(), whole.dead());
+		}
+		this.backlog.add((task.dead() || (joins && behind)) ? task : withDelay(task, call, session, context), context);
 	}
 
 	private Result forward(OutboxMessages.Forward forward, long session, Context context) {
@@ -214,24 +294,34 @@ final class TaskService extends Service {
 		if (refusal != null) {
 			return refusal;
 		}
-		forward.calls().forEach((call) -> perform(call.toCommand(id()), session, context));
+		forward.calls().forEach((call) -> perform(call.toCommand(id(), true), session, context));
 		return new Result.Done();
 	}
 
 	@Override
 	Result.@Nullable Failure refusal(Command write) {
-		if (!(write instanceof OutboxMessages.Forward forward)) {
-			return super.refusal(write);
-		}
+		return (write instanceof OutboxMessages.Forward forward) ? refusal(forward.calls()) : super.refusal(write);
+	}
+
+	private Result.@Nullable Failure refusal(List<Call> calls) {
 		long size = this.backlog.size();
-		Set<String> keys = new TreeSet<>();
-		for (OutboxMessages.Call call : forward.calls()) {
-			String key = call.key();
-			if (call.delay() < 0 || (key != null && (key.length() > TaskMessages.MAX_KEY_LENGTH || !keys.add(key)))) {
-				return ErrorCode.ILLEGAL.failure("The delay of a task is negative, or its key is too long or repeated");
+		// Whether the calls so far leave a task under each key that they have changed.
+		Map<String, Boolean> changed = new TreeMap<>();
+		for (Call call : calls) {
+			if (!isValid(call)) {
+				return invalid();
 			}
-			boolean replaces = key != null && this.backlog.withKey(key) != null;
-			if (call.task() == null) {
+			String key = call.key();
+			boolean adds = call.task() != null;
+			boolean replaces = key != null && changed.getOrDefault(key, this.backlog.withKey(key) != null);
+			if (key != null) {
+				if (adds && call.ifAbsent()
+						&& changed.getOrDefault(key, replaces || this.runningKeys.containsKey(key))) {
+					continue;
+				}
+				changed.put(key, adds);
+			}
+			if (!adds) {
 				size -= replaces ? 1 : 0;
 			}
 			else if (!replaces && size++ >= capacity()) {
@@ -241,10 +331,18 @@ final class TaskService extends Service {
 		return null;
 	}
 
-	private QueuedTask newTask(@Nullable Request request, byte[] content, @Nullable String key, Context context) {
+	/**
+	 * Creates a task.
+	 * @param joins whether it joins the line of its ordering key now
+	 */
+	private QueuedTask newTask(@Nullable Request request, Call call, boolean joins, Context context) {
 		long id = context.nextNumber();
 		this.born = Math.min(this.born, id);
-		return new QueuedTask(id, id, 0, request, content, key, null, null, false, null);
+		this.firstFresh = Math.min(this.firstFresh, id);
+		boolean keepsOrigin = context.level() >= FeatureLevel.TASK_CONTROL;
+		Place place = (call.orderingKey() != null) ? new Place(call.orderingKey(), joins ? id : 0, call.dueAt()) : null;
+		return new QueuedTask(id, id, 0, request, Objects.requireNonNull(call.task()), call.key(), null, null, false,
+				null, keepsOrigin ? call.dueAt() : 0, keepsOrigin ? call.headers() : null, place);
 	}
 
 	private static Delay delay(long millis, long dueAt, long session, Context context) {
@@ -259,13 +357,13 @@ final class TaskService extends Service {
 
 	private Result.Failure full() {
 		String queue = "The task queue '" + id().name() + "' has ";
-		if (this.backlog.size() == this.backlog.pending().size()) {
+		if (this.backlog.size() == this.backlog.pendingCount()) {
 			// Results are part of the state, so this must stay the text of earlier
 			// releases.
 			return ErrorCode.LIMIT.failure(queue + capacity() + " pending tasks");
 		}
 		return ErrorCode.LIMIT.failure(queue + "reached its capacity of " + capacity() + " tasks, with "
-				+ this.backlog.pending().size() + " pending, " + this.backlog.delayed().size() + " delayed and "
+				+ this.backlog.pendingCount() + " pending, " + this.backlog.delayed().size() + " delayed and "
 				+ this.backlog.dead().size() + " dead ones. Retry or delete dead tasks, or submit fewer tasks");
 	}
 
@@ -279,7 +377,7 @@ final class TaskService extends Service {
 		if (task == null) {
 			return false;
 		}
-		this.backlog.remove(task, context);
+		this.backlog.discard(task, context);
 		return !task.wasDelivered();
 	}
 
@@ -299,7 +397,7 @@ final class TaskService extends Service {
 	private Result delete(long id, Context context) {
 		List<QueuedTask> tasks = select(id);
 		for (QueuedTask task : tasks) {
-			this.backlog.remove(task, context);
+			this.backlog.discard(task, context);
 			endWait(task, context);
 		}
 		return new Result.Number(tasks.size());
@@ -321,7 +419,10 @@ final class TaskService extends Service {
 		}
 	}
 
-	private Result consume(Request request, int parallelism, Context context) {
+	private Result consume(Request request, int parallelism, @Nullable Limit limit, Context context) {
+		if (limit != null && limit.tasks() < 1) {
+			return ErrorCode.ILLEGAL.failure("The cluster concurrency must be positive");
+		}
 		if (parallelism < 1 || parallelism > TaskMessages.MAX_PARALLELISM) {
 			return ErrorCode.ILLEGAL.failure("The parallelism must be from 1 to " + TaskMessages.MAX_PARALLELISM);
 		}
@@ -330,23 +431,30 @@ final class TaskService extends Service {
 				return ErrorCode.LIMIT
 					.failure("The task queue '" + id().name() + "' has " + Waiters.LIMIT + " consumers");
 			}
-			this.consumers.add(request, new Consumer(parallelism));
+			this.consumers.add(request, new Consumer(parallelism, limit));
+			restrictTo(limit);
 			this.ready.add(request);
 			assign(context);
 		}
 		List<Assignment> assignments = new ArrayList<>();
 		Consumer consumer = this.consumers.get(request);
 		if (consumer != null) {
-			consumer.tokens
-				.forEach((token) -> assignments.add(assignment(token, running(token).task(), false, context)));
+			consumer.tokens.forEach((token) -> assignments.add(assignment(token, running(token).task(), context)));
 		}
 		return new DeliveryMessages.Assignments(assignments);
 	}
 
-	private static Assignment assignment(long token, QueuedTask task, boolean fresh, Context context) {
-		boolean cancelable = task.key() != null && !fresh && context.level() >= FeatureLevel.OUTBOX;
-		return new Assignment(token, task.id(), task.deliveries(), (cancelable || task.suspicion() != null)
-				? new DeliveryMessages.Remarks(task.suspicion(), cancelable) : null);
+	private void restrictTo(@Nullable Limit limit) {
+		if (limit != null && (this.clusterConcurrency == 0 || limit.tasks() < this.clusterConcurrency)) {
+			this.clusterConcurrency = limit.tasks();
+		}
+	}
+
+	private Assignment assignment(long token, QueuedTask task, Context context) {
+		boolean cancelable = task.key() != null && task.id() < this.firstFresh;
+		return new Assignment(token, task.id(), task.deliveries(),
+				(context.level() >= FeatureLevel.TASK_CONTROL) ? new DeliveryMessages.Remarks(task.suspicion(),
+						cancelable, task.dueAt(), task.key(), task.orderingKey(), task.headers()) : null);
 	}
 
 	private Running running(long token) {
@@ -366,6 +474,7 @@ final class TaskService extends Service {
 		boolean wanted = unassign(token);
 		if (done) {
 			this.completed++;
+			this.backlog.releaseKey(task);
 			this.receipts.done(task.request(), task.id(), context);
 		}
 		else if (wanted) {
@@ -450,7 +559,10 @@ final class TaskService extends Service {
 		Running assigned = running(token);
 		boolean wanted = !isWithdrawn(token, assigned.task());
 		this.running.remove(token);
-		if (wanted && assigned.task().key() != null) {
+		if (!wanted) {
+			this.backlog.releaseKey(assigned.task());
+		}
+		else if (assigned.task().key() != null) {
 			this.runningKeys.remove(assigned.task().key());
 		}
 		Consumer consumer = this.consumers.get(assigned.consumer());
@@ -496,8 +608,17 @@ final class TaskService extends Service {
 			return false;
 		}
 		this.ready.remove(request);
+		if (consumer.limit != null) {
+			this.clusterConcurrency = 0;
+			this.consumers.forEach((other, remaining) -> restrictTo(remaining.limit));
+		}
 		for (long token : consumer.tokens) {
 			QueuedTask task = returned.apply(token);
+			if (task.dueAt() != 0 && task.deliveries() == running(token).task().deliveries()) {
+				// The attempt has counted, and no wall clock tells when the next one is
+				// due.
+				task = task.pendingAt(task.position(), 0);
+			}
 			if (unassign(token)) {
 				this.backlog.add(task, context);
 			}
@@ -505,13 +626,14 @@ final class TaskService extends Service {
 		return true;
 	}
 
-	private void assign(Context context) {
-		assign(false, context);
+	private boolean mayAssign() {
+		return this.backlog.hasAssignable() && !this.paused
+				&& (this.clusterConcurrency == 0 || this.running.size() < this.clusterConcurrency);
 	}
 
-	private void assign(boolean fresh, Context context) {
+	private void assign(Context context) {
 		Iterator<Request> turns = this.ready.iterator();
-		while (!this.backlog.pending().isEmpty() && turns.hasNext()) {
+		while (mayAssign() && turns.hasNext()) {
 			Request request = turns.next();
 			Consumer consumer = this.consumers.get(request);
 			// With one suspect at a time, the next crash shows which one is to blame.
@@ -520,21 +642,21 @@ final class TaskService extends Service {
 				turns.remove();
 				if (consumer != null) {
 					this.backlog.remove(task, context);
-					deliver(task.delivered(), fresh, request, consumer, context);
+					deliver(task.delivered(), request, consumer, context);
 				}
 				turns = this.ready.iterator();
 			}
 		}
 	}
 
-	private void deliver(QueuedTask task, boolean fresh, Request request, Consumer consumer, Context context) {
+	private void deliver(QueuedTask task, Request request, Consumer consumer, Context context) {
 		long token = context.nextNumber();
 		int level = (task.deliveries() > 1) ? FeatureLevel.FAIR_DELIVERY_COUNTS : FeatureLevel.SUSPECT_TASKS;
 		boolean doubtful = context.level() >= level && context.isSilent(request.session());
 		start(token, new Running(task, request, doubtful, false), consumer, false);
 		updateTurn(request, consumer);
 		context.send(request.session(), new DeliveryMessages.Assigned(id(), request.number(),
-				assignment(token, task, fresh, context), task.content()));
+				assignment(token, task, context), task.content()));
 	}
 
 	private void start(long token, Running assigned, Consumer consumer, boolean withdrawn) {
@@ -594,21 +716,32 @@ final class TaskService extends Service {
 
 	@Override
 	Result.Summary summary(Context context) {
-		return summaryOf(0, new Result.Figure("pending", this.backlog.pending().size()),
+		return summaryOf(0, new Result.Figure("pending", this.backlog.pendingCount()),
 				new Result.Figure("running", this.running.size()), new Result.Figure("completed", this.completed),
 				new Result.Figure("consumers", this.consumers.size()),
 				new Result.Figure("delayed", this.backlog.delayed().size()),
-				new Result.Figure("dead", this.backlog.dead().size()));
+				new Result.Figure("dead", this.backlog.dead().size()), new Result.Figure("paused", this.paused ? 1 : 0),
+				new Result.Figure("clusterConcurrency", this.clusterConcurrency),
+				new Result.Figure("blockedKeys", this.backlog.blockedKeys()));
 	}
 
 	@Override
 	Result read(Query query, Context context) {
 		if (query instanceof TaskMessages.Count) {
-			return new TaskMessages.Counts(this.backlog.pending().size(), this.running.size(), this.completed,
-					this.consumers.size(), this.backlog.delayed().size(), this.backlog.dead().size());
+			return new TaskMessages.Counts(this.backlog.pendingCount(), this.running.size(), this.completed,
+					this.consumers.size(), this.backlog.delayed().size(), this.backlog.dead().size(), this.paused,
+					this.clusterConcurrency, this.backlog.blockedKeys(), capacity());
 		}
 		if (query instanceof TaskMessages.Page page) {
-			return list(page);
+			return TaskListings.page(page, this.backlog, this.running.values().stream().map(Running::task));
+		}
+		if (query instanceof TaskControlMessages.Find find) {
+			Long token = this.runningKeys.get(find.key());
+			return TaskListings.found((token != null) ? running(token).task() : this.backlog.withKey(find.key()),
+					token != null);
+		}
+		if (query instanceof TaskControlMessages.Export export) {
+			return TaskExportPage.after(export.after(), this::wantedTasks);
 		}
 		if (query instanceof DeliveryMessages.Content content) {
 			Running assigned = this.running.get(content.token());
@@ -619,31 +752,16 @@ final class TaskService extends Service {
 		return misfit(query);
 	}
 
-	private Result list(TaskMessages.Page page) {
-		Stream<QueuedTask> tasks = switch (page.state()) {
-			case "PENDING" -> this.backlog.pending().stream();
-			case "DELAYED" -> this.backlog.delayed().stream();
-			case "RUNNING" -> this.running.values().stream().map(Running::task);
-			case "DEAD" -> this.backlog.dead().stream();
-			default -> null;
-		};
-		if (tasks == null || page.offset() < 0 || page.limit() < 1 || page.limit() > TaskMessages.MAX_PAGE_SIZE) {
-			return ErrorCode.ILLEGAL.failure("The state, the offset or the limit of a page of tasks is not valid");
-		}
-		return new TaskMessages.Listing(
-				tasks.skip(page.offset()).limit(page.limit()).map(TaskService::listed).toList());
-	}
-
-	private static TaskMessages.Listed listed(QueuedTask task) {
-		int size = task.content().length;
-		return new TaskMessages.Listed(task.id(), task.key(),
-				Arrays.copyOf(task.content(), Math.min(size, PREVIEW_BYTES)), size, task.deliveries(),
-				(task.delay() != null) ? task.delay().dueAt() : 0, task.failure());
+	private Stream<QueuedTask> wantedTasks() {
+		return Stream.concat(this.running.entrySet()
+			.stream()
+			.filter((entry) -> !isWithdrawn(entry.getKey(), entry.getValue().task()))
+			.map((entry) -> entry.getValue().task()), this.backlog.all());
 	}
 
 	@Override
 	boolean isEmpty() {
-		return this.backlog.size() == 0 && this.running.isEmpty() && this.consumers.isEmpty();
+		return this.backlog.size() == 0 && this.running.isEmpty() && this.consumers.isEmpty() && !this.paused;
 	}
 
 	@Override
@@ -661,8 +779,10 @@ final class TaskService extends Service {
 	@Override
 	Iterator<SnapshotPart> capture() {
 		List<ConsumerEntry> entries = new ArrayList<>(this.consumers.size());
-		this.consumers.forEach((request, consumer) -> entries.add(new ConsumerEntry(request, consumer.parallelism)));
-		Part head = new Part(this.born, this.completed, entries, List.copyOf(this.ready));
+		this.consumers.forEach(
+				(request, consumer) -> entries.add(new ConsumerEntry(request, consumer.parallelism, consumer.limit)));
+		Part head = new Part(this.born, this.completed, entries, List.copyOf(this.ready),
+				this.paused ? new TaskSnapshot.Pause() : null);
 		List<TaskEntry> tasks = new ArrayList<>(this.backlog.size() + this.running.size());
 		this.running.forEach((token, assigned) -> tasks.add(entry(assigned.task(), token, assigned)));
 		this.backlog.all().forEach((task) -> tasks.add(entry(task, 0, null)));
@@ -674,7 +794,7 @@ final class TaskService extends Service {
 		boolean awaited = this.receipts.isAwaited(request, task.id());
 		Details details = new Details(task.key(), task.delay(), task.failure(), task.dead(),
 				assigned != null && isWithdrawn(token, task), assigned != null && assigned.doubtful(),
-				Attempt.of(task.suspicion(), assigned != null && assigned.announced()));
+				Attempt.of(task, assigned != null && assigned.announced()));
 		return new TaskEntry(task.id(), task.position(), task.deliveries(), awaited ? request : null, task.content(),
 				token, (assigned != null) ? assigned.consumer() : null, details.equals(Details.NONE) ? null : details);
 	}
@@ -684,25 +804,26 @@ final class TaskService extends Service {
 		if (part instanceof Part head) {
 			this.born = head.born();
 			this.completed = head.completed();
-			head.consumers()
-				.forEach((entry) -> this.consumers.add(entry.consumer(), new Consumer(entry.parallelism())));
+			this.paused = head.pause() != null;
+			for (ConsumerEntry entry : head.consumers()) {
+				this.consumers.add(entry.consumer(), new Consumer(entry.parallelism(), entry.limit()));
+				restrictTo(entry.limit());
+			}
 			this.ready.addAll(head.ready());
 			return;
 		}
 		for (TaskEntry entry : ((Tasks) part).tasks()) {
-			Details details = Objects.requireNonNullElse(entry.details(), Details.NONE);
-			Attempt attempt = Objects.requireNonNullElse(details.attempt(), Attempt.NONE);
-			QueuedTask task = new QueuedTask(entry.id(), entry.position(), entry.deliveries(), entry.request(),
-					entry.content(), details.key(), details.delay(), details.failure(), details.dead(),
-					attempt.suspicion());
+			Details details = entry.detailsOrNone();
+			QueuedTask task = entry.toTask();
 			if (entry.request() != null) {
 				this.receipts.await(entry.request(), entry.id());
 			}
 			Request owner = entry.consumer();
 			Consumer consumer = (owner != null) ? this.consumers.get(owner) : null;
 			if (owner != null && consumer != null) {
-				start(entry.token(), new Running(task, owner, details.doubtful(), attempt.announced()), consumer,
-						details.withdrawn());
+				this.backlog.lines().admit(task);
+				start(entry.token(), new Running(task, owner, details.doubtful(), details.attemptOrNone().announced()),
+						consumer, details.withdrawn());
 			}
 			else {
 				this.backlog.add(task, context);
@@ -733,9 +854,15 @@ final class TaskService extends Service {
 		 */
 		private final TreeSet<Long> suspects = new TreeSet<>();
 
+		/**
+		 * How many tasks it allows to run in the whole cluster, or null for any number.
+		 */
+		private final @Nullable Limit limit;
+
 		private int parallelism;
 
-		Consumer(int parallelism) {
+		Consumer(int parallelism, @Nullable Limit limit) {
+			this.limit = limit;
 			this.parallelism = parallelism;
 		}
 

@@ -17,13 +17,16 @@
 package io.github.atomixspring.internal.statemachine;
 
 import java.util.List;
+import java.util.Objects;
 
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Suspicion;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.OmitIfNull;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.statemachine.QueuedTask.Delay;
+import io.github.atomixspring.internal.statemachine.QueuedTask.Place;
 import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +44,11 @@ final class TaskSnapshot {
 	 * @param born the id from which on every awaited task that is gone was done
 	 * @param completed how many tasks are done
 	 * @param ready those that can take a task, in the order of their turns
+	 * @param pause null unless the queue is paused
 	 */
 	@Kind(71)
-	record Part(long born, long completed, List<ConsumerEntry> consumers, List<Request> ready) implements SnapshotPart {
+	record Part(long born, long completed, List<ConsumerEntry> consumers, List<Request> ready,
+			@OmitIfNull @Nullable Pause pause) implements SnapshotPart {
 
 	}
 
@@ -61,8 +66,9 @@ final class TaskSnapshot {
 	 *
 	 * @param consumer its session and number
 	 * @param parallelism how many tasks it takes at a time
+	 * @param limit its limit for the whole queue, or null
 	 */
-	record ConsumerEntry(Request consumer, int parallelism) {
+	record ConsumerEntry(Request consumer, int parallelism, @OmitIfNull @Nullable Limit limit) {
 
 	}
 
@@ -80,9 +86,22 @@ final class TaskSnapshot {
 	record TaskEntry(long id, long position, int deliveries, @Nullable Request request, byte[] content, long token,
 			@Nullable Request consumer, @OmitIfNull @Nullable Details details) {
 
+		Details detailsOrNone() {
+			return Objects.requireNonNullElse(this.details, Details.NONE);
+		}
+
+		QueuedTask toTask() {
+			Details known = detailsOrNone();
+			Attempt attempt = known.attemptOrNone();
+			return new QueuedTask(this.id, this.position, this.deliveries, this.request, this.content, known.key(),
+					known.delay(), known.failure(), known.dead(), attempt.suspicion(), attempt.dueAt(),
+					attempt.headers(), attempt.place());
+		}
+
 		int size() {
-			Failure failure = (this.details != null) ? this.details.failure() : null;
-			return this.content.length + ((failure != null) ? failure.length() : 0);
+			Failure failure = detailsOrNone().failure();
+			return this.content.length + ((failure != null) ? failure.length() : 0)
+					+ TaskMessages.length(detailsOrNone().attemptOrNone().headers());
 		}
 
 	}
@@ -95,18 +114,38 @@ final class TaskSnapshot {
 
 		static final Details NONE = new Details(null, null, null, false, false, false, null);
 
+		Attempt attemptOrNone() {
+			return Objects.requireNonNullElse(this.attempt, Attempt.NONE);
+		}
+
 	}
 
 	/**
 	 * What a task can have from {@link FeatureLevel#SUSPECT_TASKS} on.
 	 */
-	record Attempt(@Nullable Suspicion suspicion, boolean announced) {
+	record Attempt(@Nullable Suspicion suspicion, boolean announced, long dueAt, @Nullable String headers,
+			@Nullable Place place) {
 
-		static final Attempt NONE = new Attempt(null, false);
+		static final Attempt NONE = new Attempt(null, false, 0, null, null);
 
-		static @Nullable Attempt of(@Nullable Suspicion suspicion, boolean announced) {
-			return (suspicion != null || announced) ? new Attempt(suspicion, announced) : null;
+		static @Nullable Attempt of(QueuedTask task, boolean announced) {
+			Attempt attempt = new Attempt(task.suspicion(), announced, task.dueAt(), task.headers(), task.place());
+			return attempt.equals(NONE) ? null : attempt;
 		}
+
+	}
+
+	/**
+	 * That a queue is paused. Unlike a flag, it can be left out for earlier releases.
+	 */
+	record Pause() {
+
+	}
+
+	/**
+	 * How many tasks a consumer allows to run in the whole cluster.
+	 */
+	record Limit(int tasks) {
 
 	}
 

@@ -150,10 +150,14 @@ public final class AfterCommitCalls {
 		if (!(requested || isConfiguredToWait(call, ThreadTransaction.isReadOnly()))) {
 			return null;
 		}
+		if (call.needsOrder() && !requested && ThreadTransaction.isReadOnly()) {
+			// There is nothing to commit with, and a call from memory could be overtaken.
+			return null;
+		}
 		ThreadTransaction transaction = ThreadTransaction.current();
 		PendingCalls.Delivery row = write(call, transaction);
 		CompletableFuture<?> outcome = transaction.calls()
-			.add(new PendingCalls.Key(node, call.destination(), call.key()), call.cancels(),
+			.add(new PendingCalls.Key(node, call.destination(), call.key()), call,
 					(row != null) ? row : () -> sendFromMemory(call, send));
 		// A caller that has not asked for this may wait for the future before it commits.
 		return requested ? outcome : CompletableFuture.completedFuture(null);
@@ -165,12 +169,17 @@ public final class AfterCommitCalls {
 		if (transaction == null || !(requested || isConfiguredToWait(call, false))) {
 			return null;
 		}
-		warnOfRisk(call, "the transaction is reactive");
-		transaction.add(new PendingCalls.Key(node, call.destination(), call.key()), call.cancels(),
+		allowFromMemory(call, "the transaction is reactive");
+		transaction.add(new PendingCalls.Key(node, call.destination(), call.key()), call,
 				() -> sendFromMemory(call, send));
 		// The caller may make this a step of the transaction, which could then never
 		// commit.
 		return CompletableFuture.completedFuture(null);
+	}
+
+	boolean writesRow(boolean requested) {
+		return TRANSACTIONS_PRESENT && AfterCommit.isTransactionActive() && !ThreadTransaction.isReadOnly()
+				&& (requested || Boolean.TRUE.equals(this.always.get()));
 	}
 
 	private boolean isConfiguredToWait(OutboxCall call, boolean readOnly) {
@@ -184,7 +193,7 @@ public final class AfterCommitCalls {
 	}
 
 	private PendingCalls.@Nullable Delivery write(OutboxCall call, ThreadTransaction transaction) {
-		Consumer<String> refusal = (reason) -> warnOfRisk(call, reason);
+		Consumer<String> refusal = (reason) -> allowFromMemory(call, reason);
 		if (this.outbox == null || ThreadTransaction.isReadOnly()) {
 			refusal.accept((this.outbox != null) ? "the transaction is read-only"
 					: "the node is not the primary Atomix bean of an application context");
@@ -194,7 +203,13 @@ public final class AfterCommitCalls {
 		return (current != null) ? current.write(call, transaction.isForeign(), refusal) : null;
 	}
 
-	private void warnOfRisk(OutboxCall call, String reason) {
+	private void allowFromMemory(OutboxCall call, String reason) {
+		if (call.needsOrder()) {
+			throw new IllegalStateException("The " + call + " cannot be written to the outbox, because " + reason
+					+ ". Only the outbox keeps the order that "
+					+ (call.ifAbsent() ? "submitIfAbsent" : "an ordering key")
+					+ " needs. Remove that cause, or submit the task outside the transaction");
+		}
 		if (isFirst(reason)) {
 			logger.warn(describeRisk("The " + call, reason));
 		}
@@ -250,6 +265,12 @@ public final class AfterCommitCalls {
 	boolean awaitRows(String destination) {
 		Outbox current = (this.outbox != null) ? this.outbox.current() : null;
 		return current != null && current.awaitRows(destination);
+	}
+
+	CompletableFuture<Void> drain(String destination) {
+		// A bean may submit before the context starts, when other instances have rows.
+		Outbox current = (this.outbox != null) ? this.outbox.obtain(logger::trace) : null;
+		return (current != null) ? current.drain(destination) : CompletableFuture.completedFuture(null);
 	}
 
 	CompletableFuture<Void> flush(String destination) {

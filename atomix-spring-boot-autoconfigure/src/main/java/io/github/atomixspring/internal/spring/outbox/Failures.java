@@ -20,6 +20,8 @@ import java.sql.SQLException;
 
 import io.github.atomixspring.internal.runtime.Texts;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.UnavailableException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes why the outbox cannot work.
@@ -40,6 +42,14 @@ final class Failures {
 			cause = next;
 		}
 		return Texts.withoutSql(cause);
+	}
+
+	/**
+	 * Returns the failure of a call that must not overtake the rows of its destination.
+	 */
+	static UnavailableException behindRows(String destination, String reason, @Nullable Throwable cause) {
+		return new UnavailableException("The call was not made, because earlier calls for '" + destination
+				+ "' may still be in the outbox: " + reason, cause);
 	}
 
 }

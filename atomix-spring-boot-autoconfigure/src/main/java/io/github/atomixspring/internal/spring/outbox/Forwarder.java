@@ -56,6 +56,8 @@ final class Forwarder {
 	/** Longer than an attempt can take. */
 	static final Duration PROBLEM_LIFETIME = Duration.ofMinutes(1);
 
+	private static final String STOPPING = "this instance is stopping";
+
 	private final Map<String, Backlog> backlogs = new HashMap<>();
 
 	private final Atomix atomix;
@@ -115,6 +117,28 @@ final class Forwarder {
 			.thenApply((done) -> backlog.failure == null || backlog.failure instanceof LimitExceededException);
 	}
 
+	/**
+	 * Waits for the next attempt, and fails unless that has forwarded all rows that are
+	 * committed by now.
+	 */
+	synchronized CompletableFuture<Void> drain(String destination) {
+		if (this.stopped) {
+			return CompletableFuture.failedFuture(Failures.behindRows(destination, STOPPING, null));
+		}
+		Backlog backlog = backlog(destination);
+		return backlog.request().thenRun(() -> requireDrained(backlog));
+	}
+
+	private synchronized void requireDrained(Backlog backlog) {
+		RuntimeException failure = backlog.failure;
+		if (failure instanceof LimitExceededException) {
+			throw failure;
+		}
+		if (failure != null || this.stopped) {
+			throw Failures.behindRows(backlog.name, (failure != null) ? Failures.reason(failure) : STOPPING, failure);
+		}
+	}
+
 	private Backlog backlog(String destination) {
 		return this.backlogs.computeIfAbsent(destination, (name) -> {
 			Backlog backlog = new Backlog(name);
@@ -149,9 +173,8 @@ final class Forwarder {
 		}
 		for (CompletableFuture<Void> request : endTurn(backlog, done, failure)) {
 			if (failure != null && needsCluster(failure)) {
-				request
-					.completeExceptionally(new UnavailableException("The call was not made, because earlier calls for '"
-							+ backlog.name + "' may still be in the outbox: " + failure.getMessage(), failure));
+				request.completeExceptionally(
+						Failures.behindRows(backlog.name, String.valueOf(failure.getMessage()), failure));
 			}
 			request.complete(null);
 		}

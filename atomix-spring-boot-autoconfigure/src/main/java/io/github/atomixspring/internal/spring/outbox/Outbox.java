@@ -61,7 +61,7 @@ final class Outbox {
 	/** How long a call waits for earlier rows although the cluster is available. */
 	private static final long FLUSH_TIMEOUT = TimeUnit.SECONDS.toNanos(3);
 
-	/** How long a due task waits for a cancellation that cannot be read. */
+	/** How long a due task or an ordered call waits for rows that cannot be read. */
 	private static final long RECOVERY_TIMEOUT = TimeUnit.SECONDS.toNanos(10);
 
 	private static final String OTHER_RESOURCE = "the transaction is not one of the application's primary DataSource";
@@ -87,6 +87,8 @@ final class Outbox {
 	private volatile @Nullable Open open;
 
 	private volatile String obstacle = "the database has not answered yet";
+
+	private volatile boolean lacksTable;
 
 	private volatile boolean needed;
 
@@ -115,6 +117,7 @@ final class Outbox {
 			boolean retry = ex instanceof SQLException || ex instanceof DataAccessResourceFailureException;
 			this.obstacle = unusable(ex) + (retry ? "" : ". Create it with the script for your database, such as "
 					+ "io/github/atomixspring/schema-postgresql.sql in atomix-core, or set atomix.outbox.initialize-schema=always");
+			this.lacksTable = !retry;
 			if (!retry && !this.stopped) {
 				this.calls.reportMissingTable(this.missingTable, this.obstacle);
 			}
@@ -265,6 +268,28 @@ final class Outbox {
 			flushed.complete(null);
 		});
 		return flushed;
+	}
+
+	/**
+	 * Like {@link #flush}, but fails if a committed row may be left.
+	 */
+	CompletableFuture<Void> drain(String destination) {
+		CompletableFuture<Boolean> drained = this.firstAttempt.thenCompose((attempted) -> {
+			Open current = this.open;
+			if (current != null) {
+				return current.forwarder().drain(destination).thenApply((done) -> true);
+			}
+			this.needed = true;
+			if (!this.lacksTable) {
+				throw Failures.behindRows(destination, this.obstacle, null);
+			}
+			return CompletableFuture.completedFuture(true);
+		});
+		return this.clock.completeOnTimeout(drained, false, RECOVERY_TIMEOUT).thenAccept((inTime) -> {
+			if (!inTime) {
+				throw Failures.behindRows(destination, "they could not be forwarded in time", null);
+			}
+		});
 	}
 
 	boolean awaitRows(String destination) {

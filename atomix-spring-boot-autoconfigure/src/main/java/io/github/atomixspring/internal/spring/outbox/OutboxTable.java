@@ -54,7 +54,13 @@ final class OutboxTable {
 
 	private static final String COLUMNS = "TOKEN, CLUSTER_NAME, DESTINATION, KEY_DIGEST, CANCELS, BYTES, CONTENT, WRITTEN_AT";
 
-	private static final String SUPERSEDED = "(O.KEY_DIGEST IS NOT NULL AND EXISTS (SELECT 1 FROM %s L WHERE L.KEY_DIGEST = O.KEY_DIGEST AND L.SEQ > O.SEQ))";
+	/**
+	 * The value of CANCELS for a row that does not even replace the rows before it.
+	 */
+	private static final int IF_ABSENT = -1;
+
+	private static final String SUPERSEDED = "(O.KEY_DIGEST IS NOT NULL AND EXISTS (SELECT 1 FROM %s L WHERE L.KEY_DIGEST = O.KEY_DIGEST AND L.SEQ > O.SEQ AND L.CANCELS <> "
+			+ IF_ABSENT + "))";
 
 	private final OutboxDatabase database;
 
@@ -106,7 +112,7 @@ final class OutboxTable {
 					insert.setString(2, this.cluster);
 					insert.setString(3, column(call.destination()));
 					insert.setString(4, key);
-					insert.setInt(5, call.cancels() ? 1 : 0);
+					insert.setInt(5, call.ifAbsent() ? IF_ABSENT : (call.cancels() ? 1 : 0));
 					insert.setInt(6, content.length);
 					insert.setBytes(7, content);
 				});

@@ -24,18 +24,20 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.runtime.OutboxCall;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that one transaction has put off. Of those with the same key, only the last
- * one takes effect.
+ * one takes effect. A call that only adds if absent replaces none, and the table decides
+ * about it.
  */
 final class PendingCalls {
 
 	private final List<Pending> calls = new ArrayList<>();
 
-	synchronized CompletableFuture<?> add(Key key, boolean cancels, Delivery delivery) {
-		Pending call = new Pending(key, cancels, delivery);
+	synchronized CompletableFuture<?> add(Key key, OutboxCall request, Delivery delivery) {
+		Pending call = new Pending(key, request, delivery);
 		this.calls.add(call);
 		return call.outcome;
 	}
@@ -90,11 +92,11 @@ final class PendingCalls {
 		Map<Key, Pending> last = new HashMap<>();
 		if (committed) {
 			this.calls.stream()
-				.filter((call) -> call.key.key() != null && !call.dropped)
+				.filter((call) -> call.replaces && !call.dropped)
 				.forEach((call) -> last.put(call.key, call));
 		}
 		for (Pending call : this.calls) {
-			if (committed && (call.key.key() == null || last.get(call.key) == call)) {
+			if (committed && !call.dropped && (!call.replaces || last.get(call.key) == call)) {
 				call.deliver();
 			}
 			else {
@@ -146,13 +148,16 @@ final class PendingCalls {
 
 		private final boolean cancels;
 
+		private final boolean replaces;
+
 		private final Delivery delivery;
 
 		private boolean dropped;
 
-		Pending(Key key, boolean cancels, Delivery delivery) {
+		Pending(Key key, OutboxCall request, Delivery delivery) {
 			this.key = key;
-			this.cancels = cancels;
+			this.cancels = request.cancels();
+			this.replaces = request.key() != null && !request.ifAbsent();
 			this.delivery = delivery;
 		}
 

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.spring.outbox;
 import java.util.Objects;
 import java.util.Set;
 
+import io.github.atomixspring.internal.runtime.OutboxCall;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -87,8 +88,8 @@ final class ReactiveTransaction implements TransactionSynchronization, Ordered {
 	/**
 	 * Puts off a call, or settles it at once if the transaction has ended meanwhile.
 	 */
-	void add(PendingCalls.Key key, boolean cancels, PendingCalls.Delivery delivery) {
-		this.calls.add(key, cancels, delivery);
+	void add(PendingCalls.Key key, OutboxCall call, PendingCalls.Delivery delivery) {
+		this.calls.add(key, call, delivery);
 		Boolean outcome = this.committed;
 		if (outcome != null) {
 			this.calls.complete(outcome);

@@ -25,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 
 import io.github.atomixspring.internal.runtime.OutboxCall;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored form of a call: its destination, the number of the format, and the other
@@ -32,7 +33,7 @@ import io.github.atomixspring.internal.runtime.OutboxCall;
  */
 final class RowContent {
 
-	private static final int FORMAT = 1;
+	private static final int FORMAT = 2;
 
 	/**
 	 * The due time by the writer's clock is kept if it is this close to that by the
@@ -51,6 +52,9 @@ final class RowContent {
 			out.writeUTF(Objects.requireNonNullElse(call.key(), ""));
 			out.writeLong(call.delay());
 			out.writeLong(call.dueAt());
+			out.writeUTF(Objects.requireNonNullElse(call.orderingKey(), ""));
+			out.writeUTF(Objects.requireNonNullElse(call.headers(), ""));
+			out.writeBoolean(call.ifAbsent());
 			out.writeBoolean(call.cancels());
 			out.write(Objects.requireNonNullElse(call.content(), new byte[0]));
 		}
@@ -76,11 +80,20 @@ final class RowContent {
 		if (format != FORMAT) {
 			throw new IOException("it has the format " + format + ", which this release does not know");
 		}
-		String key = in.readUTF();
+		String key = readOptional(in);
 		long delay = in.readLong() - age;
 		long dueAt = in.readLong();
-		return new OutboxCall(destination, key.isEmpty() ? null : key, in.readBoolean() ? null : in.readAllBytes(),
-				delay, (Math.abs(now + delay - dueAt) <= CLOCK_TOLERANCE_MILLIS) ? dueAt : now + delay);
+		String orderingKey = readOptional(in);
+		String headers = readOptional(in);
+		boolean ifAbsent = in.readBoolean();
+		return new OutboxCall(destination, key, in.readBoolean() ? null : in.readAllBytes(), delay,
+				(Math.abs(now + delay - dueAt) <= CLOCK_TOLERANCE_MILLIS) ? dueAt : now + delay, orderingKey, headers,
+				ifAbsent);
+	}
+
+	private static @Nullable String readOptional(DataInputStream in) throws IOException {
+		String text = in.readUTF();
+		return text.isEmpty() ? null : text;
 	}
 
 }

@@ -43,6 +43,11 @@ public final class SpringCallerTransaction implements CallerTransaction {
 	}
 
 	@Override
+	public boolean writesRow(Scheduler node, boolean requested) {
+		return AfterCommitCalls.of(node).writesRow(requested);
+	}
+
+	@Override
 	public boolean drop(Scheduler node, String destination, String key) {
 		return AfterCommitCalls.of(node).drop(node, destination, key);
 	}
@@ -50,6 +55,11 @@ public final class SpringCallerTransaction implements CallerTransaction {
 	@Override
 	public CompletableFuture<Void> flush(Scheduler node, String destination) {
 		return AfterCommitCalls.of(node).flush(destination);
+	}
+
+	@Override
+	public CompletableFuture<Void> drain(Scheduler node, String destination) {
+		return AfterCommitCalls.of(node).drain(destination);
 	}
 
 	@Override
