@@ -36,6 +36,15 @@ import java.util.Objects;
  * {@code networkaddress.cache.negative.ttl}). A member keeps trying to reach others whose
  * names do not resolve yet. Only the host on which it listens must resolve when it
  * starts.
+ * <p>
+ * A listener can be promoted to a voting member, and a voting member demoted. To change
+ * its role, a member leaves the cluster and rejoins with its data. That takes a few
+ * seconds, during which it is {@code JOINING} and {@code OUT_OF_SERVICE}. It is safe to
+ * repeat the call.
+ * <p>
+ * Update the configuration afterward, because a new member gets the role that the Raft
+ * leader's configuration gives it. A member that comes back with an empty directory keeps
+ * its role.
  *
  * @param id the id of the node, which is unique in the cluster and does not change
  * @param host the host name or address at which other nodes reach the member; an IPv6

@@ -130,6 +130,20 @@ import tools.jackson.databind.JacksonModule;
  * {@code @JsonInclude(NON_NULL)} on the new field, or {@code @JsonInclude(NON_DEFAULT)}
  * if it has a primitive type.
  *
+ * <h2>Fields of type Object</h2>
+ * <p>
+ * A field of type {@code Object} only takes what JSON brings back with the same type:
+ * strings, booleans, {@code Integer}, {@code Double}, null, lists, maps with string keys,
+ * and a {@code Long} that is too large for an {@code Integer}.
+ *
+ * <h2>Default values in Kotlin</h2>
+ * <p>
+ * If you add a property with a default value, older stored values get that default. There
+ * is one exception. Some properties are left out of the JSON while they are zero, false
+ * or null: private properties, those with {@code @JsonInclude}, and a {@code val} with a
+ * name like {@code isActive}. If you add such a property with a primitive or nullable
+ * type, older values get zero, false or null instead of its default.
+ *
  * @since 0.1.0
  */
 public final class JsonCodecs {

@@ -90,6 +90,26 @@ package io.github.atomixspring.primitive;
  * <p>
  * {@link ConfigurationMismatchException} lists the options that cannot change.
  *
+ * <h2>Missed events</h2>
+ * <p>
+ * You get a {@code RESYNC} in these cases:
+ * <ul>
+ * <li>This instance was out of contact with the cluster for so long that its session
+ * expired.
+ * <li>The primitive was destroyed.
+ * <li>More than 10,000 events, or 8 MiB of them, were waiting for this instance or for
+ * this listener. A listener that is too slow gets one {@code RESYNC} in place of its
+ * backlog, and a warning is logged.
+ * </ul>
+ *
+ * <h2>Names</h2>
+ * <ul>
+ * <li>A name has 1 to 256 characters, is not blank, and has no control characters.
+ * Slashes and dots have no special meaning.
+ * <li>Each kind of primitive has its own names. The lock {@code stock} has nothing to do
+ * with the map {@code stock}.
+ * </ul>
+ *
  * @since 0.1.0
  */
 public interface DistributedPrimitive extends AutoCloseable {

@@ -40,6 +40,15 @@ package io.github.atomixspring.primitive;
  * The rest of the heap, by default 20%, is for writes in progress, answers and snapshots.
  * If you write many values of close to 1 MiB, use a larger heap or a lower limit. The
  * values 0 and 100 turn the limit off.
+ * <p>
+ * Atomix may call {@code System.gc()}, because only a full collection shows how much of
+ * the heap is garbage. By default, it does so when the heap is 85% full, including
+ * garbage. That is the limit plus a quarter of the rest. It repeats this while memory is
+ * short, for at most 5% of the time.
+ * <p>
+ * With G1 and a large heap, {@code -XX:+ExplicitGCInvokesConcurrent} avoids a long pause.
+ * With {@code -XX:+DisableExplicitGC}, Atomix has to wait for the collector, so it starts
+ * and stops refusing writes later.
  *
  * @since 0.1.0
  */

@@ -52,6 +52,10 @@ package io.github.atomixspring.primitive;
  * <li>None: Its state is {@code FAILED} and its health is {@code DOWN}. It keeps retrying
  * until there is room.
  * </ul>
+ * <p>
+ * The default reserve covers a burst of writes. Raise it if you write many values of
+ * close to 1 MiB to a disk that other programs also fill. With 0, writes are accepted
+ * until the disk is full.
  *
  * @since 0.1.0
  */

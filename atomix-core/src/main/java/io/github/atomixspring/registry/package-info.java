@@ -106,6 +106,17 @@
  * <li>Before an instance discards data that the cluster may lack, it writes an automatic
  * backup.</li>
  * </ul>
+ *
+ * <h2>If the database stops first</h2>
+ * <p>
+ * The only instance does not wait for a database that has stopped, as after {@code docker
+ * compose down}. Once the shutdown has begun and the registry has not answered for a
+ * second, operations that would wait for it fail, and the instance exits with one
+ * warning.
+ * <p>
+ * That has the effect of a crash. The next start waits for the lease to end. It then has
+ * every confirmed write, except for the last asynchronous ones. A job whose end could not
+ * be recorded counts as abandoned.
  */
 @NullMarked
 package io.github.atomixspring.registry;

@@ -45,6 +45,28 @@ import io.github.atomixspring.primitive.Registration;
  * When a session expires, writes that were sent but not answered fail with
  * {@code UnknownOutcomeException}. Writes that were still queued are sent in the new
  * session.
+ * <p>
+ * An instance that writes values of 1 MiB needs a connection that carries 2 MiB within
+ * half of the session timeout, which is 3.4 Mbit/s by default. On a slower connection,
+ * its keep-alives get stuck behind a large value.
+ * <p>
+ * A suspended session can recover, and is then {@code CONNECTED} again with its old id.
+ * Its locks stay lost: their holders have been told, and Atomix releases them. A
+ * leadership that has not gone to another instance resumes, in the same term. Listeners
+ * and waiting lock requests continue.
+ *
+ * <h2>Clocks</h2>
+ * <p>
+ * An instance decides by its own clocks whether its session is still valid. A frozen
+ * process therefore knows at its first check after the pause that its locks are lost,
+ * without waiting for a timer or a message.
+ * <ul>
+ * <li>A suspended machine may stop its monotonic clock, so the instance checks the wall
+ * clock too. If the wall clock is set forward, the instance cannot tell that from a
+ * suspension, and doubts its locks until the next keep-alive is answered.
+ * <li>A wall clock that is set back has no effect, unless that happens while the machine
+ * is suspended. It then hides the suspension, and only fencing protects your data.
+ * </ul>
  *
  * @since 0.1.0
  */

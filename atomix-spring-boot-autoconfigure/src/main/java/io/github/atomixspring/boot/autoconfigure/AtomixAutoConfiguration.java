@@ -100,6 +100,11 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * To get its classes recorded, Atomix runs a throwaway cluster for a few seconds, on free
  * loopback ports and in {@code java.io.tmpdir}. If that fails, it logs a warning, and the
  * file is written without those classes.
+ * <p>
+ * The configuration must still be valid. With fixed members, pass an id from the member
+ * list. If the configuration names certificates, provide throwaway ones. Check the exit
+ * code, because a failed run leaves an incomplete file. Warnings marked {@code [cds]}
+ * name classes that the JVM skips, and are harmless.
  *
  * @since 0.1.0
  */

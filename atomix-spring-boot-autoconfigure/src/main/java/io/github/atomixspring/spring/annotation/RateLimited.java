@@ -78,6 +78,14 @@ import org.springframework.aot.hint.annotation.Reflective;
  * most 100 timers in a period and at most 40 in a second, however many names there are.
  * With persistence, these writes reach your database in the background, in batches.
  *
+ * <h2>The budget for names</h2>
+ * <p>
+ * {@code atomix.limits.max-names} is the number of names for all rate limits together,
+ * including a few internal entries for timers. The default is as many as fit into 10% of
+ * the heap, at most 1,000,000. That is about 43,000 with {@code -Xmx128m}. With {@code
+ * atomix.limits.when-full=permit}, a call with a further name is let through without
+ * being counted.
+ *
  * @since 0.1.0
  */
 @Target({ ElementType.METHOD, ElementType.TYPE })

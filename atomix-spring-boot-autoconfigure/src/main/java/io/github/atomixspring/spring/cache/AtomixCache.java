@@ -162,6 +162,13 @@ import org.springframework.util.Assert;
  * <p>
  * The limits of a {@link DistributedMap} apply to a cache too.
  *
+ * <h2>Unreadable values</h2>
+ * <p>
+ * If an instance cannot read a stored value, the lookup counts as a miss, and the
+ * instance replaces the value. It logs one warning for each cache. Two versions of your
+ * application can therefore run side by side during a rolling update, even if their types
+ * differ.
+ *
  * @since 0.1.0
  */
 public class AtomixCache extends AbstractValueAdaptingCache {

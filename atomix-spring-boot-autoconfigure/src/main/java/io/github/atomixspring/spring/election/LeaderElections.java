@@ -51,6 +51,16 @@ import org.springframework.util.Assert;
  * everything else in the application has started, and resigns before anything else stops.
  * Neither step waits for a majority of the cluster. Before it resigns, it waits for the
  * running {@linkplain Leadership#beginWork() work} of the leader.
+ * <p>
+ * When the application stops, it gives up its leaderships in this order:
+ * <ol>
+ * <li>{@code isLeader()} becomes false, and no new calls of {@code @LeaderOnly} methods
+ * begin. Methods with {@code interruptOnRevocation} are interrupted.
+ * <li>The instance waits up to 10 s for callbacks and event listeners. It waits up to
+ * {@code atomix.leader.shutdown-timeout} (20 s) for running methods, including their
+ * futures and publishers.
+ * <li>The instance leaves its elections, and the next candidates take over.
+ * </ol>
  *
  * @since 0.1.0
  */

@@ -53,6 +53,20 @@ import org.springframework.util.Assert;
  * <p>
  * An expired entry is reported to listeners as removed.
  *
+ * <h2>A file is processed at most once</h2>
+ * <p>
+ * A filter stores the key first, and then lets the file or message through. If the
+ * instance dies in between, the file is never processed.
+ * <ul>
+ * <li>Keep the time between storing the key and processing the file short. {@code
+ * MetadataStoreSelector} stores the key of a message right before the message is handled.
+ * The filter of a file adapter, in contrast, stores the keys of all files in the
+ * directory before the first file is handled.
+ * <li>Let your handler move or delete each file that it has finished. A file that remains
+ * was not processed completely. Check how far the processing got, and call {@code
+ * store.remove(key)} to let the file through again.
+ * </ul>
+ *
  * @since 0.1.0
  */
 public class AtomixMetadataStore implements ListenableMetadataStore {

@@ -23,6 +23,15 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 /**
  * Configuration properties for importing configuration with
  * {@code spring.config.import=atomix:}.
+ * <ul>
+ * <li>A map is read as a whole, so keep it to a few hundred properties.
+ * <li>A map that does not exist counts as empty. Atomix logs a warning for such a map,
+ * unless the import is {@code optional:}.
+ * <li>If the cluster does not answer within {@code atomix.config.timeout} (10 s), the
+ * startup fails, unless the import is {@code optional:}.
+ * <li>Set {@code atomix.config.enabled=false} when you build a native image, because
+ * ahead-of-time processing starts the application.
+ * </ul>
  *
  * @since 0.1.0
  */

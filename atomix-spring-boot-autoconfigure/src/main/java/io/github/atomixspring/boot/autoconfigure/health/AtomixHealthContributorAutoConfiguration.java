@@ -89,6 +89,20 @@ import org.springframework.context.annotation.Configuration;
  * With a registry, an instance that has joined its cluster stays UP through problems that
  * all instances share, even while the cluster is paused.
  *
+ * <h2>When a warning goes away</h2>
+ * <ul>
+ * <li>The budget for rate limit names or Bucket4j buckets is used up. The warning goes
+ * away when there is room again, or this instance has refused no name for a minute.
+ * <li>A cache is full. The warning goes away when this instance clears it, or has refused
+ * no key for a minute.
+ * <li>A cache cannot store a value or a key. The warning goes away ten minutes after the
+ * last such call.
+ * <li>A limit with {@code failOpen} lets calls through. The warning goes away a minute
+ * after the last such call.
+ * <li>Another application is in the cluster. The warning goes away when its last instance
+ * has left.
+ * </ul>
+ *
  * @since 0.1.0
  */
 @AutoConfiguration(after = AtomixAutoConfiguration.class)
