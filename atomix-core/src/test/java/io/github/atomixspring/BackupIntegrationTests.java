@@ -34,6 +34,8 @@ import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.messaging.ConsumerOptions;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestCluster;
@@ -104,6 +106,21 @@ class BackupIntegrationTests {
 		young.forEach(AtomixReplica::close);
 		List<AtomixReplica> again = members.stream().map((member) -> start("young", member, members)).toList();
 		check(leader(again));
+	}
+
+	@Test
+	void tokensOfTasksRiseAcrossARestore() throws InterruptedException {
+		Path file = this.directory.resolve("backup");
+		AtomixReplica replica = leader(cluster("single", 1));
+		DistributedTaskQueue<String> mails = replica.taskQueue("mails", String.class);
+		mails.submit("saved");
+		replica.backup(file).join();
+		List<Long> tokens = new CopyOnWriteArrayList<>();
+		mails.consume(ConsumerOptions.parallel(1), (task) -> tokens.add(task.fencingToken()));
+		mails.submitAndAwait("later");
+		replica.forceRestore(file).join();
+		await().atMost(TIMEOUT).until(() -> tokens.size() == 3);
+		assertThat(tokens).isSorted().doesNotHaveDuplicates();
 	}
 
 	@Test

@@ -48,6 +48,25 @@ import org.springframework.core.annotation.AliasFor;
  * suspending function of Kotlin. The bean must be a singleton. With
  * {@code atomix.enabled=false} the method is never called.
  *
+ * <h2>Observation</h2>
+ * <p>
+ * Each attempt is an observation named {@code atomix.task.process}. If the task was
+ * submitted within an observation, such as that of a web request, the attempt continues
+ * its trace. The attempt runs with the application's {@code TaskDecorator} beans. They
+ * are applied on the consumer's thread, so they cannot copy anything from the submitter.
+ *
+ * <h2>Fencing</h2>
+ * <p>
+ * With {@code atomix.fencing.enabled}, a transaction that the method begins on its thread
+ * is rolled back if the task may have gone to another consumer, or has timed out. The
+ * transactions of one task, or of one ordering key, commit in order and never overlap. A
+ * task can still run again after its commit, if its acknowledgment is lost, or if its
+ * timeout passes between the commit and the acknowledgment.
+ * <p>
+ * A transaction that begins after the method has completed or failed its {@code Task} is
+ * not fenced, unless the task has an ordering key. It is then rolled back if a later task
+ * of the key has already committed, so acknowledge such a task last.
+ *
  * @since 0.1.0
  */
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
@@ -86,6 +105,36 @@ public @interface TaskListener {
 	 * @return the number
 	 */
 	String concurrency() default "1";
+
+	/**
+	 * Number of tasks of the queue that all instances together process at the same time.
+	 * Supports placeholders. {@link #concurrency()} still limits each instance. If the
+	 * listeners of a queue differ, the smallest number holds. By default there is no
+	 * limit.
+	 * <p>
+	 * While the cluster is below feature level 5, the listener takes no tasks, and says
+	 * so in the log and in the health. It begins when the level rises.
+	 * @return the number, at least 1
+	 */
+	String clusterConcurrency() default "";
+
+	/**
+	 * Longest time from the start of an attempt to its acknowledgment, such as
+	 * {@code 30s}. Supports placeholders. By default there is no limit.
+	 * <p>
+	 * After that time, the method is interrupted, its coroutine or the future that it has
+	 * returned is canceled, and it can no longer complete or fail its {@code Task}. When
+	 * the method has ended, the attempt fails with a
+	 * {@link java.util.concurrent.TimeoutException}. A method that ignores the interrupt
+	 * keeps its task and its ordering key, and the health shows a warning meanwhile.
+	 * <p>
+	 * Work that the method has passed to another thread is neither awaited nor fenced.
+	 * Canceling stops the work behind {@code Mono.toFuture()}, but not that behind
+	 * {@code CompletableFuture.runAsync}, which should check
+	 * {@link io.github.atomixspring.messaging.Task#isHeld()} between its steps.
+	 * @return the duration
+	 */
+	String timeout() default "";
 
 	/**
 	 * How a task is acknowledged: automatically when the method returns or its
@@ -134,7 +183,8 @@ public @interface TaskListener {
 	 * read as the parameter type of the method. By default there is no limit.
 	 * <p>
 	 * This attribute and {@link #deadLetters()} cannot be combined with
-	 * {@link #maxAttempts()} or a backoff.
+	 * {@link #maxAttempts()} or a backoff. A task with an ordering key is neither moved
+	 * nor dropped, but stays in its own queue as a dead task.
 	 * @return the number, at least 1
 	 * @deprecated in favor of {@link #maxAttempts()}, which keeps the task and its
 	 * failure

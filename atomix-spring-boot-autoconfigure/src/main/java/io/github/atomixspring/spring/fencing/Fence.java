@@ -21,13 +21,14 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.ReleasableHold;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
 /**
- * The fencing token of a lock or leadership under which a thread works. With
+ * The fencing token of a lock, leadership or task under which a thread works. With
  * {@code atomix.fencing.enabled}, each transaction that the thread begins stores the
  * token in a table, and is rolled back if the table already has a greater one. Annotated
  * methods bind their fences automatically.
@@ -65,6 +66,12 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	 */
 	public static final String LOCK = "lock";
 
+	/**
+	 * The kind for tasks and their ordering keys. Their rows are deleted when they have
+	 * not been used for an hour.
+	 */
+	public static final String TASK = "task";
+
 	private static final ThreadLocal<@Nullable List<Fence>> bound = new ThreadLocal<>();
 
 	/**
@@ -97,6 +104,10 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 
 	static List<Fence> current() {
 		return Objects.requireNonNullElse(bound.get(), List.of());
+	}
+
+	boolean isReleased() {
+		return this.held instanceof ReleasableHold hold && hold.isReleased();
 	}
 
 	void ensureHeld() {

@@ -55,6 +55,9 @@ import org.springframework.util.function.SingletonSupplier;
  * even longer is still rejected, because its clock tells it that the lock is lost. Only a
  * machine that was suspended for that long, with its clocks stopped too, could still
  * write.
+ * <p>
+ * A task listener uses a row for each ordering key, and for each task without one. Those
+ * can be many, so they are kept for only an hour.
  *
  * <h2>Waiting for a row</h2>
  * <p>
@@ -90,6 +93,8 @@ public final class FenceTable {
 	private static final int DIGEST_BYTES = 16;
 
 	private static final int PAGE = 1000;
+
+	private static final Duration TASK_RETENTION = Duration.ofHours(1);
 
 	private static final int HOUSEKEEPING_TIMEOUT_SECONDS = 10;
 
@@ -291,11 +296,17 @@ public final class FenceTable {
 
 	/**
 	 * Deletes the rows of locks that have not been written for the given time, measured
-	 * with the clock of the database. An interrupt ends the deletion early.
+	 * with the clock of the database. For the rows of tasks, the time is at most an hour.
+	 * An interrupt ends the deletion early.
 	 * @param retention the time
 	 * @return how many rows were deleted
 	 */
 	public long deleteUnused(Duration retention) {
+		return deleteUnused(Fence.LOCK, retention)
+				+ deleteUnused(Fence.TASK, (retention.compareTo(TASK_RETENTION) < 0) ? retention : TASK_RETENTION);
+	}
+
+	private long deleteUnused(String kind, Duration retention) {
 		String old = " FROM " + this.table + " WHERE WRITTEN_AT < " + this.dialect.obtain().epochSeconds() + " - "
 				+ retention.toSeconds();
 		long deleted = 0;
@@ -305,7 +316,7 @@ public final class FenceTable {
 			try (Connection connection = connect()) {
 				page = new JdbcTemplate(new SingleConnectionDataSource(connection, true)).queryForList(
 						"SELECT NAME" + old + " AND NAME > ? AND NAME LIKE ? ORDER BY NAME LIMIT " + PAGE, String.class,
-						last, Fence.LOCK + ":%");
+						last, kind + ":%");
 				commit(connection);
 				// One by one: what locks several rows can deadlock with the application.
 				for (String key : page) {

@@ -99,6 +99,9 @@ final class FencedTransaction {
 
 	// Also if the row was taken before: a rollback to a savepoint may have freed it.
 	private void enter(Fence fence) {
+		if (fence.isReleased()) {
+			return;
+		}
 		try {
 			if (!this.connected) {
 				this.deferred.add(fence);

@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.spring.SuspendingFunctions;
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod.Invoker;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
+import io.github.atomixspring.internal.spring.guard.CallScope;
 import io.github.atomixspring.internal.spring.guard.GuardAdvisor;
 import io.github.atomixspring.internal.spring.guard.LeaderGuard;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
@@ -155,11 +156,12 @@ final class ListenerMethod {
 
 	/**
 	 * Follows a call through the advice of the method.
-	 * @param patience as for {@link AdvisedMethod#call(Object, Duration, Invoker)}
+	 * @param patience as for
+	 * {@link AdvisedMethod#call(Object, Duration, CallScope, Invoker)}
 	 * @param invoker calls {@link #invoke}
 	 */
-	CompletableFuture<CallOutcome> follow(@Nullable Duration patience, Invoker invoker) {
-		return this.advised.call(this.bean, patience, invoker);
+	CompletableFuture<CallOutcome> follow(@Nullable Duration patience, CallScope scope, Invoker invoker) {
+		return this.advised.call(this.bean, patience, scope, invoker);
 	}
 
 	/**

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.KeepAliveThread;
@@ -36,8 +37,11 @@ import io.github.atomixspring.messaging.TaskHandler;
 import io.github.atomixspring.messaging.TopicListener;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.Assert;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The topic and task listeners of this instance: both annotated methods and listeners
@@ -62,7 +66,7 @@ import org.springframework.util.Assert;
  *
  * @since 0.1.0
  */
-public class MessageListeners implements SmartLifecycle {
+public class MessageListeners implements SmartLifecycle, BeanFactoryAware {
 
 	/**
 	 * The lifecycle phase in which listeners start: after this instance has entered its
@@ -84,6 +88,8 @@ public class MessageListeners implements SmartLifecycle {
 
 	private volatile boolean running;
 
+	private volatile Supplier<TaskContext> taskContext = () -> TaskContext.NONE;
+
 	/**
 	 * Whether there are listeners for which the process stays alive.
 	 */
@@ -100,6 +106,11 @@ public class MessageListeners implements SmartLifecycle {
 		Assert.notNull(shutdownTimeout, "'shutdownTimeout' must not be null");
 		this.shutdownTimeout = shutdownTimeout;
 		this.autoStartup = autoStartup;
+	}
+
+	@Override
+	public void setBeanFactory(BeanFactory beanFactory) {
+		this.taskContext = SingletonSupplier.of(() -> TaskContext.of(beanFactory));
 	}
 
 	/**
@@ -160,21 +171,21 @@ public class MessageListeners implements SmartLifecycle {
 			TaskListenerOptions<T> options, @Nullable TaskRetries retries, TaskHandler<T> handler) {
 		Assert.notNull(handler, "'handler' must not be null");
 		AdvisedMethod method = new AdvisedMethod("handle");
-		return addTaskListener(id, queue, options, retries, (task, patience) -> method.call(handler, patience, () -> {
-			handler.handle(task);
-			return null;
-		}), true);
+		return addTaskListener(id, queue, options, retries, TaskLimits.NONE,
+				(task, patience, scope) -> method.call(handler, patience, scope, () -> {
+					handler.handle(task);
+					return null;
+				}), true);
 	}
 
 	<T> ListenerContainer addTaskListener(String id, DistributedTaskQueue<T> queue, TaskListenerOptions<T> options,
-			@Nullable TaskRetries retries, TaskMethod<T> method, boolean starts) {
+			@Nullable TaskRetries retries, TaskLimits limits, TaskMethod<T> method, boolean starts) {
 		Assert.notNull(queue, "'queue' must not be null");
 		Assert.notNull(options, "'options' must not be null");
 		Assert.isTrue(retries == null || (options.maxDeliveries() == 0 && options.deadLetters() == null),
 				"'retries' cannot be combined with 'maxDeliveries' or 'deadLetters' in the options");
-		ListenerContainer added = add(
-				new TaskListenerContainer<>(id, queue, options, retries, method, this.suspect, this.shutdownTimeout),
-				starts, true);
+		ListenerContainer added = add(new TaskListenerContainer<>(id, queue, options, retries, limits, method,
+				this.suspect, () -> this.taskContext.get(), this.shutdownTimeout), starts, true);
 		this.queueObservers.forEach((observer) -> observer.accept(queue.name()));
 		return added;
 	}

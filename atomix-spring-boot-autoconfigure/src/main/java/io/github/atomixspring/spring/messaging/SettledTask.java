@@ -17,13 +17,19 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.TaskDelivery;
+import io.github.atomixspring.internal.spring.TaskAttemptObserver.Outcome;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.UnreadableTask;
 import io.github.atomixspring.spring.messaging.Postponements.Pauses;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,28 +39,89 @@ import org.jspecify.annotations.Nullable;
  */
 final class SettledTask<T> implements Task<T> {
 
+	private static final Log logger = LogFactory.getLog(TaskListenerContainer.class);
+
+	private static final String KEY_IS_BLOCKED = ". Its ordering key is blocked: no later task of that key runs "
+			+ "until you retry or delete this one, in the console or with TaskQueueAdmin";
+
+	private final ListenerContainer listener;
+
 	private final Task<T> task;
 
-	private final Runnable onSettled;
+	private final CompletableFuture<Settlement> settlement;
+
+	/**
+	 * Whether the timeout came before the result. Null until one of them has come.
+	 */
+	private final AtomicReference<@Nullable Boolean> expired = new AtomicReference<>();
 
 	private final @Nullable TaskRetries retries;
 
-	private volatile boolean settled;
+	private volatile boolean settledWhileHeld;
 
 	/**
 	 * Creates a task.
 	 * @param task the task as it was handed over
-	 * @param onSettled called each time that it is settled
 	 * @param retries what follows a failure, or null for the default pauses
 	 */
-	SettledTask(Task<T> task, Runnable onSettled, @Nullable TaskRetries retries) {
-		this.retries = retries;
+	SettledTask(ListenerContainer listener, Task<T> task, @Nullable TaskRetries retries) {
+		this(listener, task, retries, new CompletableFuture<>());
+	}
+
+	private SettledTask(ListenerContainer listener, Task<T> task, @Nullable TaskRetries retries,
+			CompletableFuture<Settlement> settlement) {
+		this.listener = listener;
 		this.task = task;
-		this.onSettled = onSettled;
+		this.retries = retries;
+		this.settlement = settlement;
+	}
+
+	CompletableFuture<Settlement> settlement() {
+		return this.settlement;
 	}
 
 	boolean isSettled() {
-		return this.settled;
+		return this.settlement.isDone();
+	}
+
+	boolean wasSettledWhileHeld() {
+		return this.settledWhileHeld;
+	}
+
+	/**
+	 * Takes the task from its method, whose later calls are ignored.
+	 * @return false if the result came first
+	 */
+	boolean expire() {
+		return this.expired.compareAndSet(null, true);
+	}
+
+	/**
+	 * Keeps the task from expiring, because there is a result.
+	 * @return false if it has expired first
+	 */
+	boolean preventExpiry() {
+		this.expired.compareAndSet(null, false);
+		return !isExpired();
+	}
+
+	boolean isExpired() {
+		return Boolean.TRUE.equals(this.expired.get());
+	}
+
+	/**
+	 * Returns a copy through which the container can settle an expired task.
+	 */
+	SettledTask<T> reclaim() {
+		return new SettledTask<>(this.listener, this.task, this.retries, this.settlement);
+	}
+
+	Map<String, String> headers() {
+		return (this.task instanceof TaskDelivery delivery) ? delivery.headers() : Map.of();
+	}
+
+	long dueAt() {
+		return (this.task instanceof TaskDelivery delivery) ? delivery.dueAt() : 0;
 	}
 
 	boolean isSuspect() {
@@ -82,14 +149,14 @@ final class SettledTask<T> implements Task<T> {
 	 * Gives the task back, so that this delivery is no attempt.
 	 */
 	void postpone(Pauses pauses) {
-		if (this.task instanceof TaskDelivery delivery) {
-			delivery.postpone(pauses.task(), pauses.listener());
-			settle();
-		}
-		else {
+		settle(Outcome.POSTPONED, null, () -> {
+			if (this.task instanceof TaskDelivery delivery) {
+				delivery.postpone(pauses.task(), pauses.listener());
+				return CompletableFuture.completedFuture(true);
+			}
 			// The task of a queue that the application has wrapped.
-			settled(this.task.fail());
-		}
+			return this.task.fail();
+		});
 	}
 
 	boolean isReadable() {
@@ -111,6 +178,16 @@ final class SettledTask<T> implements Task<T> {
 	}
 
 	@Override
+	public @Nullable String key() {
+		return this.task.key();
+	}
+
+	@Override
+	public @Nullable String orderingKey() {
+		return this.task.orderingKey();
+	}
+
+	@Override
 	public T value() {
 		return this.task.value();
 	}
@@ -127,12 +204,12 @@ final class SettledTask<T> implements Task<T> {
 
 	@Override
 	public boolean isHeld() {
-		return this.task.isHeld();
+		return !isExpired() && this.task.isHeld();
 	}
 
 	@Override
 	public CompletableFuture<Boolean> complete() {
-		return settled(this.task.complete());
+		return settle(Outcome.SUCCEEDED, null, this.task::complete);
 	}
 
 	@Override
@@ -145,7 +222,8 @@ final class SettledTask<T> implements Task<T> {
 	 */
 	CompletableFuture<Boolean> fail(Throwable failure) {
 		if (this.retries == null) {
-			return settled((this.task instanceof TaskDelivery delivery) ? delivery.fail(failure) : this.task.fail());
+			return settle(Outcome.FAILED, failure,
+					() -> (this.task instanceof TaskDelivery delivery) ? delivery.fail(failure) : this.task.fail());
 		}
 		return retryAfter(this.retries.pauseAfter(deliveryCount()), failure);
 	}
@@ -154,27 +232,48 @@ final class SettledTask<T> implements Task<T> {
 	public CompletableFuture<Boolean> retryAfter(Duration pause, Throwable failure) {
 		boolean last = this.retries != null && this.retries.maxAttempts() > 0
 				&& deliveryCount() >= this.retries.maxAttempts();
-		return last ? deadLetter(failure) : settled(this.task.retryAfter(pause, failure));
+		return last ? deadLetter(failure) : settle(Outcome.FAILED, failure, () -> this.task.retryAfter(pause, failure));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> deadLetter(Throwable failure) {
-		return settled(this.task.deadLetter(failure));
+		return deadLetter("failed", failure);
 	}
 
-	private CompletableFuture<Boolean> settled(CompletableFuture<Boolean> taken) {
-		settle();
-		return taken;
+	CompletableFuture<Boolean> deadLetter(String reason, Throwable failure) {
+		return settle(Outcome.FAILED, failure, () -> {
+			if (!isSettled()) {
+				logger.error(this.listener + " moves " + TaskNames.of(this) + ", which " + reason
+						+ ", to the dead-letter queue" + ((orderingKey() != null) ? KEY_IS_BLOCKED : ""));
+			}
+			return this.task.deadLetter(failure);
+		});
 	}
 
-	private void settle() {
-		this.settled = true;
-		this.onSettled.run();
+	private CompletableFuture<Boolean> settle(Outcome outcome, @Nullable Throwable failure,
+			Supplier<CompletableFuture<Boolean>> report) {
+		if (!preventExpiry()) {
+			return CompletableFuture.completedFuture(false);
+		}
+		if (this.task.isHeld()) {
+			this.settledWhileHeld = true;
+		}
+		CompletableFuture<Boolean> accepted = report.get();
+		this.settlement.complete(new Settlement(outcome, failure, accepted));
+		return accepted;
 	}
 
 	@Override
 	public String toString() {
 		return "Task[id=" + id() + ", deliveryCount=" + deliveryCount() + "]";
+	}
+
+	/**
+	 * The first result that was reported for a task.
+	 *
+	 * @param accepted the answer of the cluster
+	 */
+	record Settlement(Outcome outcome, @Nullable Throwable failure, CompletableFuture<Boolean> accepted) {
 	}
 
 }

@@ -41,6 +41,8 @@ import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskHandler;
 import io.github.atomixspring.messaging.UnreadableTask;
+import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -79,6 +81,9 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 
 	private static final int MAX_CAUSES = 20;
 
+	/** Longer than the pause before the next registration, which renews the warning. */
+	private static final Duration REFUSAL_SHOWN = Duration.ofSeconds(3);
+
 	private static final String OUTAGE = "outage";
 
 	private final Scheduler scheduler = Schedulers.fallback();
@@ -104,8 +109,13 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 
 	private final SuspectTurn suspectTurn;
 
+	private final TaskLimits limits;
+
+	private final Supplier<TaskContext> context;
+
 	TaskListenerContainer(String id, DistributedTaskQueue<T> queue, TaskListenerOptions<T> options,
-			@Nullable TaskRetries retries, TaskMethod<T> method, SuspectTurn suspectTurn, Duration shutdownTimeout) {
+			@Nullable TaskRetries retries, TaskLimits limits, TaskMethod<T> method, SuspectTurn suspectTurn,
+			Supplier<TaskContext> context, Duration shutdownTimeout) {
 		super(id, "task queue '" + queue.name() + "'", shutdownTimeout);
 		this.queue = queue;
 		this.options = options;
@@ -114,6 +124,8 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		this.method = method;
 		this.leaderGuards = method.leaderGuards();
 		this.suspectTurn = suspectTurn;
+		this.limits = limits;
+		this.context = context;
 	}
 
 	String queueName() {
@@ -123,7 +135,21 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 	@Override
 	CompletableFuture<Registration> register(ActiveListener run) {
 		ConsumerOptions consumer = this.options.consumer().withAcknowledgement(Acknowledgement.EXPLICIT);
-		return this.queue.async().consume(consumer, new Receiver(run));
+		Receiver receiver = new Receiver(run, new AttemptSetup(id(), queueName(), this.options.isAutomatic(),
+				this.limits.timeout(), this.context.get()));
+		if (this.limits.clusterConcurrency() == 0) {
+			return this.queue.async().consume(consumer, receiver);
+		}
+		return this.queue.async()
+			.consume(consumer, this.limits.clusterConcurrency(), receiver)
+			.whenComplete((registration, failure) -> {
+				if (failure != null && AtomixException.unwrap(failure) instanceof CommandRejectedException refusal) {
+					Registration warning = this.context.get()
+						.showWarning(
+								this + " has a clusterConcurrency, and takes no tasks yet: " + refusal.getMessage());
+					this.scheduler.schedule(REFUSAL_SHOWN.toNanos(), warning::close);
+				}
+			});
 	}
 
 	@Override
@@ -143,12 +169,13 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		}
 		else {
 			// With explicit acknowledgement a task runs until somebody settles it.
-			SettledTask<T> handed = new SettledTask<>(task, call::end, this.retries);
+			SettledTask<T> handed = new SettledTask<>(this, task, this.retries);
+			handed.settlement().thenRun(call::end);
 			call.run(() -> receiver.accept(handed));
 		}
 	}
 
-	private void handle(SettledTask<T> task) {
+	private void handle(SettledTask<T> task, AttemptSetup setup) {
 		if (hasNoAttemptLeft(task)) {
 			String reason = "was already delivered " + (task.deliveryCount() - 1) + " times";
 			giveUp(task, reason, new IllegalStateException("The task " + reason
@@ -158,19 +185,21 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 			task.postpone(this.postponements.next(task.id(), false, null));
 		}
 		else {
-			this.method.handle(task, this.postponements.patience(task.id()))
-				.thenAccept((outcome) -> settleUnlessInOutage(task, outcome));
+			new TaskAttempt<>(setup, task, this::settleUnlessInOutage)
+				.execute((scope) -> this.method.handle(task, this.postponements.patience(task.id()), scope));
 		}
 	}
 
 	// The exception alone does not tell: a request to a member that never replies ends
 	// with the same one, and must use up the attempts.
-	private void settleUnlessInOutage(SettledTask<T> task, CallOutcome outcome) {
-		if (!(outcome instanceof Failed failed) || task.isSettled() || !mayBeOutage(failed.failure())) {
+	private void settleUnlessInOutage(SettledTask<T> task, CallOutcome outcome, boolean fencedOff) {
+		if (!(outcome instanceof Failed failed) || task.isSettled() || !(fencedOff || mayBeOutage(failed.failure()))) {
 			settle(task, outcome);
 			return;
 		}
-		task.isClusterAvailable().thenAccept((available) -> {
+		CompletableFuture<Boolean> inContact = fencedOff ? CompletableFuture.completedFuture(false)
+				: task.isClusterAvailable();
+		inContact.thenAccept((available) -> {
 			if (available) {
 				settle(task, outcome);
 				return;
@@ -178,7 +207,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 			task.postpone(this.postponements.next(task.id(), false, null));
 			if (this.skipWarnings.isDue(OUTAGE)) {
 				logger.warn(
-						this + " postpones task " + task.id() + ", because it has failed while the cluster was "
+						this + " postpones " + TaskNames.of(task) + ", because it has failed while the cluster was "
 								+ "unavailable. That is no attempt, and is logged at most once a minute",
 						failed.failure());
 			}
@@ -226,14 +255,14 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 			// occupy this consumer forever.
 			Throwable failure = (outcome instanceof Failed failed) ? failed.failure() : ex;
 			task.fail(failure);
-			logger.error(this + " failed on task " + task.id() + " with " + StackTraceText.title(failure, 300)
+			logger.error(this + " failed on " + TaskNames.of(task) + " with " + StackTraceText.title(failure, 300)
 					+ ", and could not report that: " + StackTraceText.title(ex, 300));
 		}
 	}
 
 	private void rejected(SettledTask<T> task, Rejected rejected) {
 		if (logger.isDebugEnabled()) {
-			logger.debug(this + " postpones task " + task.id() + ": " + rejected.reason().getMessage());
+			logger.debug(this + " postpones " + TaskNames.of(task) + ": " + rejected.reason().getMessage());
 		}
 		Duration retryAfter = (rejected.reason() instanceof PermitNotAcquiredException limit) ? limit.getRetryAfter()
 				: null;
@@ -250,7 +279,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		if (!task.isSettled()) {
 			task.postpone(this.postponements.next(task.id(), false, null));
 			if (this.skipWarnings.isDue((reason != null) ? reason.getClass().getName() : "")) {
-				logger.warn(this + " postpones task " + task.id() + ", because an advice has not let the call "
+				logger.warn(this + " postpones " + TaskNames.of(task) + ", because an advice has not let the call "
 						+ "reach its method. That is no attempt, and is logged at most once a minute", reason);
 			}
 		}
@@ -258,7 +287,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 
 	private void failed(SettledTask<T> task, Throwable failure) {
 		if (task.isSettled()) {
-			logger.warn(this + " failed after it had acknowledged or rejected task " + task.id(), failure);
+			logger.warn(this + " failed after it had acknowledged or rejected " + TaskNames.of(task), failure);
 			return;
 		}
 		Decision decision = decide(task, failure);
@@ -275,7 +304,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 			giveUp(task, reason(task, failure), failure);
 		}
 		else {
-			deadLetter(task, reason(task, failure), failure);
+			task.deadLetter(reason(task, failure), failure);
 		}
 	}
 
@@ -292,7 +321,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 			catch (Throwable ex) {
 				if (ex != failure) {
 					ex.addSuppressed(failure);
-					logger.error("The error handler of " + this + " failed on task " + task.id(), ex);
+					logger.error("The error handler of " + this + " failed on " + TaskNames.of(task), ex);
 					return Decision.RETRY;
 				}
 				// It has asked for a value that cannot be read, or could not decide.
@@ -301,27 +330,23 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		if (!task.isReadable()) {
 			if (Integer.bitCount(task.deliveryCount()) == 1) {
 				// It may go round for hours: told ever more seldom.
-				logger.warn(this + " cannot read task " + task.id() + " on delivery attempt " + task.deliveryCount()
+				logger.warn(this + " cannot read " + TaskNames.of(task) + " on delivery attempt " + task.deliveryCount()
 						+ ": " + failure.getMessage());
 			}
 			return Decision.RETRY;
 		}
-		logger.warn(this + " failed on task " + task.id() + ", delivery attempt " + task.deliveryCount(), failure);
+		logger.warn(this + " failed on " + TaskNames.of(task) + ", delivery attempt " + task.deliveryCount(), failure);
 		return Decision.RETRY;
 	}
 
 	private void giveUp(SettledTask<T> task, String reason, Throwable failure) {
-		if (this.retries != null) {
-			deadLetter(task, reason, failure);
+		// To move or drop a task would let the next one of its ordering key pass it.
+		if (this.retries != null || task.orderingKey() != null) {
+			task.deadLetter(reason, failure);
 		}
 		else {
 			moveOrDrop(task, reason);
 		}
-	}
-
-	private void deadLetter(SettledTask<T> task, String reason, Throwable failure) {
-		logger.error(this + " moves task " + task.id() + ", which " + reason + ", to the dead-letter queue");
-		task.deadLetter(failure);
 	}
 
 	/**
@@ -331,11 +356,12 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 	private void moveOrDrop(SettledTask<T> task, String reason) {
 		DistributedTaskQueue<T> deadLetters = this.options.deadLetters();
 		if (deadLetters == null) {
-			logger.error(this + " drops task " + task.id() + ", which " + reason + "; there is no dead-letter queue");
+			logger
+				.error(this + " drops " + TaskNames.of(task) + ", which " + reason + "; there is no dead-letter queue");
 			task.complete();
 			return;
 		}
-		String text = this + " moves task " + task.id() + ", which " + reason + ", to the dead-letter queue '"
+		String text = this + " moves " + TaskNames.of(task) + ", which " + reason + ", to the dead-letter queue '"
 				+ deadLetters.name() + "'";
 		submit(deadLetters, task).whenComplete((submitted, failure) -> {
 			if (failure == null) {
@@ -366,18 +392,23 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 
 		private final ActiveListener run;
 
-		Receiver(ActiveListener run) {
+		private final AttemptSetup setup;
+
+		Receiver(ActiveListener run, AttemptSetup setup) {
 			this.run = run;
+			this.setup = setup;
 		}
 
 		@Override
 		public void handle(Task<T> task) {
-			receive(this.run, task, TaskListenerContainer.this::handle);
+			receive(this.run, task, (handed) -> TaskListenerContainer.this.handle(handed, this.setup));
 		}
 
 		@Override
 		public void handle(UnreadableTask<T> task) {
-			receive(this.run, task, (handed) -> settle(handed, new Failed(task.reason())));
+			receive(this.run, task,
+					(handed) -> new TaskAttempt<>(this.setup, handed, TaskListenerContainer.this::settleUnlessInOutage)
+						.execute((scope) -> CompletableFuture.completedFuture(new Failed(task.reason()))));
 		}
 
 	}

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
+import io.github.atomixspring.internal.spring.guard.CallScope;
 import io.github.atomixspring.internal.spring.guard.LeaderGuard;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
@@ -149,7 +150,15 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 		TaskRetries retries = hasRetries() ? retries(factory) : null;
 		boolean starts = factory.isTrue(this.method, "autoStartup", this.annotation.autoStartup());
 		String id = factory.id(this.method, this.annotation.id());
-		factory.listeners().addTaskListener(id, queue, options, retries, this, starts);
+		factory.listeners().addTaskListener(id, queue, options, retries, limits(factory), this, starts);
+	}
+
+	private TaskLimits limits(ListenerFactory factory) {
+		String concurrency = this.annotation.clusterConcurrency();
+		return new TaskLimits(
+				concurrency.isEmpty() ? 0
+						: factory.number(this.method, "clusterConcurrency", concurrency, 1, Integer.MAX_VALUE),
+				factory.duration(this.method, "timeout", this.annotation.timeout(), Duration.ZERO));
 	}
 
 	private boolean hasRetries() {
@@ -189,12 +198,12 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 	}
 
 	@Override
-	public CompletableFuture<CallOutcome> handle(Task<Object> task, Duration patience) {
+	public CompletableFuture<CallOutcome> handle(Task<Object> task, Duration patience, CallScope scope) {
 		Object[] arguments = new Object[this.method.parameterCount()];
 		for (int i = 0; i < arguments.length; i++) {
 			arguments[i] = (i == this.taskParameter) ? task : task.value();
 		}
-		return this.method.follow(patience, () -> this.method.invoke(arguments));
+		return this.method.follow(patience, scope, () -> this.method.invoke(arguments));
 	}
 
 	@Override

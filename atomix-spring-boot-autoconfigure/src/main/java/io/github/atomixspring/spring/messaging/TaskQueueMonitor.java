@@ -30,6 +30,7 @@ import java.util.function.Consumer;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.messaging.TaskQueueStatus;
 import io.github.atomixspring.messaging.TaskQueueSummary;
 import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
@@ -129,6 +130,15 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 	 * @return the numbers, or empty if the cluster has not answered in half a second
 	 */
 	public Optional<TaskQueueSummary> summary(String queue) {
+		return status(queue).map(TaskQueueStatus::summary);
+	}
+
+	/**
+	 * Counts the tasks of a queue, and tells what holds them up.
+	 * @param queue the name of the queue
+	 * @return the status, or empty if the cluster has not answered in half a second
+	 */
+	public Optional<TaskQueueStatus> status(String queue) {
 		if (this.atomix.session().state() != SessionState.CONNECTED) {
 			return Optional.empty();
 		}
@@ -153,7 +163,7 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 		long now = this.scheduler.nanoTime();
 		return this.requests.compute(queue,
 				(name, last) -> (last != null && (!last.answer().isDone() || now - last.sentAt() < MAX_AGE)) ? last
-						: new Request(this.atomix.taskQueueAdmin().queue(name), now));
+						: new Request(this.atomix.taskQueueAdmin().status(name), now));
 	}
 
 	@Override
@@ -195,7 +205,7 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 			.thenAccept(this.withoutListener::update);
 	}
 
-	private record Request(CompletableFuture<TaskQueueSummary> answer, long sentAt) {
+	private record Request(CompletableFuture<TaskQueueStatus> answer, long sentAt) {
 
 	}
 

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Failed;
+import io.github.atomixspring.internal.spring.guard.CallScope;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import org.apache.commons.logging.Log;
@@ -91,7 +92,7 @@ final class TopicListenerMethod implements AnnotatedListener {
 		public void onMessage(Object message) {
 			ListenerMethod method = TopicListenerMethod.this.method;
 			AtomicReference<@Nullable Throwable> thrown = new AtomicReference<>();
-			CompletableFuture<CallOutcome> outcome = method.follow(null, () -> {
+			CompletableFuture<CallOutcome> outcome = method.follow(null, CallScope.NONE, () -> {
 				try {
 					return method.invoke(message);
 				}

@@ -32,8 +32,9 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
 public class AtomixFencingProperties {
 
 	/**
-	 * Whether transactions under a lock, a leadership or a job run store their fencing
-	 * token in the database, and are rolled back if a greater one is already there.
+	 * Whether transactions under a lock, a leadership, a job run or a task store their
+	 * fencing token in the database, and are rolled back if a greater one is already
+	 * there.
 	 */
 	private boolean enabled;
 
@@ -55,8 +56,8 @@ public class AtomixFencingProperties {
 	private List<String> transactionManagers = new ArrayList<>();
 
 	/**
-	 * Time after which the row of an unused lock is deleted, at least one hour. Zero
-	 * keeps all rows.
+	 * Time after which the row of an unused lock is deleted, at least one hour. The row
+	 * of a task is deleted after one hour. Zero keeps all rows.
 	 */
 	private Duration retention = Duration.ofDays(7);
 

@@ -203,7 +203,7 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 				table.deleteUnused(retention);
 			}
 			catch (RuntimeException ex) {
-				logger.warn("Rows of unused locks could not be deleted from the database of '" + manager
+				logger.warn("Rows of unused locks and tasks could not be deleted from the database of '" + manager
 						+ "'; this will be retried in an hour: " + ex);
 			}
 		});

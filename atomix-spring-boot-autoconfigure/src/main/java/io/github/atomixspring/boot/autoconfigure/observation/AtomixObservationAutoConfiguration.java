@@ -56,4 +56,9 @@ public final class AtomixObservationAutoConfiguration {
 		return new ObservedSession(atomix, observations);
 	}
 
+	@Bean
+	TaskTraces atomixTaskTraces(Atomix atomix, ObservationRegistry registry) {
+		return new TaskTraces(atomix, registry);
+	}
+
 }

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.spring.guard;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod.Invoker;
@@ -49,6 +50,8 @@ final class AdvisedCall {
 
 	private final @Nullable Duration patience;
 
+	private final CallScope scope;
+
 	/** Whether the call is in a proxy that will tell when it reaches the method. */
 	private volatile boolean watched;
 
@@ -60,8 +63,9 @@ final class AdvisedCall {
 	/** Whether the call has ended without a failure, and without the method. */
 	private volatile boolean skipped;
 
-	AdvisedCall(@Nullable Duration patience) {
+	AdvisedCall(@Nullable Duration patience, CallScope scope) {
 		this.patience = patience;
+		this.scope = scope;
 	}
 
 	static @Nullable AdvisedCall of(MethodInvocation invocation) {
@@ -119,6 +123,21 @@ final class AdvisedCall {
 		this.lastRun = run;
 		this.rejection = null;
 		return run;
+	}
+
+	/**
+	 * Calls the method itself, behind all advice.
+	 */
+	@Nullable Object passToMethod(Invoker invoker) throws Throwable {
+		Object result = invoker.invoke();
+		if (result instanceof CompletionStage<?> work) {
+			this.scope.returned(work);
+		}
+		return result;
+	}
+
+	CallScope scope() {
+		return this.scope;
 	}
 
 	@Nullable Duration patience() {

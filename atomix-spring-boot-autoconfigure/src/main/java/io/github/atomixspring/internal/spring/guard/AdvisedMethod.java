@@ -73,7 +73,7 @@ public final class AdvisedMethod {
 	 * @return completes when the work of the call has ended, and never fails
 	 */
 	public CompletableFuture<CallOutcome> call(Object bean, Invoker invoker) {
-		return call(bean, null, invoker);
+		return call(bean, null, CallScope.NONE, invoker);
 	}
 
 	/**
@@ -81,8 +81,9 @@ public final class AdvisedMethod {
 	 * @param patience the longest default wait for a lock that depends on the arguments,
 	 * or null to leave it as it is
 	 */
-	public CompletableFuture<CallOutcome> call(Object bean, @Nullable Duration patience, Invoker invoker) {
-		AdvisedCall call = new AdvisedCall(patience);
+	public CompletableFuture<CallOutcome> call(Object bean, @Nullable Duration patience, CallScope scope,
+			Invoker invoker) {
+		AdvisedCall call = new AdvisedCall(patience, scope);
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
 		CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
 		result.whenComplete((value, failure) -> {
@@ -94,7 +95,7 @@ public final class AdvisedMethod {
 			}
 		});
 		try {
-			follow(watch(bean) ? call.passToProxy(invoker) : invoker.invoke(), result);
+			follow(scope.run(() -> watch(bean) ? call.passToProxy(invoker) : call.passToMethod(invoker)), result);
 		}
 		catch (Throwable ex) {
 			result.completeExceptionally(ex);
@@ -161,7 +162,11 @@ public final class AdvisedMethod {
 	@SuppressWarnings("unchecked")
 	private static @Nullable Object resume(MethodInvocation invocation) throws Throwable {
 		Object part = ((ProxyMethodInvocation) invocation).getUserAttribute(BACKGROUND);
-		return (part != null) ? proceed(invocation, (CompletableFuture<@Nullable Object>) part) : invocation.proceed();
+		AdvisedCall call = AdvisedCall.of(invocation);
+		if (call == null || part == null) {
+			return invocation.proceed();
+		}
+		return proceed(() -> call.scope().run(invocation::proceed), (CompletableFuture<@Nullable Object>) part);
 	}
 
 	private @Nullable Object reach(MethodInvocation invocation) throws Throwable {
@@ -174,13 +179,12 @@ public final class AdvisedMethod {
 		}
 		// The target can be a proxy too, as that of a scoped bean.
 		return watch(invocation.getThis()) ? call.passToProxy(invocation::proceed)
-				: proceed(invocation, call.beginRun());
+				: proceed(() -> call.passToMethod(invocation::proceed), call.beginRun());
 	}
 
-	private static @Nullable Object proceed(MethodInvocation invocation, CompletableFuture<@Nullable Object> end)
-			throws Throwable {
+	private static @Nullable Object proceed(Invoker invoker, CompletableFuture<@Nullable Object> end) throws Throwable {
 		try {
-			Object result = invocation.proceed();
+			Object result = invoker.invoke();
 			follow(result, end);
 			return result;
 		}

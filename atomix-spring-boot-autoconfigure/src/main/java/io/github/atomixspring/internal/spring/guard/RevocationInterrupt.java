@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.spring.guard;
 
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.atomixspring.primitive.Registration;
@@ -23,7 +24,8 @@ import io.github.atomixspring.spring.election.Leadership;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Interrupts a thread when a leadership ends, but not once it has done its work.
+ * Interrupts a thread when a leadership ends or its time is up, but not once it has done
+ * its work.
  */
 public final class RevocationInterrupt {
 
@@ -45,6 +47,16 @@ public final class RevocationInterrupt {
 	public static RevocationInterrupt of(Leadership leadership) {
 		RevocationInterrupt interrupt = new RevocationInterrupt();
 		interrupt.registration = leadership.addRevocationListener(interrupt::interrupt);
+		return interrupt;
+	}
+
+	/**
+	 * Interrupts the calling thread when a stage completes.
+	 * @return to be ended by the same thread
+	 */
+	public static RevocationInterrupt after(CompletionStage<?> revocation) {
+		RevocationInterrupt interrupt = new RevocationInterrupt();
+		revocation.thenRun(interrupt::interrupt);
 		return interrupt;
 	}
 
