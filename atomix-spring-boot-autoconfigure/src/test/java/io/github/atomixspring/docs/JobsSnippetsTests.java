@@ -19,6 +19,7 @@ package io.github.atomixspring.docs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -137,6 +138,26 @@ class JobsSnippetsTests {
 				context.getBean(Subscriptions.class).unsubscribe(17);
 				assertThat(jobs.jobs()).noneMatch((job) -> job.name().equals("report-17"));
 			});
+	}
+
+	@Test
+	void scheduleBeginsAtItsFirstDateAndShowsItsArgument() {
+		this.runner.withBean("tenant-report", TenantReport.class, this.mailer).run((context) -> {
+			ClusterJobs jobs = context.getBean(ClusterJobs.class);
+			Instant trialStart = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(2));
+			// tag::dates[]
+			JobSchedule trial = JobSchedule.fixedRate(Duration.ofDays(1))
+				.startAt(trialStart)
+				.endAt(trialStart.plus(Duration.ofDays(30)))
+				.maxAttempts(5)
+				.backoff(Duration.ofMinutes(1));
+			// end::dates[]
+			ReportRequest request = new ReportRequest(18, "pdf");
+			jobs.schedule("report-18", trial, "tenant-report", request);
+			assertThat(jobs.job("report-18").next()).isEqualTo(trialStart);
+			assertThat(jobs.argument("report-18", ReportRequest.class)).contains(request);
+			jobs.unschedule("report-18");
+		});
 	}
 
 	interface Mailer {

@@ -21,7 +21,6 @@ import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.MissedTicks;
 import io.github.atomixspring.spring.schedule.Overrun;
 
-import org.springframework.resilience.annotation.Retryable;
 import org.springframework.stereotype.Service;
 
 // tag::all[]
@@ -34,8 +33,7 @@ public class AtomixSettlement {
 		this.billing = billing;
 	}
 
-	@ClusterScheduled(name = "settlement", cron = "0 30 2 * * *", zone = "Europe/Berlin", reruns = 2)
-	@Retryable(maxRetries = 2, delay = 500, multiplier = 3)
+	@ClusterScheduled(name = "settlement", cron = "0 30 2 * * *", zone = "Europe/Berlin", maxAttempts = "11")
 	public void settle() {
 		this.billing.settleAccounts();
 	}

@@ -41,7 +41,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -122,7 +121,6 @@ class MigratedApplicationTests {
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	@EnableScheduling
-	@EnableResilientMethods
 	@Import({ AtomixAccounts.class, AtomixInvoices.class, AtomixReminders.class, AtomixSettlement.class,
 			AtomixOrders.class, AtomixOrderWorkers.class, RecordingBilling.class, RecordingMailer.class })
 	static class Application {
