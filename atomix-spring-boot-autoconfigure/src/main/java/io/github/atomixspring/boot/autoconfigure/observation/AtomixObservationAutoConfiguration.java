@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure.observation;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.internal.spring.actuate.ObservedSession;
+import io.github.atomixspring.internal.spring.actuate.TaskTraces;
 import io.github.atomixspring.spring.observation.AtomixCallConvention;
 import io.github.atomixspring.spring.observation.AtomixObservations;
 import io.micrometer.observation.ObservationRegistry;

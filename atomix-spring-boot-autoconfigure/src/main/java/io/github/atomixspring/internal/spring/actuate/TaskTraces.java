@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.boot.autoconfigure.observation;
+package io.github.atomixspring.internal.spring.actuate;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -34,7 +34,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 /**
  * Puts the trace of the submitter into the headers of a task.
  */
-final class TaskTraces implements SmartInitializingSingleton, DisposableBean {
+public final class TaskTraces implements SmartInitializingSingleton, DisposableBean {
 
 	private final Atomix atomix;
 
@@ -42,7 +42,7 @@ final class TaskTraces implements SmartInitializingSingleton, DisposableBean {
 
 	private @Nullable Registration registration;
 
-	TaskTraces(Atomix atomix, ObservationRegistry registry) {
+	public TaskTraces(Atomix atomix, ObservationRegistry registry) {
 		this.atomix = atomix;
 		this.registry = registry;
 	}
