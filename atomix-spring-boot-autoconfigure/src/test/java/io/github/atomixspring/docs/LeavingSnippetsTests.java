@@ -16,133 +16,121 @@
 
 package io.github.atomixspring.docs;
 
-import java.time.Duration;
-import java.time.ZoneId;
-import java.util.ArrayList;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
-import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.SharedNode;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
-import io.github.atomixspring.messaging.DistributedTaskQueue;
-import io.github.atomixspring.messaging.TaskInfo;
-import io.github.atomixspring.messaging.TaskOptions;
-import io.github.atomixspring.messaging.TaskState;
-import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.spring.schedule.ClusterJobs;
-import io.github.atomixspring.spring.schedule.JobHandler;
-import io.github.atomixspring.spring.schedule.JobRun;
-import io.github.atomixspring.spring.schedule.JobSchedule;
-import io.github.atomixspring.spring.schedule.JobStatus;
+import io.github.atomixspring.spring.schedule.WorkTransfer;
+import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
+import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.web.server.ManagementContextAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.servlet.autoconfigure.actuate.web.ServletManagementContextAutoConfiguration;
+import org.springframework.boot.test.context.assertj.AssertableWebApplicationContext;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.boot.tomcat.autoconfigure.servlet.TomcatServletWebServerAutoConfiguration;
+import org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext;
+import org.springframework.boot.webmvc.autoconfigure.DispatcherServletAutoConfiguration;
+import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 /**
  * The examples and the steps of {@code docs/production/leaving.md}.
  */
-@ExtendWith(SingleMember.class)
+@Tag("full-length")
 class LeavingSnippetsTests {
 
-	private static final String QUEUE = "exported-mails";
+	private final OneMember cluster = OneMember.start();
 
-	private static final TaskOptions TOMORROW = TaskOptions.after(Duration.ofDays(1));
+	private final WebApplicationContextRunner runner = new WebApplicationContextRunner(
+			AnnotationConfigServletWebServerApplicationContext::new)
+		.withInitializer((context) -> context.getBeanFactory().registerSingleton("atomix", this.cluster.node()))
+		.withPropertyValues("server.address=127.0.0.1", "server.port=0", "management.endpoints.web.exposure.include=*")
+		.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class,
+				TomcatServletWebServerAutoConfiguration.class, DispatcherServletAutoConfiguration.class,
+				WebMvcAutoConfiguration.class, EndpointAutoConfiguration.class, WebEndpointAutoConfiguration.class,
+				ManagementContextAutoConfiguration.class, ServletManagementContextAutoConfiguration.class));
 
-	private final Atomix atomix = SingleMember.atomix();
-
-	private final DistributedTaskQueue<Mail> mails = this.atomix.taskQueue(QUEUE, Mail.class);
-
-	private final ApplicationContextRunner runner = SharedNode.contextRunner()
-		.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class));
+	@TempDir
+	Path directory;
 
 	@AfterEach
-	void dropTasks() {
-		this.mails.destroy();
+	void stopCluster() {
+		this.cluster.close();
 	}
 
 	@Test
-	void schedulesAreListedAndTheirHandlerGetsTheArguments() {
-		this.runner.withBean("newsletter", ExportingHandler.class).run((context) -> {
-			ClusterJobs jobs = context.getBean(ClusterJobs.class);
-			JobSchedule mondays = JobSchedule.cron("0 0 8 * * MON", ZoneId.of("Asia/Tokyo"));
-			jobs.schedule("newsletter-17", mondays, "newsletter", new Mail("anna"));
-			await().untilAsserted(() -> assertThat(readSchedules(jobs))
-				.extracting(JobStatus::name, JobStatus::handler, JobStatus::schedule)
-				.contains(tuple("newsletter-17", "newsletter", "cron 0 0 8 * * MON (Asia/Tokyo)")));
-			jobs.runNow("newsletter-17");
-			Map<String, Mail> arguments = context.getBean(ExportingHandler.class).arguments;
-			await().untilAsserted(() -> assertThat(arguments).containsEntry("newsletter-17", new Mail("anna")));
-			jobs.unschedule("newsletter-17");
+	void beanExportsWhileTheEndpointIsClosed() {
+		this.runner.run((context) -> {
+			assertThat(send(context, "POST", "atomixtransfer/work.jsonl/export")).startsWith("404");
+			this.cluster.node().taskQueue("mails", String.class).submit("anna");
+			WorkTransfer transfer = context.getBean(WorkTransfer.class);
+			Path file = this.directory.resolve("work.jsonl");
+			// tag::export[]
+			try (OutputStream output = Files.newOutputStream(file)) {
+				transfer.exportTo(output);
+			}
+			// end::export[]
+			assertThat(file).content().contains("\"queue\":\"mails\"");
 		});
 	}
 
 	@Test
-	void tasksAreReadBeyondTheFirstPage() {
-		for (int i = 0; i < 101; i++) {
-			this.mails.submit(new Mail("anna"), TOMORROW.withKey("order-" + i));
-		}
-		List<TaskInfo> tasks = readTasks(this.atomix, QUEUE, TaskState.DELAYED);
-		assertThat(tasks).extracting(TaskInfo::key).hasSize(101).doesNotHaveDuplicates();
-		assertThat(tasks).extracting(TaskInfo::payload).containsOnly("{\"to\":\"anna\"}");
-		assertThat(tasks).extracting(TaskInfo::dueAt).doesNotContainNull();
+	void fileOfThePageIsImportedAndExportedOverHttp() throws IOException {
+		List<String> example = Files.readAllLines(Path.of("../docs/production/leaving.md"))
+			.stream()
+			.filter((line) -> line.startsWith("{"))
+			.toList();
+		Files.write(this.directory.resolve("page.jsonl"), example);
+		Files.writeString(this.directory.resolve("wrong.jsonl"), "\n{}");
+		Files.writeString(this.directory.resolve("nightly"), "A backup");
+		this.runner
+			.withPropertyValues("management.endpoint.atomixtransfer.access=UNRESTRICTED",
+					"atomix.storage.backup-directory=" + this.directory)
+			.run((context) -> {
+				assertThat(send(context, "POST", "atomixtransfer/page.jsonl/import")).startsWith("200");
+				assertThat(send(context, "GET", "atomixjobs/newsletter-17/argument")).startsWith("200")
+					.contains("tenant");
+				assertThat(send(context, "GET", "atomixjobs?storedLast=true")).startsWith("200")
+					.contains("newsletter-17");
+				assertThat(send(context, "POST", "atomixtransfer/work.jsonl/export")).startsWith("200");
+				assertThat(send(context, "GET", "atomixtransfer/work.jsonl"))
+					.contains(example.stream().map((line) -> line.substring(0, line.length() - 1)).toList());
+				assertThat(send(context, "POST", "atomixtransfer/work.jsonl/export")).startsWith("409");
+				assertThat(send(context, "POST", "atomixtransfer/wrong.jsonl/import")).startsWith("400")
+					.contains("Line 2 ");
+				assertThat(send(context, "POST", "atomixtransfer/absent.jsonl/import")).startsWith("404");
+				assertThat(send(context, "GET", "atomixtransfer/nightly")).startsWith("404");
+				this.cluster.node().close();
+				assertThat(send(context, "POST", "atomixtransfer/failed.jsonl/export")).startsWith("5");
+				assertThat(this.directory.toFile().list()).containsOnly("page.jsonl", "wrong.jsonl", "nightly",
+						"work.jsonl");
+			});
 	}
 
-	@Test
-	void largeTaskIsDeliveredWholeUnderItsListedId() {
-		Mail large = new Mail("a".repeat(2000));
-		this.mails.submit(large, TOMORROW);
-		TaskInfo listed = readTasks(this.atomix, QUEUE, TaskState.DELAYED).get(0);
-		assertThat(listed.payload()).hasSizeLessThan(listed.size());
-		Map<Long, Mail> contents = new ConcurrentHashMap<>();
-		try (Registration consumer = this.mails.consume((task) -> contents.put(task.id(), task.value()))) {
-			this.atomix.taskQueueAdmin().retry(QUEUE, listed.id()).join();
-			await().untilAsserted(() -> assertThat(contents).containsEntry(listed.id(), large));
-		}
-	}
-
-	private List<JobStatus> readSchedules(ClusterJobs jobs) {
-		// tag::schedules[]
-		List<JobStatus> all = jobs.find("", 0, Integer.MAX_VALUE).jobs();
-		List<JobStatus> stored = all.stream().filter((job) -> job.handler() != null).toList();
-		// end::schedules[]
-		return stored;
-	}
-
-	// tag::tasks[]
-	List<TaskInfo> readTasks(Atomix atomix, String queue, TaskState state) {
-		List<TaskInfo> tasks = new ArrayList<>();
-		while (true) {
-			List<TaskInfo> page = atomix.taskQueueAdmin().tasks(queue, state, tasks.size(), 100).join();
-			if (page.isEmpty()) {
-				return tasks;
-			}
-			tasks.addAll(page);
-		}
-	}
-	// end::tasks[]
-
-	record Mail(String to) {
-
-	}
-
-	static class ExportingHandler implements JobHandler<Mail> {
-
-		private final Map<String, Mail> arguments = new ConcurrentHashMap<>();
-
-		@Override
-		public void run(Mail argument, JobRun run) {
-			this.arguments.put(run.job(), argument);
-		}
-
+	private static String send(AssertableWebApplicationContext context, String method, String path) throws Exception {
+		int port = context.getSourceApplicationContext(AnnotationConfigServletWebServerApplicationContext.class)
+			.getWebServer()
+			.getPort();
+		HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/actuator/" + path))
+			.method(method, HttpRequest.BodyPublishers.noBody())
+			.build();
+		HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+		return response.statusCode() + " " + response.body();
 	}
 
 }

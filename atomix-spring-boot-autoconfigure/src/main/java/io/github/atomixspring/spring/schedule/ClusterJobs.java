@@ -291,17 +291,21 @@ public class ClusterJobs
 	}
 
 	private StoredSchedule toStored(String name, JobSchedule schedule, String handler, Object argument) {
+		checkStored(name, schedule, handler);
+		Assert.notNull(argument, "'argument' must not be null");
+		return new StoredSchedule(handler, this.handlers.get().encode(handler, argument), schedule.settings());
+	}
+
+	void checkStored(String name, JobSchedule schedule, String handler) {
 		check(name, schedule);
 		Assert.hasText(handler, "'handler' must not be empty");
-		Assert.notNull(argument, "'argument' must not be null");
 		Assert.isTrue(!schedule.settings().schedule().runsOnce(), () -> "The stored schedule '" + name
 				+ "' would run only once, and then stay in the cluster. Submit a task with a delay instead");
 		Assert.state(!this.definitions.containsKey(name), () -> JobStore.describeDeclared(name));
 		JobFeatureLevel.require(this.store, name, schedule.settings());
-		return new StoredSchedule(handler, this.handlers.get().encode(handler, argument), schedule.settings());
 	}
 
-	private void saved(String name, StoredSchedule schedule) {
+	void saved(String name, StoredSchedule schedule) {
 		watchJobs();
 		JobHandlers local = this.handlers.get();
 		String handler = schedule.handler();
@@ -359,7 +363,7 @@ public class ClusterJobs
 		schedule.check(name);
 	}
 
-	private Instant now() {
+	Instant now() {
 		return scheduler().map(JobScheduler::clock)
 			.filter(ClusterClock::isKnown)
 			.map(ClusterClock::now)
@@ -622,6 +626,10 @@ public class ClusterJobs
 	 */
 	int annotatedJobs() {
 		return this.annotated.size();
+	}
+
+	JobStore store() {
+		return this.store;
 	}
 
 	Set<String> names() {

@@ -126,11 +126,15 @@ final class JobHandlers {
 		Codec<Object> codec = (handler != null) ? handler.codec()
 				: (plain) ? Codecs.json(type) : Codecs.forMessages(type);
 		byte[] json = codec.encode(argument);
+		checkSize(name, json);
+		return new String(json, StandardCharsets.UTF_8);
+	}
+
+	static void checkSize(String name, byte[] json) {
 		Assert.isTrue(json.length <= StoredSchedule.MAX_ARGUMENT_BYTES,
 				() -> "The argument for the JobHandler '" + name + "' has " + json.length + " bytes as JSON, and the "
 						+ "limit is " + StoredSchedule.MAX_ARGUMENT_BYTES
 						+ ". Pass an id, and let the handler load the data");
-		return new String(json, StandardCharsets.UTF_8);
 	}
 
 	/**

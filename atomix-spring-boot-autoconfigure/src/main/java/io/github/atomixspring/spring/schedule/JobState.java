@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -190,6 +191,23 @@ final class JobState {
 			plan(job, step.now());
 		}
 		this.missedAfter = job.missedAfter();
+	}
+
+	/**
+	 * Lets a schedule that was just created go on where it was in another cluster.
+	 */
+	void continueAt(Instant tick) {
+		Instant first = this.schedule.from(this.dates.notBeforeStart(tick));
+		// A cron expression may have been edited, so it only takes over a missed tick.
+		if (this.schedule.kind() != Schedule.Kind.CRON || due(first) == null) {
+			this.next = first;
+			this.previous = Collections.min(List.of(this.previous, first.minusMillis(1)));
+		}
+		// Its history counts as trimmed, or the next change would apply the initial
+		// delay.
+		this.beforeFirstTick = false;
+		this.nextEntry++;
+		this.firstEntry = this.nextEntry;
 	}
 
 	/**
@@ -423,7 +441,14 @@ final class JobState {
 		return (this.next != null && !this.next.isAfter(now)) ? nextTick() : null;
 	}
 
-	@Nullable Instant nextTick() {
+	/**
+	 * Returns the next tick, even during a pause or beyond the last date.
+	 */
+	@Nullable Instant plannedTick() {
+		return this.next;
+	}
+
+	private @Nullable Instant nextTick() {
 		return (isPastLastTick()) ? null : this.next;
 	}
 

@@ -22,13 +22,17 @@ import java.util.concurrent.ThreadFactory;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
+import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
+import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
+import io.github.atomixspring.spring.actuate.WorkTransferEndpoint;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.ClusterScheduledBeanPostProcessor;
 import io.github.atomixspring.spring.schedule.JobMetrics;
 import io.github.atomixspring.spring.schedule.JobsEndpoint;
 import io.github.atomixspring.spring.schedule.JobsEndpointWebExtension;
+import io.github.atomixspring.spring.schedule.WorkTransfer;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -48,6 +52,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
@@ -91,6 +96,12 @@ public final class AtomixJobsAutoConfiguration {
 		return jobs;
 	}
 
+	@Bean
+	@ConditionalOnMissingBean
+	WorkTransfer atomixWorkTransfer(Atomix atomix, ClusterJobs jobs) {
+		return new WorkTransfer(atomix, jobs);
+	}
+
 	private static ThreadFactory threads(Environment environment) {
 		if (Threading.VIRTUAL.isActive(environment)) {
 			return new VirtualThreadTaskExecutor().getVirtualThreadFactory();
@@ -132,6 +143,23 @@ public final class AtomixJobsAutoConfiguration {
 		@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
 		JobsEndpointWebExtension atomixJobsEndpointWebExtension(JobsEndpoint endpoint) {
 			return new JobsEndpointWebExtension(endpoint);
+		}
+
+	}
+
+	/**
+	 * The endpoint for export and import.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+	@ConditionalOnAvailableEndpoint(endpoint = WorkTransferEndpoint.class, exposure = EndpointExposure.WEB)
+	@Import(AtomixPropertiesConfiguration.class)
+	static class TransferEndpointConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		WorkTransferEndpoint atomixWorkTransferEndpoint(WorkTransfer transfer, AtomixProperties properties) {
+			return new WorkTransferEndpoint(transfer, properties.getStorage().getBackupDirectory());
 		}
 
 	}
