@@ -432,13 +432,14 @@ public class ClusterJobs
 	}
 
 	/**
-	 * Returns a job. The text that describes a stored schedule includes its argument
-	 * here, but not in lists of jobs.
+	 * Returns a job, with its {@linkplain JobInfo#argument() argument} if it is a stored
+	 * schedule.
 	 * @return the job
 	 */
 	public JobInfo job(String name) {
 		JobState state = this.store.require(name);
-		return state.describe(name, stored(name, state).map((stored) -> " with " + stored.argument()).orElse(""));
+		JobInfo job = state.describe(name);
+		return stored(name, state).map(StoredSchedule::argument).map(job::withArgument).orElse(job);
 	}
 
 	/**

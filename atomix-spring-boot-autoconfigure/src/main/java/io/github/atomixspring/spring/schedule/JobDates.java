@@ -37,8 +37,8 @@ record JobDates(@Nullable Instant startAt, @Nullable Instant endAt) {
 	static final Instant LATEST_START = Instant.parse("2200-01-01T00:00:00Z");
 
 	JobDates {
-		Assert.isTrue(startAt == null || startAt.isBefore(LATEST_START),
-				() -> "'startAt' must be before " + LATEST_START + ", not " + startAt);
+		Assert.isTrue(startAt == null || (!startAt.isBefore(Instant.EPOCH) && startAt.isBefore(LATEST_START)),
+				() -> "'startAt' must be between 1970 and " + LATEST_START + ", not " + startAt);
 		Assert.isTrue(startAt == null || endAt == null || !endAt.isBefore(startAt),
 				() -> "'endAt' (" + endAt + ") must not be before 'startAt' (" + startAt + ")");
 	}

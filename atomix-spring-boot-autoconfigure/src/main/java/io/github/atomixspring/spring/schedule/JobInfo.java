@@ -17,6 +17,7 @@
 package io.github.atomixspring.spring.schedule;
 
 import java.time.Instant;
+import java.util.Arrays;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,5 +37,56 @@ import org.jspecify.annotations.Nullable;
  */
 public record JobInfo(String name, String schedule, boolean paused, boolean requested, @Nullable Instant next,
 		@Nullable JobExecution running, @Nullable JobExecution last, @Nullable Instant lastSuccess) {
+
+	/**
+	 * Comes before the argument in the field of the schedule. A component of its own
+	 * would break record patterns.
+	 */
+	private static final char SEPARATOR = '\0';
+
+	/**
+	 * Returns the current schedule, in human-readable form.
+	 */
+	@Override
+	public String schedule() {
+		int end = this.schedule.indexOf(SEPARATOR);
+		return (end < 0) ? this.schedule : this.schedule.substring(0, end);
+	}
+
+	/**
+	 * Returns the argument of a stored schedule as JSON, which {@link #equals} ignores.
+	 * @return the argument, or null unless {@link ClusterJobs#job} has read a stored
+	 * schedule
+	 */
+	public @Nullable String argument() {
+		int end = this.schedule.indexOf(SEPARATOR);
+		return (end < 0) ? null : this.schedule.substring(end + 1);
+	}
+
+	JobInfo withArgument(String json) {
+		return new JobInfo(this.name, schedule() + SEPARATOR + json, this.paused, this.requested, this.next,
+				this.running, this.last, this.lastSuccess);
+	}
+
+	private @Nullable Object[] components() {
+		return new @Nullable Object[] { this.name, schedule(), this.paused, this.requested, this.next, this.running,
+				this.last, this.lastSuccess };
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof JobInfo job && Arrays.equals(job.components(), components());
+	}
+
+	@Override
+	public int hashCode() {
+		return Arrays.hashCode(components());
+	}
+
+	@Override
+	public String toString() {
+		return "JobInfo[name=%s, schedule=%s, paused=%s, requested=%s, next=%s, running=%s, last=%s, lastSuccess=%s"
+			.formatted(components()) + ((argument() != null) ? ", argument=" + argument() : "") + "]";
+	}
 
 }

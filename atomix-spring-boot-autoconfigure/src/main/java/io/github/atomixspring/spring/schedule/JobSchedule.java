@@ -220,9 +220,12 @@ public final class JobSchedule {
 	/**
 	 * Sets the first date of a stored schedule, in place of an initial delay. A fixed
 	 * rate or delay has its first run at that time, and a cron expression at its first
-	 * match from then on. A time that has passed when you save the schedule has no
-	 * effect.
-	 * @param startAt the earliest time of a scheduled run, before the year 2200
+	 * match from then on.
+	 * <p>
+	 * If the time has passed when you save the schedule, nothing is caught up, but a
+	 * fixed rate keeps its phase, as in every 14 days from last Monday. Its first run
+	 * starts at once if it is less than {@link #missedAfter(Duration)} late.
+	 * @param startAt the earliest time of a scheduled run, in the years 1970 to 2199
 	 * @return a copy with this option
 	 */
 	public JobSchedule startAt(Instant startAt) {

@@ -191,6 +191,21 @@ final class JobState {
 			plan(job, step.now());
 		}
 		this.missedAfter = job.missedAfter();
+		Instant start = this.dates.startAt();
+		if (start != null && !start.isAfter(step.now()) && this.schedule.kind() == Schedule.Kind.FIXED_RATE) {
+			keepPhase(start, step.now());
+		}
+	}
+
+	/**
+	 * Puts the next tick a whole number of intervals after a first date that has passed.
+	 */
+	private void keepPhase(Instant start, Instant now) {
+		Instant earliest = Objects.requireNonNullElse(due(now), later(this.previous, now).plusNanos(1));
+		Schedule.Ticks passed = this.schedule.ticks(start, later(start, earliest));
+		// A start of "now" has passed by the time it is saved, and must not lose its run.
+		boolean justStarted = awaitsFirstTick() && start.plus(missedAfter()).isAfter(now);
+		this.next = (justStarted || !passed.last().isBefore(earliest)) ? passed.last() : passed.next();
 	}
 
 	/**
@@ -602,11 +617,7 @@ final class JobState {
 	}
 
 	JobInfo describe(String name) {
-		return describe(name, "");
-	}
-
-	JobInfo describe(String name, String detail) {
-		String text = this.dates.describe(this.schedule) + detail + ((hasEnded()) ? ", ended" : "");
+		String text = this.dates.describe(this.schedule) + ((hasEnded()) ? ", ended" : "");
 		return new JobInfo(name, text, this.mode == Mode.PAUSED, this.requested, nextStart(),
 				(this.running != null) ? this.running.execution() : null, this.last, this.lastSuccess);
 	}

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mockito.AdditionalAnswers;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -112,7 +113,6 @@ class JobOptionsTests {
 			awaitOutcomes(jobs, "option-own", JobOutcome.SUCCEEDED, JobOutcome.FAILED);
 			assertThat(jobs.hasEnded("option-17")).isTrue();
 			assertThat(jobs.argument("option-17", Tenant.class)).contains(new Tenant(17));
-			assertThat(jobs.job("option-17").schedule()).contains("{\"id\":17}");
 			await().untilAsserted(() -> assertThat(jobs.search("option-", 1, 1).jobs()).extracting(JobStatus::name)
 				.containsExactly("option-17"));
 			JobsEndpointWebExtension web = new JobsEndpointWebExtension(new JobsEndpoint(jobs));
@@ -124,6 +124,22 @@ class JobOptionsTests {
 			assertThatIllegalArgumentException()
 				.isThrownBy(() -> jobs.register("dated", DAILY.endAt(Instant.MAX), JobRun::ensureHeld))
 				.withMessageContaining("endAt");
+		});
+	}
+
+	@Test
+	void argumentChangesNeitherTheTextOfAScheduleNorItsJson() {
+		this.runner.run((context) -> {
+			ClusterJobs jobs = context.getBean(ClusterJobs.class);
+			jobs.schedule("option-17", DAILY.initialDelay(Duration.ofDays(1)), "flaky", new Tenant(17));
+			JobInfo job = jobs.job("option-17");
+			JobInfo plain = new JobInfo("option-17", DAILY.toString(), false, false, job.next(), null, null, null);
+			assertThat(job.schedule()).isEqualTo("fixed rate 1d");
+			assertThat(job.argument()).isEqualTo("{\"id\":17}");
+			assertThat(job).isEqualTo(plain).hasSameHashCodeAs(plain).asString().contains(job.argument());
+			JsonMapper mapper = new JsonMapper();
+			assertThat(mapper.writeValueAsString(job)).isEqualTo(mapper.writeValueAsString(plain))
+				.doesNotContain("argument");
 		});
 	}
 

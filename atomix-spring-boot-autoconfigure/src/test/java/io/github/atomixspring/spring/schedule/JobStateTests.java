@@ -419,6 +419,20 @@ class JobStateTests {
 		assertThat(next()).isEqualTo(change + 3600);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "5, 5", "6, 5", "101, 105", "105, 105" })
+	void fixedRateKeepsThePhaseOfAFirstDateThatHasPassed(int saved, int first) {
+		JobSchedule dated = EVERY_TEN.startAt(at(5).now());
+		store(dated, saved);
+		assertThat(next()).isEqualTo(first);
+		int now = Math.max(saved, first);
+		runAt(now);
+		store(dated.reruns(1), now);
+		assertThat(next()).isEqualTo(first + 10);
+		store(dated.startAt(at(2).now()), now);
+		assertThat(next()).isEqualTo(first + 7);
+	}
+
 	private void store(JobSchedule schedule, int time) {
 		this.job = schedule.settings();
 		if (this.state == null) {
