@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Forwarder {
 
-	static final int MAX_BATCH = 200;
+	private static final int MAX_CANCELLATIONS = 50;
 
 	private static final Log logger = LogFactory.getLog(Forwarder.class);
 
@@ -183,7 +183,7 @@ final class Forwarder {
 	private boolean forwardBatch(Backlog backlog) {
 		try {
 			boolean done = this.transfer.forward(backlog.name, () -> read(backlog));
-			backlog.limit = Math.min(MAX_BATCH, 2 * backlog.limit);
+			backlog.limit = Math.min(Ledger.LARGE_BATCH, 2 * backlog.limit);
 			return done;
 		}
 		catch (LimitExceededException ex) {
@@ -193,7 +193,7 @@ final class Forwarder {
 				return false;
 			}
 			// A task that waits in the full queue must not run after its cancellation.
-			this.transfer.forward(backlog.name, () -> this.table.read(backlog.name, MAX_BATCH / 4, true));
+			this.transfer.forward(backlog.name, () -> this.table.read(backlog.name, MAX_CANCELLATIONS, true));
 			throw ex;
 		}
 	}
@@ -310,7 +310,7 @@ final class Forwarder {
 
 		private @Nullable RuntimeException failure;
 
-		private int limit = MAX_BATCH;
+		private int limit = Ledger.LARGE_BATCH;
 
 		private long pause;
 

@@ -38,6 +38,17 @@ record Ledger(Map<String, List<Row.Id>> batches) {
 
 	static final int MAX_SOURCES = 16;
 
+	/**
+	 * The rows in the batch of a source that has the ledger to itself.
+	 */
+	static final int LARGE_BATCH = 1_000;
+
+	/**
+	 * The rows in any other batch. The ledger then fits into one transaction with the
+	 * largest row, however many sources it has.
+	 */
+	static final int SMALL_BATCH = 128;
+
 	static Ledger parse(@Nullable String text) {
 		Map<String, List<Row.Id>> batches = new LinkedHashMap<>();
 		for (String batch : StringUtils.tokenizeToStringArray(text, ";")) {
@@ -48,6 +59,10 @@ record Ledger(Map<String, List<Row.Id>> batches) {
 						.toList());
 		}
 		return new Ledger(batches);
+	}
+
+	int maxBatch(String source) {
+		return this.batches.keySet().stream().allMatch(source::equals) ? LARGE_BATCH : SMALL_BATCH;
 	}
 
 	List<Row.Id> rows() {

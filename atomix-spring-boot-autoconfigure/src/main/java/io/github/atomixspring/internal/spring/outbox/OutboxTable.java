@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
+import org.springframework.util.ConcurrentLruCache;
 
 /**
  * The statements on the table of the outbox. Those that run often have their numbers and
@@ -72,12 +73,17 @@ final class OutboxTable {
 
 	private final String databaseTime;
 
+	private final String insertUpToTime;
+
+	private final ConcurrentLruCache<String, String> columns = new ConcurrentLruCache<>(256, this::column);
+
 	OutboxTable(OutboxDatabase database, String name, String cluster, Scheduler clock) {
 		this.database = database;
 		this.name = name;
 		this.cluster = cluster;
 		this.clock = clock;
 		this.databaseTime = DatabaseClock.millis(database.platform());
+		this.insertUpToTime = "INSERT INTO %s (%s) VALUES (?, ?, ?, ?, ?, ?, ?, ".formatted(name, COLUMNS);
 	}
 
 	/**
@@ -106,16 +112,15 @@ final class OutboxTable {
 		long token = this.clock.random().nextLong(Long.MAX_VALUE);
 		String key = (call.key() != null) ? digest(this.cluster + "\n" + call.destination() + "\n" + call.key()) : null;
 		byte[] content = RowContent.write(call);
-		transaction.update("INSERT INTO %s (%s) VALUES (?, ?, ?, ?, ?, ?, ?, %s)".formatted(this.name, COLUMNS, now()),
-				(insert) -> {
-					insert.setLong(1, token);
-					insert.setString(2, this.cluster);
-					insert.setString(3, column(call.destination()));
-					insert.setString(4, key);
-					insert.setInt(5, call.ifAbsent() ? IF_ABSENT : (call.cancels() ? 1 : 0));
-					insert.setInt(6, content.length);
-					insert.setBytes(7, content);
-				});
+		transaction.update(this.insertUpToTime + now() + ")", (insert) -> {
+			insert.setLong(1, token);
+			insert.setString(2, this.cluster);
+			insert.setString(3, this.columns.get(call.destination()));
+			insert.setString(4, key);
+			insert.setInt(5, call.ifAbsent() ? IF_ABSENT : (call.cancels() ? 1 : 0));
+			insert.setInt(6, content.length);
+			insert.setBytes(7, content);
+		});
 		// On MySQL, deleting by the key would lock out the rows of other transactions.
 		return () -> transaction
 			.queryForList("SELECT SEQ FROM %s WHERE KEY_DIGEST = '%s' AND TOKEN = %s".formatted(this.name, key, token),
@@ -133,8 +138,8 @@ final class OutboxTable {
 		String superseded = SUPERSEDED.formatted(this.name);
 		String sql = "SELECT SEQ, TOKEN, " + now() + " - WRITTEN_AT, BYTES, CASE WHEN " + superseded
 				+ " THEN 1 ELSE 0 END, " + smallContent() + " FROM " + this.name + " O WHERE DESTINATION = '"
-				+ column(destination) + "'" + (onlyCancellations ? " AND (CANCELS = 1 OR " + superseded + ")" : "")
-				+ " ORDER BY DESTINATION, SEQ"
+				+ this.columns.get(destination) + "'"
+				+ (onlyCancellations ? " AND (CANCELS = 1 OR " + superseded + ")" : "") + " ORDER BY DESTINATION, SEQ"
 				+ (this.database.isMySql() ? " LIMIT " + limit : " OFFSET 0 ROWS FETCH FIRST " + limit + " ROWS ONLY");
 		return this.database.run((jdbc) -> {
 			// Both times are rounded down, which can add almost a millisecond to an age.
@@ -269,6 +274,10 @@ final class OutboxTable {
 	 * @param last whether there were no further ones
 	 */
 	record Page(List<Row> rows, boolean last) {
+
+		Page first(int count) {
+			return (count < this.rows.size()) ? new Page(this.rows.subList(0, count), false) : this;
+		}
 
 	}
 

@@ -99,7 +99,10 @@ final class Transfer {
 				.map(this.atomix.map(RESERVED + tag + ":outbox", String.class, String.class));
 			Ledger ledger = Ledger.parse(ledgers.get(destination));
 			this.table.delete(ledger.rows().stream().filter((row) -> !this.lastDeleted.contains(row)).toList());
-			OutboxTable.Page page = reader.get();
+			// Outside the transaction, and for a schedule, each row takes a round trip.
+			boolean slow = separately || this.destinations.containsKey(destination);
+			OutboxTable.Page page = reader.get()
+				.first(slow ? Ledger.SMALL_BATCH : ledger.maxBatch(this.table.source()));
 			if (page.rows().isEmpty()) {
 				return page;
 			}
@@ -148,7 +151,7 @@ final class Transfer {
 					throw ex;
 				}
 				// The next batch begins with this row, and reports the failure.
-				return new OutboxTable.Page(page.rows().subList(0, i), false);
+				return page.first(i);
 			}
 		}
 		return page;
