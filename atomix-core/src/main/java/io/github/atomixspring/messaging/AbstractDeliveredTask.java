@@ -132,9 +132,12 @@ abstract class AbstractDeliveredTask<T> implements Task<T>, TaskDelivery {
 	@Override
 	public final boolean announce(boolean lastAttempt) {
 		try {
-			boolean cancelable = remarks().cancelable()
+			// The cluster does not tell a consumer that a prefetched task is canceled.
+			boolean keyHasWaited = this.delivery.isPrefetched() && key() != null;
+			boolean cancelable = (keyHasWaited || remarks().cancelable())
 					&& TaskSubmissions.awaitOutbox(this.session.scheduler(), this.queue.name());
-			if (!cancelable && (!lastAttempt || this.session.featureLevel() < FeatureLevel.SUSPECT_TASKS)) {
+			if (!keyHasWaited && !cancelable
+					&& (!lastAttempt || this.session.featureLevel() < FeatureLevel.SUSPECT_TASKS)) {
 				return true;
 			}
 			return ((Result.Flag) this.session
@@ -161,7 +164,12 @@ abstract class AbstractDeliveredTask<T> implements Task<T>, TaskDelivery {
 
 	@Override
 	public final CompletableFuture<Boolean> complete() {
-		return this.session.expose(this.delivery.settle(settlement(true)));
+		return this.session.expose(acknowledge());
+	}
+
+	@Override
+	public final CompletableFuture<Boolean> acknowledge() {
+		return this.delivery.settle(settlement(true));
 	}
 
 	@Override

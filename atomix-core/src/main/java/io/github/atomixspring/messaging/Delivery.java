@@ -49,6 +49,10 @@ final class Delivery {
 
 	private final CompletableFuture<Boolean> settled = new CompletableFuture<>();
 
+	private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+	private volatile boolean prefetched;
+
 	private volatile boolean revoked;
 
 	private volatile @Nullable UnknownOutcomeException markOutcomeUnknown;
@@ -100,6 +104,7 @@ final class Delivery {
 	CompletableFuture<Boolean> settle(Command command, @Nullable Runnable fallback) {
 		if (this.settling.compareAndSet(false, true)) {
 			this.localConsumer.settle(this, command, fallback, Duration.ZERO);
+			this.ended.complete(null);
 		}
 		return this.settled;
 	}
@@ -127,6 +132,25 @@ final class Delivery {
 		settle(command, () -> this.localConsumer.deliverAgain(this, Duration.ofMillis(command.delay())));
 	}
 
+	/**
+	 * Returns a future that completes when it is revoked, or when the receiver says how
+	 * it has ended. The cluster has yet to confirm that.
+	 */
+	CompletableFuture<Void> ended() {
+		return this.ended;
+	}
+
+	void markPrefetched() {
+		this.prefetched = true;
+	}
+
+	/**
+	 * Returns whether it has waited in a {@link PrefetchBuffer}.
+	 */
+	boolean isPrefetched() {
+		return this.prefetched;
+	}
+
 	boolean isSettling() {
 		return this.settling.get();
 	}
@@ -141,6 +165,7 @@ final class Delivery {
 
 	void revoke() {
 		this.revoked = true;
+		this.ended.complete(null);
 		settled(false);
 	}
 

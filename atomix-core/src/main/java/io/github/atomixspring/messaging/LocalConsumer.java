@@ -17,6 +17,8 @@
 package io.github.atomixspring.messaging;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -316,8 +318,11 @@ final class LocalConsumer {
 	private void forget() {
 		this.generation++;
 		this.fetching.clear();
-		List<Delivery> lost = List.copyOf(this.deliveries.values());
+		List<Delivery> lost = new ArrayList<>(this.deliveries.values());
 		this.deliveries.clear();
+		// The newest first: a worker that is freed must not find a prefetched one in
+		// force.
+		Collections.reverse(lost);
 		lost.forEach(Delivery::revoke);
 	}
 

@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 import io.github.atomixspring.codec.CodecException;
@@ -221,17 +223,23 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 		Arguments.between("clusterConcurrency", clusterConcurrency, 0, Integer.MAX_VALUE);
 		Objects.requireNonNull(options, "'options' must not be null");
 		Objects.requireNonNull(handler, "'handler' must not be null");
+		int prefetch = (handler instanceof TaskDelivery.Selective selective) ? selective.prefetch() : 0;
+		Executor workers = session().callbackExecutor();
+		Consumer<Delivery> work = (delivery) -> handle(delivery, options.acknowledgement(), handler);
+		Consumer<Delivery> receiver = (prefetch > 0)
+				? new PrefetchBuffer(id(), options.parallelism(), session().scheduler(), workers, work)::add : work;
 		return ifOpen(() -> this.localConsumers.add(
-				(number) -> new DeliveryMessages.Consume(id(), number, "", options.parallelism()),
-				(consume) -> register(consume, clusterConcurrency), session().callbackExecutor(),
-				(delivery) -> handle(delivery, options.acknowledgement(), handler)));
+				(number) -> new DeliveryMessages.Consume(id(), number, "", options.parallelism() + prefetch),
+				(consume) -> register(consume, clusterConcurrency, prefetch), (prefetch > 0) ? Runnable::run : workers,
+				receiver));
 	}
 
-	private CompletableFuture<Result> register(DeliveryMessages.Consume consume, int clusterConcurrency) {
-		if (clusterConcurrency == 0) {
+	// An earlier release would count an attempt for each prefetched task that goes back.
+	private CompletableFuture<Result> register(DeliveryMessages.Consume consume, int clusterConcurrency, int prefetch) {
+		if (clusterConcurrency == 0 && prefetch == 0) {
 			return pass(consume);
 		}
-		return TaskFeatureLevel.explained(name(), "A cluster concurrency",
+		return TaskFeatureLevel.explained(name(), (clusterConcurrency > 0) ? "A cluster concurrency" : "A prefetch",
 				pass(new TaskControlMessages.ConsumeLimited(id(), consume.consumer(), consume.parallelism(),
 						clusterConcurrency)));
 	}
@@ -265,7 +273,7 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 				task.fail();
 			}
 			else if (acknowledgement == Acknowledgement.AUTOMATIC) {
-				delivery.settle(task.settlement(true));
+				task.acknowledge();
 			}
 		}
 	}

@@ -45,6 +45,12 @@ public interface TaskDelivery {
 	boolean begin();
 
 	/**
+	 * Completes the task without waking a callback thread for the answer.
+	 * @return the answer, on which nothing may depend that blocks
+	 */
+	CompletableFuture<Boolean> acknowledge();
+
+	/**
 	 * Gives the task back, so that this delivery does not count. A cluster whose feature
 	 * level is too low for that leaves it with this consumer, which gets it again later.
 	 * @param delay the least time before the next delivery, or zero to put the task back
@@ -95,6 +101,13 @@ public interface TaskDelivery {
 	 * every task that it gets.
 	 */
 	interface Selective {
+
+		/**
+		 * Returns how many tasks its consumer takes beyond those that it works on.
+		 */
+		default int prefetch() {
+			return 0;
+		}
 
 	}
 

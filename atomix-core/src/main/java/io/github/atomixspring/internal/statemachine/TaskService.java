@@ -183,7 +183,7 @@ final class TaskService extends Service {
 		}
 		if (command instanceof TaskControlMessages.ConsumeLimited consume) {
 			return consume(new Request(session, consume.consumer()), consume.parallelism(),
-					new Limit(consume.clusterConcurrency()), context);
+					(consume.clusterConcurrency() != 0) ? new Limit(consume.clusterConcurrency()) : null, context);
 		}
 		if (command instanceof TaskControlMessages.Pause pause) {
 			this.paused = pause.paused();
@@ -421,7 +421,7 @@ final class TaskService extends Service {
 
 	private Result consume(Request request, int parallelism, @Nullable Limit limit, Context context) {
 		if (limit != null && limit.tasks() < 1) {
-			return ErrorCode.ILLEGAL.failure("The cluster concurrency must be positive");
+			return ErrorCode.ILLEGAL.failure("The cluster concurrency must not be negative");
 		}
 		if (parallelism < 1 || parallelism > TaskMessages.MAX_PARALLELISM) {
 			return ErrorCode.ILLEGAL.failure("The parallelism must be from 1 to " + TaskMessages.MAX_PARALLELISM);

@@ -65,6 +65,8 @@ public final class FakeSession implements PrimitiveSession {
 
 	private final String node;
 
+	private volatile Scheduler scheduler = Scheduler.system("test");
+
 	private final SerialExecutor deliveries = SerialExecutor.mailbox();
 
 	private final Map<PrimitiveId, List<EventHandler>> handlers = new ConcurrentHashMap<>();
@@ -532,7 +534,12 @@ public final class FakeSession implements PrimitiveSession {
 
 	@Override
 	public Scheduler scheduler() {
-		return Scheduler.system("test");
+		return this.scheduler;
+	}
+
+	public FakeSession withScheduler(Scheduler newScheduler) {
+		this.scheduler = newScheduler;
+		return this;
 	}
 
 	@Override

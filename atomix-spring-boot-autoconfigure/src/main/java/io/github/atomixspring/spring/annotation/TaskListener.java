@@ -107,6 +107,29 @@ public @interface TaskListener {
 	String concurrency() default "1";
 
 	/**
+	 * Number of tasks that this instance takes ahead of time, so that a worker can begin
+	 * the next task while the acknowledgment of its last one is still being stored.
+	 * Supports placeholders. Together with {@link #concurrency()}, it can be up to 1,000.
+	 * <p>
+	 * A prefetch only pays off for many tasks that take a few milliseconds or less, and
+	 * it has a price:
+	 * <ul>
+	 * <li>After a crash, that many more tasks can run twice, and the prefetched ones have
+	 * used an attempt. A graceful stop gives them back at no cost.</li>
+	 * <li>Prefetched tasks count as running, also toward {@link #clusterConcurrency()}.
+	 * They can still begin in the first second of a pause.</li>
+	 * <li>They wait for a worker of this instance, even if another instance is idle. When
+	 * a worker is free, those that have waited for over a second go back to the
+	 * queue.</li>
+	 * </ul>
+	 * Ordering keys keep their order. A prefetched task with a key is checked for a
+	 * cancellation before it begins, so it gains nothing. Below feature level 5, a
+	 * listener with a prefetch takes no tasks.
+	 * @return the number
+	 */
+	String prefetch() default "0";
+
+	/**
 	 * Number of tasks of the queue that all instances together process at the same time.
 	 * Supports placeholders. {@link #concurrency()} still limits each instance. If the
 	 * listeners of a queue differ, the smallest number holds. By default there is no

@@ -212,6 +212,15 @@ final class SettledTask<T> implements Task<T> {
 		return settle(Outcome.SUCCEEDED, null, this.task::complete);
 	}
 
+	/**
+	 * Like {@link #complete()}, but cheaper, since the application does not get the
+	 * answer.
+	 */
+	void acknowledge() {
+		settle(Outcome.SUCCEEDED, null,
+				(this.task instanceof TaskDelivery delivery) ? delivery::acknowledge : this.task::complete);
+	}
+
 	@Override
 	public CompletableFuture<Boolean> fail() {
 		return fail(new IllegalStateException("The listener has called Task.fail()"));

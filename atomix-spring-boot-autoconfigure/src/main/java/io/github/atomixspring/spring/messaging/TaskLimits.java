@@ -23,10 +23,11 @@ import java.time.Duration;
  *
  * @param clusterConcurrency how many tasks run at a time in the cluster, or 0 for any
  * number
+ * @param prefetch how many tasks the listener takes ahead of its workers
  * @param timeout how long an attempt may take, or zero for any time
  */
-record TaskLimits(int clusterConcurrency, Duration timeout) {
+record TaskLimits(int clusterConcurrency, int prefetch, Duration timeout) {
 
-	static final TaskLimits NONE = new TaskLimits(0, Duration.ZERO);
+	static final TaskLimits NONE = new TaskLimits(0, 0, Duration.ZERO);
 
 }

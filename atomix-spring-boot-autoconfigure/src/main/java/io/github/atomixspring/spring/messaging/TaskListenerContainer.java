@@ -29,12 +29,14 @@ import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.StackTraceText;
 import io.github.atomixspring.internal.runtime.TaskDelivery;
+import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Failed;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Rejected;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Skipped;
 import io.github.atomixspring.internal.spring.guard.LeaderGuard;
+import io.github.atomixspring.messaging.AsyncDistributedTaskQueue;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -78,6 +80,8 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 	 * Even reading a task can crash an instance, so these crashes have a limit too.
 	 */
 	private static final int MAX_UNANNOUNCED_CRASHES = 5;
+
+	private static final Duration ACKNOWLEDGMENT_TIMEOUT = Duration.ofSeconds(3);
 
 	private static final int MAX_CAUSES = 20;
 
@@ -137,17 +141,33 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		ConsumerOptions consumer = this.options.consumer().withAcknowledgement(Acknowledgement.EXPLICIT);
 		Receiver receiver = new Receiver(run, new AttemptSetup(id(), queueName(), this.options.isAutomatic(),
 				this.limits.timeout(), this.context.get()));
-		if (this.limits.clusterConcurrency() == 0) {
-			return this.queue.async().consume(consumer, receiver);
+		AsyncDistributedTaskQueue<T> async = this.queue.async();
+		int limit = this.limits.clusterConcurrency();
+		CompletableFuture<Registration> registered = (limit > 0) ? async.consume(consumer, limit, receiver)
+				: async.consume(consumer, receiver);
+		return registered.whenComplete((registration, failure) -> {
+			if (failure != null && AtomixException.unwrap(failure) instanceof CommandRejectedException refusal) {
+				Registration warning = this.context.get()
+					.showWarning(this + " takes no tasks yet: " + refusal.getMessage());
+				this.scheduler.schedule(REFUSAL_SHOWN.toNanos(), warning::close);
+			}
+		});
+	}
+
+	// A node that stops drops what it has not sent, which with a prefetch can be hundreds
+	// of acknowledgments. A read is only answered after them.
+	@Override
+	CompletableFuture<Void> suspend() {
+		if (this.limits.prefetch() == 0 || !isRegistered()) {
+			return super.suspend();
 		}
-		return this.queue.async()
-			.consume(consumer, this.limits.clusterConcurrency(), receiver)
-			.whenComplete((registration, failure) -> {
-				if (failure != null && AtomixException.unwrap(failure) instanceof CommandRejectedException refusal) {
-					Registration warning = this.context.get()
-						.showWarning(
-								this + " has a clusterConcurrency, and takes no tasks yet: " + refusal.getMessage());
-					this.scheduler.schedule(REFUSAL_SHOWN.toNanos(), warning::close);
+		return super.suspend().thenCompose((stopped) -> DelayedTasks.completeOnTimeout(this.scheduler,
+				this.queue.async().statistics().handle((counts, failure) -> failure == null), false,
+				ACKNOWLEDGMENT_TIMEOUT))
+			.thenAccept((confirmed) -> {
+				if (!confirmed) {
+					logger.warn(
+							this + " has stopped without an answer from the cluster, so its last tasks may run again");
 				}
 			});
 	}
@@ -246,7 +266,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 					failed(task, failed.failure());
 				}
 				else if (this.options.isAutomatic()) {
-					task.complete();
+					task.acknowledge();
 				}
 			}
 		}
@@ -292,7 +312,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		}
 		Decision decision = decide(task, failure);
 		if (decision == Decision.DROP) {
-			task.complete();
+			task.acknowledge();
 		}
 		else if (isLastAttempt(task)) {
 			giveUp(task, reason(task, failure) + " on delivery attempt " + task.deliveryCount(), failure);
@@ -358,7 +378,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		if (deadLetters == null) {
 			logger
 				.error(this + " drops " + TaskNames.of(task) + ", which " + reason + "; there is no dead-letter queue");
-			task.complete();
+			task.acknowledge();
 			return;
 		}
 		String text = this + " moves " + TaskNames.of(task) + ", which " + reason + ", to the dead-letter queue '"
@@ -366,7 +386,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		submit(deadLetters, task).whenComplete((submitted, failure) -> {
 			if (failure == null) {
 				logger.error(text);
-				task.complete();
+				task.acknowledge();
 			}
 			else {
 				// It stays in its queue, and the next one who gets it tries that again.
@@ -397,6 +417,11 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		Receiver(ActiveListener run, AttemptSetup setup) {
 			this.run = run;
 			this.setup = setup;
+		}
+
+		@Override
+		public int prefetch() {
+			return TaskListenerContainer.this.limits.prefetch();
 		}
 
 		@Override

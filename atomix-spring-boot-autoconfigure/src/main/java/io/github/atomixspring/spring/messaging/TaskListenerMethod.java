@@ -150,14 +150,17 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 		TaskRetries retries = hasRetries() ? retries(factory) : null;
 		boolean starts = factory.isTrue(this.method, "autoStartup", this.annotation.autoStartup());
 		String id = factory.id(this.method, this.annotation.id());
-		factory.listeners().addTaskListener(id, queue, options, retries, limits(factory), this, starts);
+		factory.listeners()
+			.addTaskListener(id, queue, options, retries, limits(factory, options.consumer().parallelism()), this,
+					starts);
 	}
 
-	private TaskLimits limits(ListenerFactory factory) {
+	private TaskLimits limits(ListenerFactory factory, int workers) {
 		String concurrency = this.annotation.clusterConcurrency();
 		return new TaskLimits(
 				concurrency.isEmpty() ? 0
 						: factory.number(this.method, "clusterConcurrency", concurrency, 1, Integer.MAX_VALUE),
+				factory.number(this.method, "prefetch", this.annotation.prefetch(), 0, MAX_CONCURRENCY - workers),
 				factory.duration(this.method, "timeout", this.annotation.timeout(), Duration.ZERO));
 	}
 

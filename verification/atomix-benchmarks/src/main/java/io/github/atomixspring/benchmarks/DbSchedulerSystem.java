@@ -64,7 +64,7 @@ final class DbSchedulerSystem implements TaskSystem {
 		this.scheduler = Scheduler.create(new TransactionAwareDataSourceProxy(pool), this.definition)
 			.schedulerName(new SchedulerName.Fixed(self))
 			.threads(WORKERS)
-			.pollUsingLockAndFetch(1.0, 4.0)
+			.pollUsingLockAndFetch(4.0, 20.0)
 			.pollingInterval(Duration.ofSeconds(1))
 			.enableImmediateExecution()
 			.build();

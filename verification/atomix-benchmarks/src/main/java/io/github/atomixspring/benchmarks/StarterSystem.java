@@ -131,7 +131,7 @@ final class StarterSystem implements TaskSystem {
 			this.handler = handler;
 		}
 
-		@TaskListener(id = QUEUE, queue = QUEUE, concurrency = "" + WORKERS)
+		@TaskListener(id = QUEUE, queue = QUEUE, concurrency = "" + WORKERS, prefetch = "${benchmark.prefetch:380}")
 		void run(TaskContent task) {
 			this.handler.accept(task);
 		}
