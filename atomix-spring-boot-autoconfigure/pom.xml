@@ -139,6 +139,18 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>io.micrometer</groupId>
+			<artifactId>micrometer-tracing-bridge-brave</artifactId>
+			<scope>test</scope>
+			<exclusions>
+				<!-- Its presence would change how Reactor behaves in all other tests. -->
+				<exclusion>
+					<groupId>io.micrometer</groupId>
+					<artifactId>context-propagation</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-test</artifactId>
 			<scope>test</scope>
