@@ -97,10 +97,12 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * <li>A task holds its ordering key through retries and crashes. <b>A dead task holds
 	 * it until it is retried or deleted</b>, which {@link TaskQueueStatus#blockedKeys()}
 	 * shows.</li>
-	 * <li>A delayed task joins the end of the line when it falls due.</li>
+	 * <li>A delayed task joins the end of the line when it falls due, so a delay gives up
+	 * the order of submission.</li>
 	 * <li>A task that replaces another one joins the end of the line. A running task that
 	 * is replaced or canceled holds the key until its attempt ends.</li>
-	 * <li>Tasks that wait for their key count as pending, and toward the capacity.</li>
+	 * <li>Tasks that wait for their key count as pending, and toward the capacity. The
+	 * line behind a dead task can therefore fill the queue for all keys.</li>
 	 * <li>A consumer that has lost its task may still be working on it. Use
 	 * {@link Task#fencingToken()} to reject its writes.</li>
 	 * </ul>
@@ -119,7 +121,8 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * {@code UnavailableException}.
 	 * <p>
 	 * Below feature level 5, submitting throws a {@code CommandRejectedException}, also
-	 * in a transaction.
+	 * in a transaction. An instance that has not reached the cluster since its start does
+	 * not know the level, so even a call in a transaction waits for the cluster then.
 	 * @param orderingKey for example the id of a customer, of at most 256 characters
 	 */
 	default TaskSubmitter<T> inOrder(String orderingKey) {

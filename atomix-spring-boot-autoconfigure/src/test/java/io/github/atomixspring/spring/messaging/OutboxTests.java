@@ -36,18 +36,28 @@ import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.OutboxMessages;
 import io.github.atomixspring.internal.runtime.OutboxTransaction;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.internal.runtime.TaskHeaders;
+import io.github.atomixspring.internal.runtime.TaskTransfer;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
+import io.github.atomixspring.messaging.Messaging;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.CommandRejectedException;
+import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.JobInfo;
@@ -82,6 +92,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
@@ -91,6 +102,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyInt;
@@ -390,6 +403,158 @@ class OutboxTests {
 			await().until(() -> outbox.oldest().isZero()
 					&& ProblemRegister.of(context.getBean(Atomix.class)).list(Topic.WARNINGS).isEmpty());
 		});
+	}
+
+	@Test
+	void orderedTasksFollowTheRowsOfADeadInstance() {
+		runner().run((context) -> {
+			Instance app = new Instance(context);
+			leave((dead) -> List.of("1", "2").forEach((task) -> dead.queue.inOrder("a").submit(task, AFTER_COMMIT)));
+			app.transaction((status) -> app.queue.inOrder("a").submit("3", AFTER_COMMIT));
+			leave((dead) -> dead.queue.inOrder("a").submit("4", AFTER_COMMIT));
+			app.queue.inOrder("a").submit("5");
+			assertThat(tasks(TaskState.PENDING)).containsExactly("1", "2", "3", "4", "5");
+		});
+	}
+
+	@Test
+	void orderedTasksFollowTheRowLockOfTheirTransactions() {
+		database().execute("CREATE TABLE TURNS AS SELECT 0 AS TURN");
+		runner().run((one) -> runner().run((two) -> {
+			Stream.of(new Instance(one), new Instance(two))
+				.map((app) -> CompletableFuture
+					.runAsync(() -> IntStream.range(0, 50).forEach((i) -> app.transaction((status) -> {
+						app.jdbc().update("UPDATE TURNS SET TURN = TURN + 1");
+						app.queue.inOrder("a")
+							.submit(app.jdbc().queryForObject("SELECT TURN FROM TURNS", String.class), AFTER_COMMIT);
+					})), (work) -> new Thread(work).start()))
+				.toList()
+				.forEach(CompletableFuture::join);
+			forwarded();
+		}));
+		assertThat(runAll()).map(Integer::valueOf).hasSize(100).isSorted();
+	}
+
+	@Test
+	void rowKeepsTheOrderingKeyAndTheHeaders() {
+		leave((app) -> {
+			Registration headers = TaskHeaders.register(
+					((SchedulerProvider) app.context.getBean(Atomix.class).session()).scheduler(),
+					(queue) -> Map.of("trace", "17"));
+			app.queue.inOrder("a").submit("task", AFTER_COMMIT);
+			headers.close();
+		});
+		runner().run((context) -> forwarded());
+		assertThat(((TaskTransfer) this.cluster.replica().taskQueueAdmin()).export(this.name))
+			.extracting(TaskTransfer.Item::orderingKey, TaskTransfer.Item::headers)
+			.containsExactly(tuple("a", Map.of("trace", "17")));
+	}
+
+	@Test
+	void orderedCallDoesNotTakeTheRoomThatARowWaitsFor() {
+		runner().run((context) -> {
+			DistributedTaskQueue<String> tiny = context.getBean(Atomix.class)
+				.taskQueue("tiny", TaskQueueOptions.of(Codecs.strings()).withCapacity(1));
+			tiny.submit("filler");
+			new Instance(context).transaction(
+					(status) -> List.of("1", "2").forEach((task) -> tiny.inOrder("a").submit(task, AFTER_COMMIT)));
+			assertThatExceptionOfType(LimitExceededException.class).isThrownBy(() -> tiny.inOrder("a").submit("3"));
+			this.cluster.replica().taskQueueAdmin().delete("tiny", tasks("tiny", TaskState.PENDING).get(0).id()).join();
+			assertThatExceptionOfType(LimitExceededException.class).isThrownBy(() -> tiny.inOrder("a").submit("3"));
+			await().untilAsserted(() -> assertThat(tasks("tiny", TaskState.PENDING)).extracting(TaskInfo::payload)
+				.containsExactly("1"));
+		});
+	}
+
+	@Test
+	void orderedCallFailsWhileTheRowsCannotBeRead() {
+		runner().run((context) -> {
+			dropTable();
+			assertThatExceptionOfType(UnavailableException.class)
+				.isThrownBy(() -> new Instance(context).queue.inOrder("a").submit("task"))
+				.withMessageContaining(this.name);
+			assertThat(tasks(TaskState.PENDING)).isEmpty();
+		});
+	}
+
+	@Test
+	void orderedCallIsNeverSentFromMemory() {
+		runner().withPropertyValues("atomix.outbox.initialize-schema=never", "atomix.outbox.submit-after-commit=true")
+			.run((context) -> {
+				Instance app = new Instance(context);
+				assertThatIllegalStateException()
+					.isThrownBy(() -> app.transaction((status) -> app.queue.inOrder("a").submit("refused")))
+					.withMessageContaining("ATOMIX_OUTBOX");
+				TransactionTemplate readOnly = new TransactionTemplate(
+						context.getBean(PlatformTransactionManager.class));
+				readOnly.setReadOnly(true);
+				readOnly.executeWithoutResult((status) -> {
+					app.queue.inOrder("a").submit("at once");
+					assertThat(tasks(TaskState.PENDING)).containsExactly("at once");
+				});
+			});
+	}
+
+	@Test
+	void submitIfAbsentIsDecidedInItsTurn() {
+		runner().run((context) -> {
+			Instance app = new Instance(context);
+			List.of("stored", "canceled").forEach((key) -> app.queue.submit(key, TaskOptions.now().withKey(key)));
+			app.transaction((status) -> {
+				app.queue.submit("submitted", AFTER_COMMIT.withKey("submitted"));
+				app.queue.cancelAfterCommit("canceled");
+				for (String key : List.of("stored", "submitted", "canceled", "twice", "replaced", "dropped")) {
+					assertThat(app.queue.submitIfAbsent("new " + key, AFTER_COMMIT.withKey(key))).isTrue();
+				}
+				app.queue.submitIfAbsent("again", AFTER_COMMIT.withKey("twice"));
+				app.queue.submit("replacement", AFTER_COMMIT.withKey("replaced"));
+				app.queue.cancel("dropped");
+				app.transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW,
+						(inner) -> app.queue.submitIfAbsent("inner", AFTER_COMMIT.withKey("submitted")));
+			});
+			assertThat(forwarded()).containsExactly("stored", "submitted", "new canceled", "new twice", "replacement");
+		});
+	}
+
+	@Test
+	@SuppressWarnings("deprecation")
+	void newOptionsWriteNoRowBelowTheirLevel() {
+		runner().run((context) -> {
+			Instance app = new Instance(context);
+			PrimitiveSession real = ReflectionTestUtils.invokeMethod(app.queue, "session");
+			PrimitiveSession older = mock(PrimitiveSession.class, AdditionalAnswers.delegatesTo(real));
+			willReturn(FeatureLevel.TASK_CONTROL - 1).given(older).featureLevel();
+			DistributedTaskQueue<String> queue = Messaging.createTaskQueue(older, "older",
+					TaskQueueOptions.of(Codecs.strings()), () -> {
+					});
+			app.transaction((status) -> queue.inOrder("a").submit("the level has risen unheard", AFTER_COMMIT));
+			forwarded();
+			willReturn(CompletableFuture
+				.failedFuture(new CommandRejectedException("Unknown kind", ErrorCode.UNSUPPORTED.code()))).given(older)
+				.submit(any(OutboxMessages.Forward.class), any());
+			app.transaction((status) -> {
+				assertThatExceptionOfType(CommandRejectedException.class)
+					.isThrownBy(() -> queue.inOrder("a").submit("task", AFTER_COMMIT))
+					.withMessageContaining("feature level 5");
+				assertThatExceptionOfType(CommandRejectedException.class)
+					.isThrownBy(() -> queue.submitIfAbsent("task", AFTER_COMMIT.withKey("a")))
+					.withMessageContaining("feature level 5");
+				assertThat(app.jdbc().queryForObject("SELECT COUNT(*) FROM ATOMIX_OUTBOX", Integer.class)).isZero();
+			});
+		});
+	}
+
+	@Test
+	void orderedTaskCommitsWithAnEmbeddedDatabaseAndNoConfiguration() {
+		this.cluster.contextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixOutboxAutoConfiguration.class))
+			.withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:laptop;DB_CLOSE_DELAY=-1"))
+			.withUserConfiguration(Transactions.class)
+			.run((context) -> {
+				Instance app = new Instance(context);
+				app.transaction((status) -> app.queue.inOrder("a").submit("task", AFTER_COMMIT));
+				await().until(() -> tasks(TaskState.PENDING).contains("task"));
+			});
 	}
 
 	@Test
