@@ -18,6 +18,7 @@ package io.github.atomixspring.benchmarks;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -113,10 +114,11 @@ final class AtomixSystem implements KeyValueSystem {
 	 * persistent as it should be.
 	 */
 	static AtomixSystem registryMember(Topology topology, String self, Path directory, boolean persistent)
-			throws IOException {
+			throws IOException, GeneralSecurityException {
 		HikariDataSource pool = new HikariDataSource();
 		pool.setJdbcUrl(Server.urlFromEnvironment());
 		AtomixReplica.Builder builder = AtomixReplica.builder()
+			.tls(InstanceKey.tls(directory))
 			.registry(new JdbcClusterRegistry(pool),
 					RegistryOptions.defaults().withHost(Topology.HOST).withPort(topology.port(self)));
 		if (persistent) {

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -33,21 +34,24 @@ import org.jspecify.annotations.Nullable;
 final class BenchmarkOptions {
 
 	static final String USAGE = """
-			Usage: ClusterBenchmark [--quick | --full | --goals | --tasks] [options]
+			Usage: ClusterBenchmark [--quick | --full | --goals | --tasks | --published] [options]
 			  --quick                  about a minute for each system (the default)
 			  --full                   up to three minutes of warm-up for each system, seven rounds of 2 s
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
 			                           options after it change what it sets
 			  --tasks                  the same for the goals on tasks and young JVMs, with steps of 5 s
+			  --published              about 34 minutes with --release: --tasks, and the other figures of
+			                           the recommended setup that the manual and the README show
 			  --release JAR            also measure this atomix-core, as the first system, named release,
 			                           and for the goal on idle time with a registry, as release-registry;
-			                           with --tasks, only with persistence, as release-persistent
+			                           with --tasks or --published, only as release-persistent
 			  --system TYPE[:NAME:OPTION;...]
 			                           a system; repeat it for several, the first is what the others
 			                           are compared with; TYPE is atomix (fixed members, the default),
 			                           registry or persistent (both need PostgreSQL), redisson (needs
 			                           redis-server), hazelcast, zookeeper or jgroups, or for tasks
-			                           starter, db-scheduler or jobrunr (all need PostgreSQL);
+			                           starter, db-scheduler or jobrunr, or for the cost of the starter
+			                           without-starter or with-starter (all need PostgreSQL);
 			                           an OPTION is one of the JVM, or core=JAR for another build
 			  --steps A,B,...          some of the loads: put_1 put_32 put_async_256 get_1 get_32
 			                           get_async_256 mixed_1 mixed_32 lock_1 lock_32 handover_8
@@ -55,17 +59,19 @@ final class BenchmarkOptions {
 			                           snapshot_none snapshot_leader snapshot_all failover, and of:
 			                           tasks_24 tasks_outbox tasks_submit tasks_delayed tasks_backlog
 			                           tasks_heap young_tasks (as long as 4 steps) young_lock young_put
-			                           (together as long as 12 steps)
+			                           (together as long as 12 steps), and of: application_start
+			                           application_memory
 			  --places A,B,...         some of client leader follower, where a system has the choice
 			  --rounds N               rounds that are measured
 			  --trials N               how often start, idle, snapshots, failover, backlogs and young
 			                           JVMs are measured (default 3)
-			  --backlog N              the number of tasks in a backlog (default 50000)
+			  --backlog N              the number of tasks in a backlog (default 50000); jobrunr gets a tenth
 			  --idle-seconds N         length of each measurement of the idle time (default 10)
 			  --snapshot-entries N     the size of the state in a snapshot (default 1000000)
 			  --step-millis N          length of a step
 			  --warm-up-seconds MIN MAX
-			                           warm-up of each system
+			                           warm-up of each system; with --published, 1.5 times as long for
+			                           starter and db-scheduler, and half as long for redisson and jobrunr
 			  --heap SIZE              -Xmx of each process (default 1g)
 			  --jvm-option OPTION      one more option for all processes; may be repeated
 			  --output FILE            the report (default target/cluster-benchmark.md)
@@ -84,6 +90,8 @@ final class BenchmarkOptions {
 
 	private boolean tasks;
 
+	private boolean published;
+
 	private int backlog = 50_000;
 
 	private List<String> defaultSystems = List.of("atomix");
@@ -93,6 +101,8 @@ final class BenchmarkOptions {
 	private Duration idle = Duration.ofSeconds(10);
 
 	private int trials = 3;
+
+	private Map<Step.Kind, Integer> otherTrials = Map.of();
 
 	private int snapshotEntries = 1_000_000;
 
@@ -139,7 +149,8 @@ final class BenchmarkOptions {
 
 	private void addRelease(Path core) {
 		if (this.tasks) {
-			this.systems.add(0,
+			// The published ratios are those to Redisson, so it stays the first.
+			this.systems.add(this.published ? 1 : 0,
 					new SystemSpec(Goal.RELEASE_PERSISTENT.system(), SystemType.PERSISTENT, List.of(), core));
 			return;
 		}
@@ -156,10 +167,14 @@ final class BenchmarkOptions {
 			case "--full" -> full();
 			case "--goals" -> goals();
 			case "--tasks" -> tasks();
+			case "--published" -> published();
 			case "--backlog" -> this.backlog = Integer.parseInt(value(name, rest));
 			case "--release" -> this.release = SystemSpec.requireCore(Path.of(value(name, rest)));
 			case "--idle-seconds" -> this.idle = Duration.ofSeconds(Long.parseLong(value(name, rest)));
-			case "--trials" -> this.trials = Integer.parseInt(value(name, rest));
+			case "--trials" -> {
+				this.trials = Integer.parseInt(value(name, rest));
+				this.otherTrials = Map.of();
+			}
 			case "--snapshot-entries" -> this.snapshotEntries = Integer.parseInt(value(name, rest));
 			case "--system" -> this.systems.add(SystemSpec.parse(value(name, rest)));
 			case "--steps" -> this.steps = list(value(name, rest), Step::valueOf);
@@ -204,6 +219,20 @@ final class BenchmarkOptions {
 		this.maxWarmUp = Duration.ofSeconds(90);
 	}
 
+	private void published() {
+		tasks();
+		this.published = true;
+		this.defaultSystems = List.of("redisson", "persistent", "db-scheduler", "starter", "jobrunr", "without-starter",
+				"with-starter");
+		Stream<Step> more = Stream.of(Step.PUT_ASYNC_256, Step.GET_1, Step.GET_32, Step.MIXED_1, Step.MIXED_32,
+				Step.HANDOVER_8, Step.INSERT_1, Step.IDLE, Step.HEAP, Step.FAILOVER, Step.APPLICATION_START,
+				Step.APPLICATION_MEMORY);
+		this.steps = Stream.concat(this.steps.stream(), more).sorted().toList();
+		this.otherTrials = Map.of(Step.Kind.FAILOVER, 5, Step.Kind.TASK_HEAP, 1);
+		this.minWarmUp = Duration.ofSeconds(70);
+		this.maxWarmUp = this.minWarmUp;
+	}
+
 	private static String value(String name, List<String> rest) {
 		if (rest.isEmpty()) {
 			throw new IllegalArgumentException(name + " needs a value");
@@ -235,8 +264,13 @@ final class BenchmarkOptions {
 		return this.trials;
 	}
 
-	int backlog() {
-		return this.backlog;
+	int trials(Step.Kind kind) {
+		return this.otherTrials.getOrDefault(kind, this.trials);
+	}
+
+	int backlog(SystemSpec system) {
+		// JobRunr would need minutes for each whole backlog.
+		return (system.type() == SystemType.JOBRUNR) ? Math.max(2, this.backlog / 10) : this.backlog;
 	}
 
 	int snapshotEntries() {
@@ -265,7 +299,8 @@ final class BenchmarkOptions {
 	 */
 	List<Place> places(SystemSpec system, Step load) {
 		SystemType type = system.type();
-		if (!this.steps.contains(load) || !type.supports(load) || (this.goals && isSpared(system, load))) {
+		if (!this.steps.contains(load) || !type.supports(load) || (this.goals && isSpared(system, load))
+				|| (this.published && isUnpublished(system, load))) {
 			return List.of();
 		}
 		return load.isLoad() ? places(system) : List.of(type.usualPlace());
@@ -279,11 +314,12 @@ final class BenchmarkOptions {
 
 	/**
 	 * Returns the steps that warm a system up. Plain tasks are among them even if they
-	 * are not measured, since a paced step would leave the JVM young.
+	 * are not measured, since a paced step would leave the JVM young. A release gets the
+	 * same steps as this build, even if it is measured in fewer.
 	 */
 	List<Step> warmUpSteps(SystemSpec system) {
 		Stream<Step> always = system.type().runsTasks() ? Stream.of(Step.TASKS_24) : Stream.empty();
-		Stream<Step> measured = this.steps.stream().filter((load) -> load.warmsUp() && !places(system, load).isEmpty());
+		Stream<Step> measured = this.steps.stream().filter((load) -> load.warmsUp() && system.type().supports(load));
 		return Stream.concat(always, measured).distinct().toList();
 	}
 
@@ -299,6 +335,13 @@ final class BenchmarkOptions {
 		return !(load.isLoad() || load == Step.HEAP) || needed.stream().noneMatch(Step::isLoad);
 	}
 
+	private static boolean isUnpublished(SystemSpec system, Step load) {
+		if (system.name().equals(Goal.RELEASE_PERSISTENT.system())) {
+			return Goal.OF_TASKS.stream().noneMatch((goal) -> goal.step() == load);
+		}
+		return system.type() == SystemType.JOBRUNR && load.isYoung();
+	}
+
 	List<Subject> subjects() {
 		return this.systems.stream()
 			.flatMap((system) -> this.steps.stream()
@@ -312,12 +355,22 @@ final class BenchmarkOptions {
 		return this.idle;
 	}
 
-	Duration minWarmUp() {
-		return this.minWarmUp;
+	WarmUp beginWarmUp(SystemSpec system) {
+		int percent = this.published ? publishedWarmUpPercent(system.type()) : 100;
+		return new WarmUp(this.minWarmUp.multipliedBy(percent).dividedBy(100),
+				this.maxWarmUp.multipliedBy(percent).dividedBy(100));
 	}
 
-	Duration maxWarmUp() {
-		return this.maxWarmUp;
+	/**
+	 * Shares out the time. Tasks pass through the most code, Redisson has only one JVM to
+	 * warm up, and no goal depends on JobRunr.
+	 */
+	private static int publishedWarmUpPercent(SystemType type) {
+		return switch (type) {
+			case STARTER, DB_SCHEDULER -> 150;
+			case REDISSON, JOBRUNR -> 50;
+			default -> 100;
+		};
 	}
 
 }

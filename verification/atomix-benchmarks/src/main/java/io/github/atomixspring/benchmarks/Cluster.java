@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Cluster implements AutoCloseable {
 
-	/** For a restarted member to compile what it has just loaded. */
+	/** For a new process to compile what it has just loaded. */
 	private static final Duration RECOVERY = Duration.ofSeconds(2);
 
 	private final SystemSpec system;
@@ -71,7 +71,7 @@ final class Cluster implements AutoCloseable {
 	 */
 	Cluster(SystemSpec system, BenchmarkOptions options, Path parent) throws IOException {
 		this.system = system;
-		this.backlog = options.backlog();
+		this.backlog = options.backlog(system);
 		this.server = system.type().server();
 		this.members = system.type().members();
 		this.topology = Topology.withFreePorts(this.members);
@@ -84,23 +84,25 @@ final class Cluster implements AutoCloseable {
 
 	/**
 	 * Starts the processes and waits until they are ready.
+	 * @return the time that this took, without the start of the server
 	 * @throws IOException if it does not start
 	 */
-	void start() throws IOException {
+	Duration start() throws IOException {
+		startServer();
+		long begun = System.nanoTime();
 		launchAll();
 		for (Worker worker : this.workers.values()) {
 			worker.awaitReady();
 		}
+		return Duration.ofNanos(System.nanoTime() - begun);
 	}
 
 	/**
-	 * Fills the map, if the system has one. Its JVMs are no longer young after that.
+	 * Fills the map. Its JVMs are no longer young after that.
 	 * @throws IOException if a process failed
 	 */
 	void fill() throws IOException {
-		if (!this.system.type().runsTasks()) {
-			worker(this.system.type().usualPlace());
-		}
+		worker(this.system.type().usualPlace());
 	}
 
 	TaskLoad tasks() {
@@ -114,6 +116,7 @@ final class Cluster implements AutoCloseable {
 	 * @throws IOException if it does not start
 	 */
 	Duration startToFirstAnswer() throws IOException {
+		startServer();
 		long begun = System.nanoTime();
 		launchAll();
 		worker(WorkerProcess.CLIENT).awaitReady();
@@ -121,13 +124,16 @@ final class Cluster implements AutoCloseable {
 		return Duration.ofNanos(System.nanoTime() - begun);
 	}
 
-	private void launchAll() throws IOException {
+	private void startServer() throws IOException {
 		if (this.server != null) {
 			int port = Topology.withFreePorts(List.of("server")).port("server");
 			String url = this.server.start(this.directory, port);
 			this.environment.put(Server.URL_VARIABLE, url);
 			this.system.type().prepare(this.directory, url);
 		}
+	}
+
+	private void launchAll() throws IOException {
 		for (String member : this.members) {
 			launch(member);
 		}
@@ -291,6 +297,15 @@ final class Cluster implements AutoCloseable {
 			largest = Math.max(largest, worker(member).reachableHeap());
 		}
 		return largest;
+	}
+
+	/**
+	 * Returns the resident memory of the first member, shortly after its start.
+	 * @throws IOException if it cannot be read
+	 */
+	double residentMebibytes() throws IOException {
+		Polling.sleep(RECOVERY);
+		return worker(this.members.get(0)).residentKibibytes() / 1024.0;
 	}
 
 	void signal(String name) throws IOException {

@@ -30,11 +30,13 @@ import java.util.function.Predicate;
 
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
+import org.slf4j.LoggerFactory;
 
 /**
- * Compares systems on this machine: each runs in its own processes on loopback, all of
- * them are up at once, and every step of a round runs on one system after the other, so
- * that what else the machine does meets all of them.
+ * Compares systems on this machine: each runs in its own processes on loopback, those
+ * that are compared are up at once, and every step of a round runs on one system after
+ * the other, so that what else the machine does meets all of them. A system that fails
+ * drops out, and the others go on.
  */
 public final class ClusterBenchmark {
 
@@ -43,6 +45,9 @@ public final class ClusterBenchmark {
 
 	/** With steps of five seconds, these are the first minute. */
 	private static final int YOUNG_CALL_STEPS = 12;
+
+	/** The most time for one pass of a warm-up through all its steps. */
+	private static final Duration WARM_UP_WINDOW = Duration.ofSeconds(10);
 
 	private final BenchmarkOptions options;
 
@@ -57,6 +62,10 @@ public final class ClusterBenchmark {
 
 	private volatile boolean done;
 
+	private volatile boolean ending;
+
+	private boolean failed;
+
 	private ClusterBenchmark(BenchmarkOptions options) {
 		this.options = options;
 		this.measurements = new Measurements(options.subjects());
@@ -65,7 +74,7 @@ public final class ClusterBenchmark {
 	/**
 	 * Runs the benchmark.
 	 * @param args see {@code --help}
-	 * @throws IOException if a process failed
+	 * @throws IOException if a part of the run has failed
 	 */
 	public static void main(String[] args) throws IOException {
 		if (List.of(args).contains("--help")) {
@@ -91,6 +100,7 @@ public final class ClusterBenchmark {
 	private void run() throws IOException {
 		Path directory = Files.createTempDirectory(this.options.directory().toAbsolutePath(), "atomix-benchmark-");
 		Thread end = new Thread(() -> {
+			this.ending = true;
 			this.clusters.forEach(Cluster::close);
 			if (this.done) {
 				delete(directory);
@@ -100,30 +110,104 @@ public final class ClusterBenchmark {
 			}
 		}, "end");
 		Runtime.getRuntime().addShutdownHook(end);
-		describeMachine();
+		describeRun();
 		say("The data and the logs are in " + directory);
-		measureNewClusters(directory);
-		try {
-			startAndMeasureYoung(directory);
-			keepOnly((step) -> step != Step.START && step != Step.TASKS_HEAP && !step.isYoung());
-			for (Cluster cluster : this.clusters) {
-				cluster.fill();
-			}
-			measureIdleTime();
-			keepOnly((step) -> step != Step.START && step != Step.IDLE);
-			measureLoads();
-			measureBacklogs();
-			for (Cluster cluster : clustersOf(Step.HEAP)) {
-				record(cluster.system(), Step.HEAP, cluster.largestHeap() / 1e6);
-			}
-			keepOnly(Step::isTrial);
-			trials(Step.Kind.LARGE_STATE, this.options.snapshotEntries());
-			trials(Step.Kind.FAILOVER, 0);
-		}
-		finally {
-			report();
+		attempt("the starts of applications", () -> measureNewClusters(directory, Step.Kind.APPLICATION));
+		attempt("the starts of clusters", () -> measureNewClusters(directory, Step.Kind.START));
+		attempt("the heap of tasks", () -> measureNewClusters(directory, Step.Kind.TASK_HEAP));
+		attempt("tasks", () -> measureTasks(directory));
+		attempt("maps and locks", () -> measureCalls(directory));
+		System.out.println(writeReport());
+		say("Written to " + this.options.output().toAbsolutePath());
+		if (this.failed) {
+			throw new IOException("The report is incomplete: see its lines with FAILED");
 		}
 		this.done = true;
+	}
+
+	/**
+	 * Runs a phase that the later ones do not depend on, and ends its systems.
+	 */
+	private void attempt(String phase, Action action) throws IOException {
+		try {
+			action.run();
+		}
+		catch (IOException | RuntimeException ex) {
+			fail(phase, ex);
+		}
+		keepOnly((step) -> false);
+	}
+
+	/**
+	 * Does something with a system, which drops out if that fails.
+	 */
+	private void attempt(Cluster cluster, String what, Action action) throws IOException {
+		try {
+			action.run();
+		}
+		catch (IOException | RuntimeException ex) {
+			fail(cluster.system().name() + ", " + what, ex);
+			close(cluster);
+		}
+	}
+
+	private void fail(String what, Exception cause) throws IOException {
+		this.failed = true;
+		this.environment.add("FAILED: " + what + ": " + cause);
+		LoggerFactory.getLogger(ClusterBenchmark.class).error("FAILED: {}", what, cause);
+		writeReport();
+	}
+
+	private void measureTasks(Path directory) throws IOException {
+		Duration youth = this.options.step().multipliedBy(YOUNG_TASK_STEPS);
+		for (int trial = 1; trial <= this.options.trials(); trial++) {
+			keepOnly((step) -> false);
+			startSystems(directory, Step.YOUNG_TASKS::equals);
+			try (Turns turns = new Turns(this.clusters)) {
+				round(trial, steps(Step.YOUNG_TASKS::equals), turns, youth);
+			}
+		}
+		runOnly(directory, (step) -> step.kind() == Step.Kind.TASKS && !step.isYoung());
+		warmUp();
+		measureLoads(Step::hasTasks);
+		for (Cluster cluster : clustersOf(Step.TASKS_BACKLOG)) {
+			this.environment.add("Backlog of %s: %d tasks".formatted(cluster.system().name(),
+					this.options.backlog(cluster.system())));
+		}
+		rounds(this.options.trials(), steps(Step.TASKS_BACKLOG::equals));
+	}
+
+	private void measureCalls(Path directory) throws IOException {
+		Predicate<Step> calls = (step) -> !step.hasTasks() && !step.needsOwnCluster();
+		for (int trial = 1; trial <= this.options.trials(); trial++) {
+			keepOnly((step) -> false);
+			startSystems(directory, calls.and(Step::isYoung));
+			measureYoungCalls();
+		}
+		runOnly(directory, calls.and((step) -> !step.isYoung()));
+		for (Cluster cluster : this.clusters) {
+			attempt(cluster, "filling the map", cluster::fill);
+		}
+		measureIdleTime();
+		keepOnly(calls.and((step) -> step != Step.IDLE));
+		warmUp();
+		// Loads that a release sits out come last, or they would make this build warmer.
+		measureLoads(calls.and((step) -> !isSkippedByRelease(step)));
+		keepOnly((step) -> isSkippedByRelease(step) || step == Step.HEAP || step.isTrial());
+		measureLoads(calls.and(this::isSkippedByRelease));
+		for (Cluster cluster : clustersOf(Step.HEAP)) {
+			record(cluster.system(), Step.HEAP, cluster.largestHeap() / 1e6);
+		}
+		keepOnly(Step::isTrial);
+		trials(Step.Kind.LARGE_STATE, this.options.snapshotEntries());
+		trials(Step.Kind.FAILOVER, 0);
+	}
+
+	private boolean isSkippedByRelease(Step step) {
+		return this.options.systems()
+			.stream()
+			.anyMatch((system) -> system.name().equals(Goal.RELEASE_PERSISTENT.system())
+					&& !takesPart(system, step::equals));
 	}
 
 	private Cluster newCluster(SystemSpec system, Path directory) throws IOException {
@@ -146,61 +230,62 @@ public final class ClusterBenchmark {
 	private void keepOnly(Predicate<Step> remaining) {
 		for (Cluster cluster : this.clusters) {
 			if (!takesPart(cluster.system(), remaining)) {
-				cluster.close();
-				this.clusters.remove(cluster);
+				close(cluster);
 			}
 		}
+	}
+
+	private void close(Cluster cluster) {
+		cluster.close();
+		this.clusters.remove(cluster);
 	}
 
 	/**
 	 * Starts and ends new clusters in turns, while no other system runs.
 	 */
-	private void measureNewClusters(Path directory) throws IOException {
-		for (int trial = 0; trial < this.options.trials(); trial++) {
+	private void measureNewClusters(Path directory, Step.Kind kind) throws IOException {
+		for (int trial = 0; trial < this.options.trials(kind); trial++) {
 			for (SystemSpec system : this.options.systems()) {
-				if (takesPart(system, Step.START::equals)) {
-					record(system, Step.START, newCluster(system, directory).startToFirstAnswer().toMillis() / 1e3);
-					keepOnly((step) -> false);
-				}
-				if (takesPart(system, Step.TASKS_HEAP::equals)) {
+				if (takesPart(system, (step) -> step.kind() == kind)) {
 					Cluster cluster = newCluster(system, directory);
-					cluster.start();
-					record(system, Step.TASKS_HEAP, cluster.tasks().heapOfWaitingTask());
-					keepOnly((step) -> false);
+					measureNewCluster(cluster, kind);
+					close(cluster);
 				}
 			}
+		}
+	}
+
+	private void measureNewCluster(Cluster cluster, Step.Kind kind) throws IOException {
+		SystemSpec system = cluster.system();
+		switch (kind) {
+			case START -> record(system, Step.START, cluster.startToFirstAnswer().toMillis() / 1e3);
+			case APPLICATION -> {
+				record(system, Step.APPLICATION_START, cluster.start().toMillis() / 1e3);
+				record(system, Step.APPLICATION_MEMORY, cluster.residentMebibytes());
+			}
+			case TASK_HEAP -> {
+				cluster.start();
+				record(system, Step.TASKS_HEAP, cluster.tasks().heapOfWaitingTask());
+			}
+			default -> throw new IllegalArgumentException(kind + " needs no cluster of its own");
 		}
 	}
 
 	/**
-	 * Starts the systems. Each trial of young JVMs needs new ones, and the last ones stay
-	 * for the other steps.
+	 * Leaves exactly the systems of some steps running. Those of the last trial of young
+	 * JVMs are used again.
 	 */
-	private void startAndMeasureYoung(Path directory) throws IOException {
-		boolean young = !steps(Step::isYoung).isEmpty();
-		for (int trial = 1; trial <= (young ? this.options.trials() : 1); trial++) {
-			keepOnly((step) -> false);
-			startSystems(directory, (step) -> step != Step.START && !step.hasTasks());
-			measureYoungCalls();
-			keepOnly((step) -> !step.isYoung());
-			startSystems(directory, (step) -> step.kind() == Step.Kind.TASKS);
-			try (Turns turns = new Turns(this.clusters)) {
-				round(trial, steps(Step.YOUNG_TASKS::equals), turns,
-						this.options.step().multipliedBy(YOUNG_TASK_STEPS));
-			}
-		}
-		if (young) {
-			this.environment.add("Young JVMs: the first %d ms of tasks, or %d ms of other calls; trials: %d".formatted(
-					this.options.step().toMillis() * YOUNG_TASK_STEPS,
-					this.options.step().toMillis() * YOUNG_CALL_STEPS, this.options.trials()));
-		}
+	private void runOnly(Path directory, Predicate<Step> filter) throws IOException {
+		keepOnly(filter);
+		startSystems(directory, filter);
 	}
 
 	private void startSystems(Path directory, Predicate<Step> filter) throws IOException {
 		for (SystemSpec system : this.options.systems()) {
-			if (takesPart(system, filter)) {
+			if (takesPart(system, filter) && this.clusters.stream().map(Cluster::system).noneMatch(system::equals)) {
 				say("Starting " + system.name());
-				newCluster(system, directory).start();
+				Cluster cluster = newCluster(system, directory);
+				attempt(cluster, "start", cluster::start);
 			}
 		}
 	}
@@ -223,14 +308,7 @@ public final class ClusterBenchmark {
 						cluster.run(place, step, this.options.step()));
 			});
 		}
-	}
-
-	private void measureBacklogs() throws IOException {
-		if (!steps((step) -> step == Step.TASKS_BACKLOG || step == Step.TASKS_HEAP).isEmpty()) {
-			this.environment
-				.add("Backlog: %d tasks; trials: %d".formatted(this.options.backlog(), this.options.trials()));
-		}
-		rounds(this.options.trials(), steps(Step.TASKS_BACKLOG::equals));
+		writeReport();
 	}
 
 	/**
@@ -257,9 +335,10 @@ public final class ClusterBenchmark {
 		}
 	}
 
-	private void record(SystemSpec system, Step step, double reading) {
+	private void record(SystemSpec system, Step step, double reading) throws IOException {
 		this.measurements.add(new Subject(system.name(), system.type().usualPlace()), step, Sample.ofReading(reading));
 		say(system.name() + ", " + step.title() + ": " + Spread.number(reading));
+		writeReport();
 	}
 
 	private synchronized void record(int round, Subject subject, Step step, Sample sample) {
@@ -270,45 +349,65 @@ public final class ClusterBenchmark {
 				+ ((sample.result().problem() != null) ? ", " + sample.result().problem() : ""));
 	}
 
-	private void measureLoads() throws IOException {
-		for (Cluster cluster : this.clusters) {
-			warmUp(cluster);
+	private void measureLoads(Predicate<Step> filter) throws IOException {
+		List<Step> loads = steps(filter.and(Step::isLoad).and((step) -> !clustersOf(step).isEmpty()));
+		if (loads.isEmpty()) {
+			return;
 		}
 		long[] before = ProcessorTimes.read();
-		Turns turns = rounds(this.options.rounds(), steps(Step::isLoad));
-		this.environment.add("Rounds: " + this.options.rounds() + " of " + this.options.step().toMillis()
-				+ " ms a step; processors meanwhile: " + ProcessorTimes.describe(before, ProcessorTimes.read()) + "; "
-				+ turns.describe());
+		Turns turns = rounds(this.options.rounds(), loads);
+		this.environment.add("Rounds of " + loads + ": " + this.options.rounds() + " of "
+				+ this.options.step().toMillis() + " ms a step; processors meanwhile: "
+				+ ProcessorTimes.describe(before, ProcessorTimes.read()) + "; " + turns.describe());
 	}
 
-	private void report() throws IOException {
+	/**
+	 * Writes what has been measured so far, so that a run that is stopped leaves a
+	 * report.
+	 */
+	private String writeReport() throws IOException {
+		if (this.ending) {
+			// What was measured while the processes were ending is wrong.
+			throw new IOException("The run was stopped");
+		}
 		String report = new Report(this.measurements, this.options.steps()).format(this.environment);
-		System.out.println(report);
 		Path output = this.options.output().toAbsolutePath();
 		Files.createDirectories(output.getParent());
 		Files.writeString(output, report);
-		say("Written to " + output);
+		return report;
 	}
 
-	private void describeMachine() {
+	private void describeRun() {
 		this.environment.add(Runtime.getRuntime().availableProcessors() + " processors, "
 				+ System.getProperty("os.name") + " " + System.getProperty("os.version") + ", Java " + Runtime.version()
 				+ ", -Xmx" + this.options.heap() + " for each process, load average at the start "
 				+ Spread.number(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage()));
+		if (!steps(Step::isYoung).isEmpty()) {
+			this.environment.add("Young JVMs: the first %d ms of tasks, or %d ms of other calls; trials: %d".formatted(
+					this.options.step().toMillis() * YOUNG_TASK_STEPS,
+					this.options.step().toMillis() * YOUNG_CALL_STEPS, this.options.trials()));
+		}
+	}
+
+	private void warmUp() throws IOException {
+		for (Cluster cluster : this.clusters) {
+			attempt(cluster, "warm-up", () -> warmUp(cluster));
+		}
 	}
 
 	private void warmUp(Cluster cluster) throws IOException {
-		WarmUp state = new WarmUp(this.options.minWarmUp(), this.options.maxWarmUp());
+		WarmUp state = this.options.beginWarmUp(cluster.system());
 		List<Step> steps = this.options.warmUpSteps(cluster.system());
 		if (steps.isEmpty()) {
 			return;
 		}
+		Duration duration = Collections.min(List.of(this.options.step(), WARM_UP_WINDOW.dividedBy(steps.size())));
 		while (state.goesOn()) {
 			double logarithms = 0;
 			int count = 0;
 			for (Step step : steps) {
 				for (Place place : this.options.places(cluster.system())) {
-					logarithms += Math.log(Math.max(1, cluster.run(place, step, this.options.step()).rate()));
+					logarithms += Math.log(Math.max(1, cluster.run(place, step, duration).rate()));
 					count++;
 				}
 			}
@@ -333,7 +432,7 @@ public final class ClusterBenchmark {
 		if (!steps.isEmpty() && entries > 0) {
 			this.environment.add("Large state: " + Spread.number(entries) + " entries");
 		}
-		rounds(this.options.trials(), steps);
+		rounds(this.options.trials(kind), steps);
 	}
 
 	private Turns rounds(int count, List<Step> steps) throws IOException {
@@ -346,17 +445,21 @@ public final class ClusterBenchmark {
 	}
 
 	private void round(int round, List<Step> steps, Turns turns, Duration duration) throws IOException {
-		List<Cluster> order = new ArrayList<>(this.clusters);
 		for (Step step : steps) {
-			// Nobody is always the one that runs after the largest consumer.
-			Collections.shuffle(order, new Random(31L * round + step.ordinal()));
+			// Each step has its own order, and each round begins with another system.
+			List<Cluster> order = new ArrayList<>(clustersOf(step));
+			Collections.shuffle(order, new Random(step.name().hashCode()));
+			Collections.rotate(order, round);
 			for (Cluster cluster : order) {
-				for (Place place : this.options.places(cluster.system(), step)) {
-					record(round, new Subject(cluster.system().name(), place), step,
-							turns.run(cluster, place, step, duration));
-				}
+				attempt(cluster, step.title(), () -> {
+					for (Place place : this.options.places(cluster.system(), step)) {
+						record(round, new Subject(cluster.system().name(), place), step,
+								turns.run(cluster, place, step, duration));
+					}
+				});
 			}
 		}
+		writeReport();
 	}
 
 	private void say(String line) {
@@ -370,6 +473,15 @@ public final class ClusterBenchmark {
 		catch (StorageException ex) {
 			System.err.println("Could not delete " + directory + ": " + ex);
 		}
+	}
+
+	/**
+	 * A part of the run.
+	 */
+	private interface Action {
+
+		void run() throws IOException;
+
 	}
 
 }

@@ -27,6 +27,10 @@ import org.HdrHistogram.Histogram;
  */
 final class Report {
 
+	static final Subject WITHOUT_STARTER = new Subject("without-starter", Place.ALL);
+
+	static final Subject WITH_STARTER = new Subject("with-starter", Place.ALL);
+
 	private final Measurements measurements;
 
 	private final List<Step> steps;
@@ -51,14 +55,21 @@ final class Report {
 		section("Processor time per operation in µs, all processes of the system (median [min..max])", subjects,
 				(subject, step) -> spread(subject, step, Sample::processorMicrosPerOperation).format());
 		if (subjects.size() > 1) {
-			compare(subjects.get(0), subjects.subList(1, subjects.size()));
+			Subject base = subjects.get(0);
+			compare(base, subjects.stream().skip(1).filter((subject) -> shareAStep(subject, base)).toList());
 		}
 		tasksAndYoungJvms();
+		pacedCalls();
 		readings();
+		costOfStarter();
 		trials();
 		goals(Goal.ALL);
 		goals(Goal.OF_TASKS);
 		return this.text.toString();
+	}
+
+	private boolean shareAStep(Subject subject, Subject base) {
+		return this.steps.stream().anyMatch((step) -> isMeasured(subject, step) && isMeasured(base, step));
 	}
 
 	private void compare(Subject base, List<Subject> others) {
@@ -96,6 +107,22 @@ final class Report {
 				this.steps.stream().filter((step) -> step.kind() == Step.Kind.TASKS || step.isYoung()).toList(),
 				(subject, step) -> spread(subject, step, step.figure()::of).format() + " " + step.figure().title()
 						+ (isSound(subject, step) ? "" : ", OPERATIONS FAILED"));
+	}
+
+	private void pacedCalls() {
+		section("Light loads: p50 / p99 in ms (median [min..max])", this.measurements.subjects(),
+				this.steps.stream().filter(Step::isPaced).toList(),
+				(subject, step) -> spread(subject, step, Figure.P50::of).format() + " / "
+						+ spread(subject, step, Figure.P99::of).format());
+	}
+
+	private void costOfStarter() {
+		section("What the starter adds (median of the trials' differences [min..max])", List.of(WITH_STARTER),
+				this.steps.stream().filter((step) -> isMeasured(WITHOUT_STARTER, step)).toList(),
+				(subject, step) -> Spread
+					.ofDifferences(figures(subject, step, Sample::reading),
+							figures(WITHOUT_STARTER, step, Sample::reading))
+					.format());
 	}
 
 	private void readings() {

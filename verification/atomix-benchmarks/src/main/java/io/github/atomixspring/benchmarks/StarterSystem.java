@@ -44,7 +44,11 @@ final class StarterSystem implements TaskSystem {
 
 	private static final String QUEUE = "tasks";
 
-	private static final String KEY_STORE = "instances.p12";
+	/**
+	 * The threads may submit faster than the workers run, and the tables of the other
+	 * systems have no limit.
+	 */
+	private static final int CAPACITY = 1_000_000;
 
 	private final DistributedTaskQueue<TaskContent> queue;
 
@@ -54,10 +58,9 @@ final class StarterSystem implements TaskSystem {
 
 	StarterSystem(Topology topology, String self, Path directory, Consumer<TaskContent> handler) throws IOException {
 		ApplicationContext context = new SpringApplicationBuilder(Application.class)
-			.properties("spring.config.name=starter",
-					"benchmark.key-store=" + directory.resolveSibling(KEY_STORE).toUri(), "atomix.node.id=" + self,
-					"atomix.registry.host=" + Topology.HOST, "atomix.node.bind-host=" + Topology.HOST,
-					"atomix.registry.port=" + topology.port(self), "atomix.storage.directory=" + directory,
+			.properties(recommendedSetup(topology, self, directory))
+			.properties("atomix.task-queues.tasks.type=" + TaskContent.class.getName(),
+					"atomix.task-queues.tasks.capacity=" + CAPACITY,
 					"spring.datasource.url=" + Server.urlFromEnvironment(),
 					"spring.datasource.hikari.maximum-pool-size=" + CONNECTIONS)
 			.initializers((created) -> created.getBeanFactory().registerSingleton("handler", handler))
@@ -70,20 +73,11 @@ final class StarterSystem implements TaskSystem {
 		Polling.await("the listener to be registered", this.listener::isRegistered);
 	}
 
-	/**
-	 * Creates the key of the instances. Automatic TLS is off on loopback, so they would
-	 * otherwise be spared the encryption that a real cluster pays for.
-	 * @param directory the parent of their directories
-	 * @throws IOException if the key cannot be created
-	 */
-	static void createKey(Path directory) throws IOException {
-		Path log = directory.resolve("keytool.log");
-		List<String> command = List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-				"-genkeypair", "-keyalg", "EC", "-dname", "CN=benchmark", "-ext", "san=ip:" + Topology.HOST,
-				"-storepass", "benchmark", "-keystore", directory.resolve(KEY_STORE).toString());
-		if (Server.launch(command, log).onExit().join().exitValue() != 0) {
-			throw new IOException("keytool has failed: see " + log);
-		}
+	static String[] recommendedSetup(Topology topology, String self, Path directory) {
+		return new String[] { "spring.config.name=starter",
+				"benchmark.key-store=" + InstanceKey.file(directory).toUri(), "atomix.node.id=" + self,
+				"atomix.registry.host=" + Topology.HOST, "atomix.node.bind-host=" + Topology.HOST,
+				"atomix.registry.port=" + topology.port(self), "atomix.storage.directory=" + directory };
 	}
 
 	@Override

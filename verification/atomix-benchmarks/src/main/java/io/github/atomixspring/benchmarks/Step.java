@@ -96,6 +96,12 @@ enum Step {
 	/** The time from the launch of all processes to the client's first lock. */
 	START(Kind.START, 1, "from the start to the first answer, in s"),
 
+	/** The time from the launch of an application until it is ready. */
+	APPLICATION_START(Kind.APPLICATION, 1, "start of an application, in s"),
+
+	/** The resident memory of an application shortly after its start. */
+	APPLICATION_MEMORY(Kind.APPLICATION, 1, "resident memory of an application, in MiB"),
+
 	/** The processor time of a member without load. */
 	IDLE(Kind.IDLE, 1, "idle processor time of a member, in ms a minute"),
 
@@ -150,8 +156,14 @@ enum Step {
 	 * Returns whether this step measures one number and no latencies.
 	 */
 	boolean isReading() {
-		return this.kind == Kind.START || this.kind == Kind.IDLE || this.kind == Kind.HEAP
-				|| this.kind == Kind.TASK_HEAP;
+		return needsOwnCluster() || this.kind == Kind.IDLE || this.kind == Kind.HEAP;
+	}
+
+	/**
+	 * Returns whether each trial has new processes, beside which no other system runs.
+	 */
+	boolean needsOwnCluster() {
+		return this.kind == Kind.START || this.kind == Kind.APPLICATION || this.kind == Kind.TASK_HEAP;
 	}
 
 	boolean hasTasks() {
@@ -184,18 +196,18 @@ enum Step {
 		return switch (this) {
 			case PUT_1, GET_1, LOCK_1, HANDOVER_8, INSERT_1, TASKS_SUBMIT, YOUNG_LOCK, YOUNG_PUT -> Figure.P50;
 			case TASKS_DELAYED -> Figure.P99;
-			case START, IDLE, HEAP, TASKS_HEAP -> Figure.READING;
+			case START, APPLICATION_START, APPLICATION_MEMORY, IDLE, HEAP, TASKS_HEAP -> Figure.READING;
 			default -> isTrial() ? Figure.LONGEST : Figure.RATE;
 		};
 	}
 
 	/**
 	 * Returns whether systems are warmed up by this step.
-	 * @return false for steps with little or no load, and for steps that mostly start
-	 * clients
+	 * @return false for steps with little or no load on the system, and for steps that
+	 * mostly start clients
 	 */
 	boolean warmsUp() {
-		return isLoad() && !isPaced() && this != PUBLISH_50 && this != QUEUE_8;
+		return isLoad() && !isPaced() && this != PUBLISH_50 && this != QUEUE_8 && this != INSERT_1;
 	}
 
 	/**
@@ -244,6 +256,9 @@ enum Step {
 
 		/** A new cluster is started. */
 		START,
+
+		/** A single Spring Boot application is started. */
+		APPLICATION,
 
 		/** The cluster is left alone. */
 		IDLE,

@@ -55,7 +55,13 @@ enum SystemType {
 	DB_SCHEDULER(Place.ALL),
 
 	/** Tasks with the free JobRunr. */
-	JOBRUNR(Place.ALL);
+	JOBRUNR(Place.ALL),
+
+	/** One {@link EmptyApplication} without the jars of our starter. */
+	WITHOUT_STARTER(Place.ALL),
+
+	/** The same application with our starter in the recommended setup. */
+	WITH_STARTER(Place.ALL);
 
 	private final List<Place> places;
 
@@ -64,21 +70,26 @@ enum SystemType {
 	}
 
 	boolean runsTasks() {
-		return usualPlace() == Place.ALL;
+		return this == STARTER || this == DB_SCHEDULER || this == JOBRUNR;
+	}
+
+	private boolean isEmptyApplication() {
+		return this == WITHOUT_STARTER || this == WITH_STARTER;
 	}
 
 	boolean supports(Step step) {
-		if (runsTasks() != step.hasTasks()) {
+		if (runsTasks() != step.hasTasks() || isEmptyApplication() != (step.kind() == Step.Kind.APPLICATION)) {
 			return false;
 		}
 		return switch (step.kind()) {
-			case PUT, PUT_ASYNC, GET, GET_ASYNC, MIXED -> true;
+			case PUT, PUT_ASYNC, GET, GET_ASYNC, MIXED, APPLICATION -> true;
 			case LOCK_PAIR, HANDOVER -> this != JGROUPS;
 			case TASKS -> this != JOBRUNR || step != Step.TASKS_OUTBOX;
 			case TASK_HEAP -> this == STARTER;
 			case INSERT -> this == PERSISTENT;
 			case IDLE, HEAP -> !members().isEmpty();
-			case START, FAILOVER -> this == ATOMIX || this == ZOOKEEPER;
+			case START -> this == ATOMIX || this == ZOOKEEPER;
+			case FAILOVER -> this == ATOMIX || this == PERSISTENT || this == ZOOKEEPER;
 			case PUBLISH_TO_ONE, PUBLISH_TO_FIFTY, QUEUE, LARGE_STATE -> this == ATOMIX;
 		};
 	}
@@ -101,6 +112,9 @@ enum SystemType {
 	 * Returns the names of the members that run in a {@link WorkerProcess}.
 	 */
 	List<String> members() {
+		if (isEmptyApplication()) {
+			return List.of("n1");
+		}
 		return (this != REDISSON) ? List.of("n1", "n2", "n3") : List.of();
 	}
 
@@ -127,7 +141,8 @@ enum SystemType {
 	 */
 	@Nullable Server server() throws IOException {
 		return switch (this) {
-			case REGISTRY, PERSISTENT, STARTER, DB_SCHEDULER, JOBRUNR -> new PostgresServer();
+			case REGISTRY, PERSISTENT, STARTER, DB_SCHEDULER, JOBRUNR, WITHOUT_STARTER, WITH_STARTER ->
+				new PostgresServer();
 			case REDISSON -> new RedisServer();
 			default -> null;
 		};
@@ -138,8 +153,8 @@ enum SystemType {
 	 * @throws IOException if it cannot be created
 	 */
 	void prepare(Path directory, String serverUrl) throws IOException {
-		if (this == STARTER) {
-			StarterSystem.createKey(directory);
+		if (this == REGISTRY || this == PERSISTENT || this == STARTER || this == WITH_STARTER) {
+			InstanceKey.create(directory);
 		}
 		else if (this == JOBRUNR) {
 			JobRunrSystem.createTables(serverUrl);
@@ -162,6 +177,8 @@ enum SystemType {
 			case STARTER -> new TaskNode(index, (handler) -> new StarterSystem(topology, self, directory, handler));
 			case DB_SCHEDULER -> new TaskNode(index, (handler) -> new DbSchedulerSystem(self, handler));
 			case JOBRUNR -> new TaskNode(index, JobRunrSystem::new);
+			case WITHOUT_STARTER -> EmptyApplication.withoutStarter();
+			case WITH_STARTER -> EmptyApplication.withStarter(topology, self, directory);
 			case REDISSON -> throw new UnsupportedOperationException("Redis is not a Java process");
 		};
 	}

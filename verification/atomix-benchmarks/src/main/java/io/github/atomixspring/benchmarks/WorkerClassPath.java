@@ -71,9 +71,11 @@ final class WorkerClassPath {
 			case REGISTRY, PERSISTENT -> List.of("atomix-core", "ratis-", "jackson-", "HikariCP", "postgresql");
 			case ZOOKEEPER -> List.of("zookeeper", "curator-", "netty-", "guava", "failureaccess", "commons-io",
 					"metrics-core", "snappy");
-			case STARTER ->
-				List.of("atomix-", "ratis-", "jackson-", "HikariCP", "postgresql", "spring-", "commons-logging",
-						"jakarta.annotation", "micrometer-observation", "micrometer-commons", "jspecify");
+			case WITHOUT_STARTER -> List.of("HikariCP", "postgresql", "spring-", "commons-logging",
+					"jakarta.annotation", "micrometer-observation", "micrometer-commons", "jspecify");
+			case STARTER, WITH_STARTER -> Stream
+				.concat(Stream.of("atomix-", "ratis-", "jackson-"), libraries(SystemType.WITHOUT_STARTER).stream())
+				.toList();
 			case DB_SCHEDULER -> List.of("db-scheduler", "HikariCP", "postgresql", "spring-", "commons-logging");
 			case JOBRUNR -> List.of("jobrunr", "asm", "jackson-", "HikariCP", "postgresql");
 			case HAZELCAST -> List.of("hazelcast");

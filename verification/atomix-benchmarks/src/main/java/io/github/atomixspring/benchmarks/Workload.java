@@ -97,7 +97,8 @@ final class Workload {
 			case QUEUE -> handOff(step, duration);
 			case INSERT -> insert(step, duration);
 			case TASKS, TASK_HEAP -> throw new IllegalArgumentException(step + " needs a system with tasks");
-			case START, IDLE, HEAP, LARGE_STATE, FAILOVER -> throw new IllegalArgumentException(step + " is no load");
+			case START, APPLICATION, IDLE, HEAP, LARGE_STATE, FAILOVER ->
+				throw new IllegalArgumentException(step + " is no load");
 		};
 	}
 

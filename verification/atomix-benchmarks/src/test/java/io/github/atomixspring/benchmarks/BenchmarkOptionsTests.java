@@ -75,6 +75,27 @@ class BenchmarkOptionsTests {
 			.doesNotContain("jobrunr TASKS_OUTBOX", "starter PUT_1", "redisson TASKS_24");
 	}
 
+	@Test
+	void publishedRunMeasuresTheReleaseOnlyForItsGoalsButWarmsItUpAlike(@TempDir Path directory) throws IOException {
+		Path core = jar(directory, "io/github/atomixspring/AtomixReplica.class");
+		BenchmarkOptions options = BenchmarkOptions.parse("--published", "--release", core.toString());
+		List<String> run = turnsThatCover(Goal.OF_TASKS, options);
+		assertThat(run).contains("redisson MIXED_32", "persistent @follower FAILOVER", "jobrunr TASKS_BACKLOG")
+			.doesNotContain("jobrunr YOUNG_TASKS", "persistent @follower APPLICATION_START");
+		assertThat(run).filteredOn((turn) -> turn.startsWith("release")).hasSize(6);
+		assertThat(run).filteredOn((turn) -> turn.startsWith("with-starter"))
+			.containsExactly("with-starter APPLICATION_START", "with-starter APPLICATION_MEMORY");
+		assertThat(options.subjects()).startsWith(Goal.REDISSON, Goal.RELEASE_PERSISTENT, Goal.PERSISTENT);
+		assertThat(options.warmUpSteps(options.systems().get(1))).hasSize(10)
+			.isEqualTo(options.warmUpSteps(options.systems().get(2)));
+	}
+
+	@Test
+	void trialsAfterThePresetApplyToAllSteps() {
+		assertThat(BenchmarkOptions.parse("--published").trials(Step.Kind.FAILOVER)).isEqualTo(5);
+		assertThat(BenchmarkOptions.parse("--published", "--trials", "2").trials(Step.Kind.FAILOVER)).isEqualTo(2);
+	}
+
 	private static List<String> turnsThatCover(List<Goal> goals, BenchmarkOptions options) {
 		List<String> run = new ArrayList<>();
 		options.systems()
