@@ -59,6 +59,11 @@ public final class Problems {
 		return this;
 	}
 
+	public Problems addAll(List<String> problems) {
+		problems.forEach(this::add);
+		return this;
+	}
+
 	public List<String> list() {
 		return List.copyOf(this.texts);
 	}

@@ -62,7 +62,7 @@ public final class ProblemRegister {
 	 * Returns all problems of a node, the gravest first.
 	 * @param member the status of its member, or null for a client
 	 */
-	public static Problems all(Atomix node, @Nullable NodeStatus member) {
+	public static List<String> all(Atomix node, @Nullable NodeStatus member) {
 		Problems problems = new Problems().add((member != null) ? member.problem() : null);
 		node.registryStatus().ifPresent((registry) -> problems.add(registry.problem()));
 		NodePersistence.statusOf(node)
@@ -74,9 +74,9 @@ public final class ProblemRegister {
 						+ " of this node. Restore it if data is missing, and then move the file away"));
 		}
 		for (Topic topic : Topic.values()) {
-			of(node).list(topic).forEach(problems::add);
+			problems.addAll(of(node).list(topic));
 		}
-		return problems;
+		return problems.list();
 	}
 
 	/**

@@ -98,7 +98,7 @@ public class AtomixEndpoint {
 	public AtomixDescriptor cluster() {
 		Session session = this.atomix.session();
 		NodeStatus status = (this.status != null) ? this.status.get() : null;
-		List<String> problems = new ArrayList<>(ProblemRegister.all(this.atomix, status).list());
+		List<String> problems = new ArrayList<>(ProblemRegister.all(this.atomix, status));
 		CompletableFuture<ClusterReport> report = (this.report != null) ? ask(this.report) : null;
 		CompletableFuture<List<SessionInfo>> sessions = null;
 		CompletableFuture<List<PrimitiveInfo>> primitives = null;

@@ -57,12 +57,12 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 	 * @param session the state of the session of this node
 	 * @param registry what is known of the registry, or null
 	 * @param persistence what is known of the archive, or null
-	 * @param found the problems of this node, to which those of the others are added
+	 * @param ownProblems the problems of this node
 	 * @param warnings what goes wrong in the application, such as a job that keeps
 	 * failing
 	 */
 	static ClusterVerdict of(@Nullable NodeStatus own, ClusterReport report, SessionState session,
-			@Nullable RegistryStatus registry, @Nullable PersistenceStatus persistence, Problems found,
+			@Nullable RegistryStatus registry, @Nullable PersistenceStatus persistence, List<String> ownProblems,
 			List<String> warnings) {
 		NodeStatus witness = (own != null && own.role() != Role.NONE) ? own : latest(report).orElse(own);
 		List<MemberReport> voters = report.members().stream().filter((member) -> !member.member().listener()).toList();
@@ -73,7 +73,7 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 				? new Verdict(Severity.WARNING, "Waiting for answers",
 						"This instance is connected, but no other instance has reported its status in time.")
 				: outage(witness, report, reserve, registry, (persistence != null) ? persistence.state() : State.OFF);
-		found
+		Problems found = new Problems().addAll(ownProblems)
 			.add((session != SessionState.CONNECTED)
 					? "This instance is not connected to the cluster, and cannot rely on its locks" : null)
 			.add((outage != null) ? null : describeOnlyCopy(report, registry, persistence));

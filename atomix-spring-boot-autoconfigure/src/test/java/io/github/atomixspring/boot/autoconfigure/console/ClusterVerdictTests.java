@@ -28,7 +28,6 @@ import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
-import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
@@ -54,10 +53,10 @@ class ClusterVerdictTests {
 	void clientThatIsConnectedDoesNotTakeLateAnswersForALostMajority() {
 		ClusterReport late = new ClusterReport(
 				List.of(new MemberReport(new Member("a", "127.0.0.1", 1), null, "too late")));
-		assertThat(ClusterVerdict.of(null, late, SessionState.CONNECTED, null, null, new Problems(), List.of())
+		assertThat(ClusterVerdict.of(null, late, SessionState.CONNECTED, null, null, List.of(), List.of())
 			.verdict()
 			.title()).isEqualTo("Waiting for answers");
-		assertThat(ClusterVerdict.of(null, late, SessionState.SUSPENDED, null, null, new Problems(), List.of())
+		assertThat(ClusterVerdict.of(null, late, SessionState.SUSPENDED, null, null, List.of(), List.of())
 			.verdict()
 			.title()).isEqualTo("Too few instances");
 	}
@@ -110,8 +109,7 @@ class ClusterVerdictTests {
 	void instanceThatDoesNotAnswerIsNamed() {
 		ClusterReport report = new ClusterReport(List.of(running("a"), running("b"),
 				new MemberReport(new Member("c", "127.0.0.1", 1), null, "UNAVAILABLE: io exception")));
-		assertWarning(ClusterVerdict.of(null, report, SessionState.CONNECTED, null, null, new Problems(), List.of()),
-				"'c'");
+		assertWarning(ClusterVerdict.of(null, report, SessionState.CONNECTED, null, null, List.of(), List.of()), "'c'");
 	}
 
 	private static void assertWarning(ClusterVerdict consensus, String problem) {
@@ -140,7 +138,7 @@ class ClusterVerdictTests {
 				problems(persistence), List.of());
 	}
 
-	private static Problems problems(PersistenceStatus persistence) {
+	private static List<String> problems(PersistenceStatus persistence) {
 		AtomixReplica node = mock();
 		given(node.persistenceStatus()).willReturn(Optional.ofNullable(persistence));
 		return ProblemRegister.all(node, null);
