@@ -32,6 +32,8 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.internal.runtime.Problems;
+import io.github.atomixspring.registry.PersistenceStatus;
+import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,11 +65,19 @@ public final class ProblemRegister {
 	 * @param member the status of its member, or null for a client
 	 */
 	public static List<String> all(Atomix node, @Nullable NodeStatus member) {
-		Problems problems = new Problems().add((member != null) ? member.problem() : null);
-		node.registryStatus().ifPresent((registry) -> problems.add(registry.problem()));
-		NodePersistence.statusOf(node)
-			.ifPresent((archive) -> problems.add(NodePersistence.describeProblem(archive))
-				.add(NodePersistence.describeLag(archive)));
+		return all(node, member, node.registryStatus().orElse(null), NodePersistence.statusOf(node).orElse(null));
+	}
+
+	/**
+	 * Returns all problems of a node whose statuses the caller has already read.
+	 */
+	public static List<String> all(Atomix node, @Nullable NodeStatus member, @Nullable RegistryStatus registry,
+			@Nullable PersistenceStatus archive) {
+		Problems problems = new Problems().add((member != null) ? member.problem() : null)
+			.add((registry != null) ? registry.problem() : null);
+		if (archive != null) {
+			problems.add(NodePersistence.describeProblem(archive)).add(NodePersistence.describeLag(archive));
+		}
 		if (node instanceof AtomixReplica replica) {
 			replica.lastAutomaticBackup()
 				.ifPresent((file) -> problems.add("The cluster may have lost data that is only in the backup " + file

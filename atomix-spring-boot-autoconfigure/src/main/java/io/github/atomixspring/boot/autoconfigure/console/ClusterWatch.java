@@ -121,13 +121,14 @@ final class ClusterWatch implements SmartLifecycle {
 		CompletableFuture<Part<JobPage>> allJobs = (filter.isEmpty()) ? matchingJobs : this.jobs.ask("");
 		ClusterReport report = inspector.members(TIMEOUT);
 		this.events.observe("members", began, Facts.ofMembers(report));
-		NodeStatus own = observeNode();
+		Statuses node = observeNode();
+		NodeStatus own = node.member();
 		Session session = this.atomix.session();
-		RegistryStatus registry = this.atomix.registryStatus().orElse(null);
-		PersistenceStatus persistence = NodePersistence.statusOf(this.atomix).orElse(null);
+		RegistryStatus registry = node.registry();
+		PersistenceStatus persistence = node.persistence();
 		List<String> warnings = ApplicationWarnings.of(allJobs.join(), wholeInventory.join());
 		ClusterVerdict consensus = ClusterVerdict.of(own, report, session.state(), registry, persistence,
-				ProblemRegister.all(this.atomix, own), warnings);
+				ProblemRegister.all(this.atomix, own, registry, persistence), warnings);
 		if (own == null) {
 			this.events.observe("leader", began, Facts.ofLeader(consensus.leader(), consensus.term()));
 		}
@@ -141,20 +142,28 @@ final class ClusterWatch implements SmartLifecycle {
 				matchingJobs.join(), this.events.newestFirst());
 	}
 
-	private @Nullable NodeStatus observeNode() {
+	private Statuses observeNode() {
 		long began = this.scheduler.nanoTime();
 		NodeStatus status = (this.atomix instanceof AtomixReplica replica) ? replica.status() : null;
 		this.events.observe("node", began, Facts.ofNode(this.atomix.session().state(), status));
-		this.atomix.registryStatus().filter((registry) -> registry.epoch() > 0).ifPresent((registry) -> {
+		RegistryStatus registry = this.atomix.registryStatus().orElse(null);
+		PersistenceStatus persistence = NodePersistence.statusOf(this.atomix).orElse(null);
+		if (registry != null && registry.epoch() > 0) {
 			this.events.observeIncludingThePast("takeover", began, Facts.ofTakeover(registry));
-			this.events.observe("data", began,
-					Facts.ofData(registry, NodePersistence.statusOf(this.atomix).orElse(null)));
-		});
-		return status;
+			this.events.observe("data", began, Facts.ofData(registry, persistence));
+		}
+		return new Statuses(status, registry, persistence);
 	}
 
 	private static JobPage find(@Nullable ClusterJobs jobs, String filter) {
 		return (jobs != null) ? jobs.find(filter, 0, ROWS) : new JobPage(List.of(), 0, 0);
+	}
+
+	/**
+	 * What this node knows by itself, read once so that the parts of a page agree.
+	 */
+	private record Statuses(@Nullable NodeStatus member, @Nullable RegistryStatus registry,
+			@Nullable PersistenceStatus persistence) {
 	}
 
 }
