@@ -162,9 +162,8 @@ final class MemberView {
 		List<PartitionStatus> partitions = new ArrayList<>();
 		for (int partition = 0; partition < this.engines.size(); partition++) {
 			EngineStatus engineStatus = this.engines.get(partition).status();
-			if (engineStatus.problem() != null) {
-				problems.add((this.engines.size() > 1) ? "Partition " + partition + ": " + engineStatus.problem()
-						: engineStatus.problem());
+			for (String problem : Problems.ofStatus(engineStatus.problem())) {
+				problems.add((this.engines.size() > 1) ? "Partition " + partition + ": " + problem : problem);
 			}
 			partitions.add((current.withoutVote() != null) ? current.withoutVote() : status(partition, engineStatus,
 					(current.state() != NodeState.FAILED) ? this.server : null, current.awaitsLeader()));

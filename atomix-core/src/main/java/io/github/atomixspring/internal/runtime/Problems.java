@@ -45,16 +45,20 @@ public final class Problems {
 	}
 
 	/**
-	 * Adds the problems in a text, except those that an earlier one already mentions.
-	 * @param text a problem, the {@link #text()} of several, or null for none
+	 * Returns the problems that a status names. Released members send them as one text.
+	 * @param text the problem of a status, or null for none
 	 */
-	public Problems add(@Nullable String text) {
-		if (text != null) {
-			for (String problem : text.split(Pattern.quote(SEPARATOR))) {
-				if (this.texts.stream().noneMatch((known) -> known.contains(problem))) {
-					this.texts.add(problem);
-				}
-			}
+	public static List<String> ofStatus(@Nullable String text) {
+		return (text != null) ? List.of(text.split(Pattern.quote(SEPARATOR))) : List.of();
+	}
+
+	/**
+	 * Adds a problem as it is, unless an earlier one already mentions it.
+	 * @param problem the problem, or null for none
+	 */
+	public Problems add(@Nullable String problem) {
+		if (problem != null && this.texts.stream().noneMatch((known) -> known.contains(problem))) {
+			this.texts.add(problem);
 		}
 		return this;
 	}

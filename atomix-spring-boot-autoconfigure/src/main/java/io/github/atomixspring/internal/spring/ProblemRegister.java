@@ -73,8 +73,8 @@ public final class ProblemRegister {
 	 */
 	public static List<String> all(Atomix node, @Nullable NodeStatus member, @Nullable RegistryStatus registry,
 			@Nullable PersistenceStatus archive) {
-		Problems problems = new Problems().add((member != null) ? member.problem() : null)
-			.add((registry != null) ? registry.problem() : null);
+		Problems problems = new Problems().addAll(Problems.ofStatus((member != null) ? member.problem() : null))
+			.addAll(Problems.ofStatus((registry != null) ? registry.problem() : null));
 		if (archive != null) {
 			problems.add(NodePersistence.describeProblem(archive)).add(NodePersistence.describeLag(archive));
 		}

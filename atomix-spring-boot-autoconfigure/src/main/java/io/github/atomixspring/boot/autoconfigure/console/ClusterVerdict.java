@@ -77,7 +77,7 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 			.add((session != SessionState.CONNECTED)
 					? "This instance is not connected to the cluster, and cannot rely on its locks" : null)
 			.add((outage != null) ? null : describeOnlyCopy(report, registry, persistence));
-		report.members().forEach((member) -> found.add(describeProblem(member, own)));
+		report.members().forEach((member) -> found.addAll(describeProblems(member, own)));
 		List<String> problems = Stream.concat(found.list().stream(), warnings.stream()).distinct().toList();
 		Verdict verdict = (outage != null) ? outage
 				: working(report, describeMargin(report, reserve, registry), problems);
@@ -203,22 +203,21 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 				: ", unless the cluster is persistent. The console of that instance shows whether it is");
 	}
 
-	private static @Nullable String describeProblem(MemberReport member, @Nullable NodeStatus own) {
+	private static List<String> describeProblems(MemberReport member, @Nullable NodeStatus own) {
 		String instance = "Instance '" + member.member().id() + "'";
 		NodeStatus status = member.status();
 		if (status == null) {
-			return instance + " does not answer";
+			return List.of(instance + " does not answer");
 		}
 		String problem = (member.error() != null) ? member.error() : status.problem();
 		if (problem == null) {
-			return (runs(member)) ? null : instance + " is " + status.state().name().toLowerCase(Locale.ROOT);
+			return (runs(member)) ? List.of()
+					: List.of(instance + " is " + status.state().name().toLowerCase(Locale.ROOT));
 		}
 		if (own != null && problem.equals(own.problem())) {
-			return null;
+			return List.of();
 		}
-		Problems named = new Problems();
-		new Problems().add(problem).list().forEach((each) -> named.add(instance + ": " + each));
-		return named.text();
+		return Problems.ofStatus(problem).stream().map((each) -> instance + ": " + each).toList();
 	}
 
 	private static boolean isFull(NodeStatus status) {

@@ -52,6 +52,13 @@ class SeveralProblemsTests {
 	}
 
 	@Test
+	void warningThatContainsTheSeparatorStaysWhole() {
+		Atomix node = mock();
+		ProblemRegister.of(node).add(ProblemRegister.Topic.WARNINGS, () -> "Cache 'a. Also: b' is full");
+		assertThat(ProblemRegister.all(node, null)).containsExactly("Cache 'a. Also: b' is full");
+	}
+
+	@Test
 	void consoleDoesNotRepeatTheErrorOfTheDatabase() {
 		RegistryStatus away = new RegistryStatus("JDBC table A", "Connection refused", 1, 1, false, List.of(),
 				List.of(), true, Duration.ZERO, true, 1, 1);
