@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.ratis.RatisVersionCheck;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.internal.settings.MemberRules;
+import io.github.atomixspring.internal.settings.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits AtomixReplica.Builder, AtomixClient.Builder {
 
-	private String clusterName = "atomix";
+	private String clusterName = SettingRules.DEFAULT_CLUSTER_NAME;
 
 	private int partitions = 1;
 

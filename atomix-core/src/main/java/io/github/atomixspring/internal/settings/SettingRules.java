@@ -33,6 +33,11 @@ import org.jspecify.annotations.Nullable;
 public record SettingRules(Violation violation) {
 
 	/**
+	 * The name of a cluster that was not given one.
+	 */
+	public static final String DEFAULT_CLUSTER_NAME = "atomix";
+
+	/**
 	 * The rules as the builders apply them.
 	 */
 	public static final SettingRules BUILDER = new SettingRules(

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.settings.SettingRules;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -47,8 +48,6 @@ public final class SharedClusterWarnings implements SmartInitializingSingleton {
 	private static final Log logger = LogFactory.getLog(SharedClusterWarnings.class);
 
 	private static final String NAME = "atomix.cluster.name";
-
-	private static final String DEFAULT_NAME = "atomix";
 
 	private static final List<String> TEST_PACKAGES = List.of("org.junit.", "org.testng.", "org.springframework.test.",
 			"org.springframework.boot.test.", "io.cucumber.");
@@ -80,11 +79,12 @@ public final class SharedClusterWarnings implements SmartInitializingSingleton {
 	 * @param environment tells whether that name was chosen
 	 */
 	public static void warnOfDefaultName(String cluster, Environment environment) {
-		if (DEFAULT_NAME.equals(cluster) && !Binder.get(environment).bind(NAME, String.class).isBound()) {
+		if (SettingRules.DEFAULT_CLUSTER_NAME.equals(cluster)
+				&& !Binder.get(environment).bind(NAME, String.class).isBound()) {
 			logger.warn("'" + NAME + "' is not set, so every application with the same registry and the default name "
 					+ "joins this cluster, and shares its jobs, locks and data. For a new application, set " + NAME
 					+ "=" + environment.getProperty("spring.application.name", "<name of the application>")
-					+ ". If instances are running already, set " + NAME + "=" + DEFAULT_NAME
+					+ ". If instances are running already, set " + NAME + "=" + cluster
 					+ " to keep their cluster: another name makes a second one");
 		}
 	}
