@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.NodeState;
+import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.Gossip;
 import io.github.atomixspring.internal.peer.PeerInfo;
@@ -119,14 +120,24 @@ final class RegistryNodeReporter {
 		}
 		if (isPaused(leader)) {
 			problem = "The cluster is paused until a node has renewed its lease in the registry "
-					+ "(atomix.registry.on-outage); do not restart the nodes, because they "
-					+ ((this.context.store().mark() != null) ? "may hold writes that the archive lacks"
-							: "hold its data");
+					+ "(atomix.registry.on-outage); do not restart the nodes" + describeRiskOfRestart();
 		}
 		boolean starting = loading || (!running && leader.connected() && isAdmissible(record, self, lead)
 				&& (obstacle == null || this.persistence.isFirstWriteUnderWay(self, leader)));
 		return report((running) ? NodeState.RUNNING : NodeState.JOINING, problem, "", voter,
 				(loading) ? null : leader.peer().node(), starting && !isPaused(leader));
+	}
+
+	private String describeRiskOfRestart() {
+		ArchiveMark mark = this.context.store().mark();
+		if (mark == null) {
+			return ", because they hold its data";
+		}
+		if (mark.index() < 0) {
+			return ", because the archive is not known to be complete yet, so confirmed writes could be lost";
+		}
+		return ". Confirmed writes are safe in the archive. A restart could lose caches, the latest "
+				+ "asynchronous writes (atomix.persistence.async), and what the database itself loses in a failover";
 	}
 
 	static boolean isPaused(Gossip leader) {
