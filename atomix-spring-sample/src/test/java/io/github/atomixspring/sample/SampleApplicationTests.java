@@ -19,7 +19,9 @@ package io.github.atomixspring.sample;
 import java.nio.file.Path;
 import java.util.List;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.test.AutoConfigureAtomix;
+import io.github.atomixspring.messaging.TaskOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,6 +97,33 @@ class SampleApplicationTests {
 			.containsExactly("{\"name\":\"tea\",\"fail\":false}");
 		assertThat(this.mvc.delete().uri("/reminders/tea")).hasBodyTextEqualTo("true");
 		assertThat(this.mvc.delete().uri("/reminders/tea")).hasBodyTextEqualTo("false");
+	}
+
+	@Test
+	void pausedQueueIsShownAndItsTaskIsFoundByKey(@Autowired Atomix node) {
+		String queue = "/actuator/atomixtasks/shipments";
+		String key = " a/b,c;d?e&f=ü+100% ";
+		node.taskQueue("shipments", String.class).inOrder("ann").submit("tea", TaskOptions.now().withKey(key));
+		for (String operation : List.of("/pause", "/resume")) {
+			assertThat(this.mvc.post().uri(queue + operation).contentType(MediaType.APPLICATION_JSON)).hasStatusOk();
+			assertThat(this.mvc.get().uri("/actuator/atomixtasks")).bodyJson()
+				.extractingPath("queues[?(@.name == 'shipments' && @.blockedKeys == 0)].paused")
+				.asArray()
+				.containsExactly(operation.equals("/pause"));
+		}
+		assertThat(this.mvc.get().uri(queue).param("key", key)).bodyJson()
+			.extractingPath("tasks[0]")
+			.asMap()
+			.containsEntry("key", key)
+			.containsEntry("state", "PENDING")
+			.containsEntry("orderingKey", "ann");
+		assertThat(this.mvc.get().uri(queue).param("key", key.strip())).bodyJson()
+			.extractingPath("tasks")
+			.asArray()
+			.isEmpty();
+		assertThat(this.mvc.get().uri(queue).param("key", " ")).hasStatus(HttpStatus.BAD_REQUEST);
+		assertThat(this.mvc.get().uri(queue + "?key=a&state=dead")).hasStatus(HttpStatus.BAD_REQUEST);
+		node.taskQueueAdmin().forget("shipments").join();
 	}
 
 	@Test

@@ -21,9 +21,13 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.github.atomixspring.messaging.TaskDetails;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
+import io.github.atomixspring.messaging.TaskQueueStatus;
 import io.github.atomixspring.messaging.TaskQueueSummary;
 import io.github.atomixspring.messaging.TaskState;
 import org.jspecify.annotations.Nullable;
@@ -37,15 +41,21 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 
 /**
- * {@link Endpoint @Endpoint} that shows task queues, and retries or deletes their tasks.
- * It is read-only unless its access is set to {@code unrestricted}.
+ * {@link Endpoint @Endpoint} that shows and pauses task queues, and retries or deletes
+ * their tasks. It is read-only unless its access is set to {@code unrestricted}.
  * <p>
  * These are the requests to {@code /actuator/atomixtasks}:
  * <ul>
  * <li><b>{@code GET}:</b> Counts the {@code pending}, {@code delayed}, {@code running}
- * and {@code dead} tasks of each queue.</li>
+ * and {@code dead} tasks of each queue. It also shows whether the queue is
+ * {@code paused}, its {@code clusterConcurrency}, and its {@code blockedKeys}.</li>
  * <li><b>{@code GET /mails}:</b> Lists up to 100 dead tasks of the queue {@code mails}.
- * The parameters {@code state} and {@code offset} select other tasks.</li>
+ * The parameters {@code state} and {@code offset} select other tasks. Each task has its
+ * {@code state} and its {@code orderingKey}.</li>
+ * <li><b>{@code GET /mails?key=order-17}:</b> Lists the task with exactly this key, in
+ * any state, or no task. The key must be URL-encoded.</li>
+ * <li><b>{@code POST /mails/pause}, {@code POST /mails/resume}:</b> Pause or resume the
+ * queue in the whole cluster. They change no task.</li>
  * <li><b>{@code POST /mails/retry} with {@code {"id": 17}}:</b> Delivers a dead or
  * delayed task now. A dead task starts again with its first attempt.</li>
  * <li><b>{@code POST /mails/delete} with {@code {"id": 17}}:</b> Deletes a task that is
@@ -100,7 +110,36 @@ public class TasksEndpoint {
 	}
 
 	/**
-	 * Retries or deletes tasks.
+	 * Counts the tasks of all queues, and says what holds them back.
+	 * @return the queues
+	 */
+	public StatusesDescriptor statuses() {
+		return new StatusesDescriptor(await(this.admin::statuses).stream().map(QueueDescriptor::of).toList());
+	}
+
+	/**
+	 * Lists up to 100 tasks of a queue with their ordering keys, or finds one by its key.
+	 * @param queue the name of the queue
+	 * @param state which tasks to list, by default the dead ones
+	 * @param offset how many tasks to skip, by default none
+	 * @param key the key of the task to find, instead of a state and an offset
+	 * @return the tasks
+	 */
+	public DetailsDescriptor details(String queue, @Nullable TaskState state, @Nullable Integer offset,
+			@Nullable String key) {
+		if (key != null && (state != null || offset != null)) {
+			String reason = "A 'key' finds one task in any state, and takes neither 'state' nor 'offset'";
+			throw new InvalidEndpointRequestException(reason, reason);
+		}
+		Stream<TaskDetails> found = (key != null) ? await(() -> this.admin.find(queue, key)).stream()
+				: await(() -> this.admin.details(queue, Objects.requireNonNullElse(state, TaskState.DEAD),
+						Objects.requireNonNullElse(offset, 0), PAGE_SIZE))
+					.stream();
+		return new DetailsDescriptor(found.map(TaskDescriptor::of).toList());
+	}
+
+	/**
+	 * Retries or deletes tasks, or pauses or resumes their queue.
 	 * @param queue the name of the queue
 	 * @param operation what to do
 	 * @param id the id of the task, for the operations on one task
@@ -118,6 +157,8 @@ public class TasksEndpoint {
 			return new ChangeDescriptor(await(() -> switch (operation) {
 				case RETRY_DEAD -> this.admin.retryDead(queue);
 				case FORGET -> this.admin.forget(queue);
+				case PAUSE -> this.admin.pause(queue).thenApply((done) -> 0L);
+				case RESUME -> this.admin.resume(queue).thenApply((done) -> 0L);
 				default -> this.admin.deleteDead(queue);
 			}));
 		}
@@ -167,7 +208,17 @@ public class TasksEndpoint {
 		/**
 		 * Removes a queue that has no listener, with all its tasks.
 		 */
-		FORGET
+		FORGET,
+
+		/**
+		 * See {@link TaskQueueAdmin#pause(String)}.
+		 */
+		PAUSE,
+
+		/**
+		 * See {@link TaskQueueAdmin#resume(String)}.
+		 */
+		RESUME
 
 	}
 
@@ -184,6 +235,46 @@ public class TasksEndpoint {
 	 * A page of tasks.
 	 */
 	public record TasksDescriptor(List<TaskInfo> tasks) implements OperationResponseBody {
+
+	}
+
+	/**
+	 * The statuses of the task queues.
+	 *
+	 * @param queues the queues, sorted by name
+	 */
+	public record StatusesDescriptor(List<QueueDescriptor> queues) implements OperationResponseBody {
+
+	}
+
+	/**
+	 * A {@link TaskQueueStatus} whose JSON has the counts beside the other fields.
+	 */
+	public record QueueDescriptor(@JsonUnwrapped TaskQueueSummary summary, boolean paused, int clusterConcurrency,
+			long blockedKeys) {
+
+		static QueueDescriptor of(TaskQueueStatus status) {
+			return new QueueDescriptor(status.summary(), status.paused(), status.clusterConcurrency(),
+					status.blockedKeys());
+		}
+
+	}
+
+	/**
+	 * A page of tasks with their states and ordering keys.
+	 */
+	public record DetailsDescriptor(List<TaskDescriptor> tasks) implements OperationResponseBody {
+
+	}
+
+	/**
+	 * {@link TaskDetails} whose JSON has the fields of the task beside the others.
+	 */
+	public record TaskDescriptor(@JsonUnwrapped TaskInfo task, TaskState state, @Nullable String orderingKey) {
+
+		static TaskDescriptor of(TaskDetails details) {
+			return new TaskDescriptor(details.task(), details.state(), details.orderingKey());
+		}
 
 	}
 

@@ -35,10 +35,12 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 
 /**
- * Gives the failures of {@link TasksEndpoint} their HTTP status.
+ * Gives the failures of {@link TasksEndpoint} their HTTP status, and answers with the
+ * details of queues and tasks.
  */
 @EndpointWebExtension(endpoint = TasksEndpoint.class)
-@RegisterReflectionForBinding(TasksEndpointWebExtension.Problem.class)
+@RegisterReflectionForBinding({ TasksEndpointWebExtension.Problem.class, TasksEndpoint.StatusesDescriptor.class,
+		TasksEndpoint.DetailsDescriptor.class })
 class TasksEndpointWebExtension {
 
 	private final TasksEndpoint endpoint;
@@ -49,13 +51,13 @@ class TasksEndpointWebExtension {
 
 	@ReadOperation
 	WebEndpointResponse<OperationResponseBody> queues() {
-		return respond(this.endpoint::queues);
+		return respond(this.endpoint::statuses);
 	}
 
 	@ReadOperation
 	WebEndpointResponse<OperationResponseBody> tasks(@Selector String queue, @Nullable TaskState state,
-			@Nullable Integer offset) {
-		return respond(() -> this.endpoint.tasks(queue, state, offset));
+			@Nullable Integer offset, @Nullable String key) {
+		return respond(() -> this.endpoint.details(queue, state, offset, key));
 	}
 
 	@WriteOperation
