@@ -34,6 +34,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
@@ -95,6 +96,13 @@ final class Browser implements AutoCloseable {
 	void press(String selector) {
 		patiently(selector).ignoreException(StaleElementReferenceException.class)
 			.untilAsserted(() -> find(selector).sendKeys(Keys.ENTER));
+	}
+
+	/**
+	 * Types wherever the focus and the caret are.
+	 */
+	void type(String text) {
+		new Actions(this.driver).sendKeys(text).perform();
 	}
 
 	WebElement focused() {

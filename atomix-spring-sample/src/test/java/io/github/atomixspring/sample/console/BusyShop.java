@@ -91,6 +91,7 @@ class BusyShop {
 	void sell() {
 		int order = this.orders.addAndGet(3) + this.number;
 		this.atomix.taskQueue("confirmation-mails", Mail.class)
+			.inOrder("customer-" + order % 100)
 			.submit(new Mail(order, "ann@example.com"), TaskOptions.now().withKey("order-" + order));
 	}
 
@@ -114,7 +115,7 @@ class BusyShop {
 		};
 	}
 
-	@TaskListener(queue = "confirmation-mails", maxAttempts = "3", backoff = "100ms")
+	@TaskListener(queue = "confirmation-mails", maxAttempts = "3", backoff = "100ms", clusterConcurrency = "2")
 	void confirm(Mail mail) {
 		if (isOutage()) {
 			throw new IllegalStateException("The mail server refused the connection");

@@ -19,18 +19,22 @@ package io.github.atomixspring.sample.console;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.sample.Limits;
 import io.github.atomixspring.sample.SampleProcesses;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
+import io.github.atomixspring.spring.schedule.JobHandler;
 import io.github.atomixspring.spring.schedule.JobRun;
 import io.github.atomixspring.spring.schedule.JobSchedule;
 import jakarta.servlet.Filter;
@@ -50,6 +54,7 @@ import org.openqa.selenium.Keys;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -72,6 +77,8 @@ import static org.awaitility.Awaitility.await;
 class ConsoleIntegrationTests {
 
 	private static final String MARKUP = "<img src=x><i>ä & \"b\" + 100%</i>" + "w".repeat(200);
+
+	private static final String KEY = " <i>/ä & b+100%?#,";
 
 	@TempDir
 	private static Path directory;
@@ -130,6 +137,9 @@ class ConsoleIntegrationTests {
 		operatesTasksAndAJob();
 		releasesALockByKeyboard();
 		findsALock();
+		operatesAnOrderedQueue();
+		pagesThroughSchedules();
+		showsARetryAndAnEndedSchedule();
 		showsClusterDetailsWithoutForbiddenButtons();
 		freezesAndChangesColors();
 		assertThat(this.browser.complaints()).singleElement().asString().contains("take-snapshot", "403");
@@ -147,8 +157,7 @@ class ConsoleIntegrationTests {
 		assertThat(this.browser.text("#jobs .inset tbody tr:first-child > *"))
 			.containsPattern("\\d\\d:\\d\\d:\\d\\dstarted by hand [\\d,]+ m?s n1 Failed");
 		assertThat(this.browser.text("#jobs pre")).contains(MARKUP, "Failures.archive(");
-		assertThat(this.browser.text("#tasks .inset tbody th")).startsWith(MARKUP)
-			.endsWith("If the queue holds numbers: 12345");
+		assertThat(this.browser.text("#tasks .inset tbody th")).startsWith(MARKUP);
 		assertThat(this.browser.text("#tasks pre.payload")).contains("<img src=x>");
 		assertThat(this.browser.text("#tasks pre:not(.payload)")).contains(MARKUP, "Failures.send(");
 		assertThat(this.browser.evaluate("document.querySelector('main img, main i')")).isNull();
@@ -162,7 +171,7 @@ class ConsoleIntegrationTests {
 	}
 
 	private void releasesALockByKeyboard() {
-		this.browser.find("#tasks > table > tbody > tr:last-child button").sendKeys(Keys.TAB);
+		this.browser.find("#tasks > table > tbody > tr:last-child [data-expand]").sendKeys(Keys.TAB);
 		// Its row moves down, and the focus has to go with it.
 		this.atomix.lock("order-1").async().lock();
 		this.browser.awaitText("#locks tbody tr:first-child", "order-1");
@@ -195,8 +204,10 @@ class ConsoleIntegrationTests {
 	private void operatesTasksAndAJob() {
 		this.failures.over = true;
 		confirm("Pause: archive", "was paused");
-		confirm("Retry: mails", "is delivered now");
-		this.browser.awaitExactText("#tasks .inset thead th:first-child", "Delayed task");
+		confirm("Retry: mails", "is due now");
+		this.browser.awaitText("#tasks .inset", "No task is dead");
+		this.browser.press("[aria-label='Delayed tasks: mails']");
+		this.browser.awaitText("#tasks .inset tbody th", "If the queue holds numbers: 12345");
 		confirm("Delete: mails", "was deleted");
 		confirm("Resume: archive", "was resumed");
 		confirm("Run now: archive", "was triggered");
@@ -205,13 +216,101 @@ class ConsoleIntegrationTests {
 		this.browser.awaitText("#problems", "'retired' cannot run");
 		this.browser.awaitText("#jobs", "Not deployed");
 		confirm("Forget: retired", "Job 'retired' was forgotten");
-		this.browser.awaitExactText("#tasks > table > tbody > tr:first-child > *", "mails 0 0 1 0 1 Tasks");
+		this.browser.awaitExactText("#tasks tr[data-key^='TASK_QUEUE,mails'] > *", "mails 0 0 1 0 1 PauseTasks");
 		this.atomix.taskQueue("mials", String.class).submit("welcome");
 		this.browser.awaitText("#problems", "'mials'");
 		this.browser.press("[aria-label='Tasks: mials']");
 		confirm("Forget queue: mials", "Task queue 'mials' was removed");
 		this.browser.awaitExactText("#problems", "Instance 'n1' has the only copy of the data, on its disk. "
 				+ "That is fine for development. In production, use a registry or three members");
+	}
+
+	private void operatesAnOrderedQueue() {
+		DistributedTaskQueue<String> queue = this.atomix.taskQueue("bookings", String.class);
+		IntStream.range(0, 45)
+			.forEach((number) -> queue.inOrder("<i>ann</i>")
+				.submit("booking " + number, TaskOptions.now().withKey(KEY + number)));
+		this.browser.awaitText("#problems", "1 ordering key is blocked");
+		this.browser.awaitText("#tasks > table > tbody > tr:first-child > *",
+				"bookings 44 0at most 2 0 11 key blocked");
+		this.browser.press("[aria-label='Tasks: mails']");
+		this.browser.press("[aria-label='Tasks: bookings']");
+		this.browser.awaitText("#tasks .inset", "Blocks the ordering key <i>ann</i>");
+		confirm("Pause: bookings", "was paused");
+		this.browser.awaitText("#tasks", "bookings Paused");
+		pagesThroughTasks();
+		findsATaskWhileThePageRefreshes();
+		confirm("Delete: bookings", "was deleted");
+		this.browser.awaitNoText("#tasks", "key blocked");
+		assertThat(this.atomix.taskQueueAdmin().queue("bookings").join().pending()).isEqualTo(44);
+		confirm("Resume: bookings", "was resumed");
+		this.browser.press("[aria-label='Running tasks: bookings']");
+		this.browser.awaitText("#tasks .inset tbody", "booking 1");
+		assertThat(this.browser.text("#tasks .inset tbody button")).isEqualTo("Details");
+		this.failures.bookingsMayEnd.countDown();
+		this.browser.press("[aria-label='Due tasks: bookings']");
+		this.browser.awaitText("#tasks .inset", "No task is due");
+	}
+
+	private void pagesThroughTasks() {
+		this.browser.press("[aria-label='Due tasks: bookings']");
+		this.browser.press("[aria-label='Show more: pending bookings']");
+		this.browser.press("#tasks [data-key=Next]");
+		this.browser.awaitText("#tasks footer", "21–40 of 44");
+		this.browser.focused().sendKeys(Keys.ENTER);
+		this.browser.awaitText("#tasks footer", "41–44 of 44");
+		assertThat(this.browser.text("#tasks .inset code")).isEqualTo("booking 41 booking 42 booking 43 booking 44");
+		assertThat(this.browser.focused().getText()).isEqualTo("Next");
+	}
+
+	private void findsATaskWhileThePageRefreshes() {
+		this.browser.find("#tasks input").sendKeys(KEY + "7", Keys.LEFT);
+		this.browser.awaitExactText("#tasks .inset code, #tasks .inset .badge", "Due booking 7");
+		// The row moves below a queue that has more dead tasks.
+		this.failures.over = false;
+		List.of("first", "second").forEach(this.atomix.taskQueue("mails", String.class)::submit);
+		this.browser.awaitText("#tasks > table > tbody > tr:first-child", "mails");
+		this.browser.type("3");
+		this.browser.awaitExactText("#tasks .inset code", "booking 37");
+		this.browser.type("x");
+		this.browser.awaitText("#tasks .inset", "No task has exactly the key");
+		this.browser.press("[aria-label='Dead tasks: bookings']");
+		this.browser.awaitExactText("#tasks .inset code", "booking 0");
+		assertThat(this.browser.find("#tasks input").getDomProperty("value")).isEmpty();
+	}
+
+	private void pagesThroughSchedules() {
+		IntStream.range(10, 31)
+			.forEach((number) -> this.jobs.schedule("account-" + number, JobSchedule.cron("0 0 0 29 2 *"), "statement",
+					"<i>customer " + number));
+		this.browser.awaitText("#jobs footer", "1–5 of 22");
+		assertThat(this.browser.text("#jobs tbody th")).startsWith("archive");
+		this.browser.press("[aria-label='Show more: jobs']");
+		this.browser.press("#jobs [data-key=Last]");
+		this.browser.awaitText("#jobs footer", "21–22 of 22");
+		this.browser.press("[aria-label='Details: account-30']");
+		this.browser.awaitExactText("#jobs .argument pre", "\"<i>customer 30\"");
+		assertThat(this.browser.evaluate("fetch('/shop/atomix/state?offset=20').then((answer) => answer.text())"))
+			.asString()
+			.contains("account-30")
+			.doesNotContain("customer 30");
+		this.browser.find("#filter").sendKeys("account");
+		this.browser.awaitText("#jobs footer", "1–20 of 21");
+		this.browser.press("#jobs [data-key=Next]");
+		confirm("Delete: account-30", "was deleted");
+		this.browser.awaitText("#jobs footer", "1–20 of 20");
+		this.browser.find("#filter").clear();
+	}
+
+	private void showsARetryAndAnEndedSchedule() {
+		JobSchedule rarely = JobSchedule.cron("0 0 0 29 2 *");
+		this.jobs.schedule("trial-retried", rarely.maxAttempts(3).backoff(Duration.ofMinutes(10)), "statement", "");
+		this.jobs.schedule("trial-ended", rarely.endAt(Instant.now()), "statement", "ann");
+		this.browser.find("#filter").sendKeys("trial");
+		confirm("Run now: trial-retried", "was triggered");
+		this.browser.awaitExactText("#jobs [data-label='Next run'] .badge", "Attempt 2 Ended");
+		assertThat(this.browser.text("#jobs tbody th")).containsPattern("until \\w{3} \\d+, \\d{4}");
+		this.browser.find("#filter").clear();
 	}
 
 	private void showsClusterDetailsWithoutForbiddenButtons() {
@@ -240,7 +339,20 @@ class ConsoleIntegrationTests {
 
 	static class Failures {
 
+		final CountDownLatch bookingsMayEnd = new CountDownLatch(1);
+
 		volatile boolean over;
+
+		@Bean
+		static JobHandler<String> statement() {
+			return (customer, run) -> Assert.hasText(customer, "The customer is unknown");
+		}
+
+		@TaskListener(queue = "bookings", maxAttempts = "1", clusterConcurrency = "2")
+		void book(String booking) throws InterruptedException {
+			Assert.state(!booking.equals("booking 0"), "The account is closed");
+			this.bookingsMayEnd.await();
+		}
 
 		@ClusterScheduled(name = "archive", fixedRate = "1d", initialDelay = "1d")
 		void archive() {

@@ -96,7 +96,7 @@ class ConsolePersistenceIntegrationTests {
 		this.browser.awaitText("#jobs .inset", "shop-3");
 		this.browser.awaitText("#jobs .inset tbody tr:nth-child(3)", "Failed");
 		this.browser.awaitExactText("#verdict h2, #persistent", "Healthy Persistent");
-		this.browser.screenshot("light", "light", 1280, 1145);
+		this.browser.screenshot("light", "light", 1280, 1165);
 		this.browser.press(HISTORY);
 		this.browser.screenshot("phone", "light", 390, 1000);
 		this.browser.evaluate("document.getElementById('tasks').scrollIntoView()");
@@ -114,7 +114,7 @@ class ConsolePersistenceIntegrationTests {
 		this.browser.awaitText("#tasks .inset", "The mail server refused");
 		this.browser.awaitText("#tasks .inset", "Retry all dead tasks");
 		this.browser.evaluate("scrollTo(0, 0)");
-		this.browser.screenshot("dark", "dark", 1280, 1590);
+		this.browser.screenshot("dark", "dark", 1280, 1690);
 		this.instances.get(0).put("/map/outage", "no");
 		this.browser.awaitNoText("#problems", "exchange-rates");
 		this.browser.press("[data-action*=retry-dead-tasks]");
@@ -127,6 +127,9 @@ class ConsolePersistenceIntegrationTests {
 		this.instances.get(0).put("/map/tenants", "10000");
 		this.browser.awaitText("#jobs .count", "10,003");
 		assertThat(this.browser.measureRefreshes("10,000 stored schedules")).isLessThan(50_000);
+		this.browser.press("[aria-label='Show more: jobs']");
+		this.browser.press("#jobs [data-key=Last]");
+		this.browser.awaitText("#jobs footer", "10,001–10,003 of 10,003");
 		this.browser.find("#filter").sendKeys("report-9999");
 		this.browser.awaitText("#jobs tbody tr:only-child", "weekly-report-9999");
 	}

@@ -81,10 +81,17 @@ final class ApplicationWarnings {
 		queues.stream()
 			.limit(MAX_NAMED)
 			.forEach((queue) -> warnings.add("Task queue '" + queue.name() + "' has " + deadTasks(queue)
-					+ ((deadTasks(queue) == 1) ? " dead task" : " dead tasks") + " to retry or delete"));
+					+ ((deadTasks(queue) == 1) ? " dead task" : " dead tasks") + " to retry or delete"
+					+ describeBlockedKeys(queue)));
 		if (queues.size() > MAX_NAMED) {
 			warnings.add("More task queues have dead tasks");
 		}
+	}
+
+	private static String describeBlockedKeys(PrimitiveSummary queue) {
+		long keys = queue.figures().getOrDefault("blockedKeys", 0L);
+		return (keys != 0)
+				? ". Until then, " + keys + ((keys == 1) ? " ordering key is" : " ordering keys are") + " blocked" : "";
 	}
 
 	private static void addQueuesWithoutListener(Inventory inventory, List<String> warnings) {

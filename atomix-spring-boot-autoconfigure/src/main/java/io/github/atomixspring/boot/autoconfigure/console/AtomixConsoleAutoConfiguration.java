@@ -42,11 +42,16 @@ import org.springframework.context.annotation.Import;
  * <ul>
  * <li>Jobs: The next run and the last run of each job. <em>History</em> lists its recent
  * runs, each with the planned time, the duration, the instance and the outcome, and has
- * the stack traces of the latest failures.
+ * the stack traces of the latest failures. For a stored schedule, <em>Details</em> also
+ * has its argument. The next run names the attempt while a retry is pending, and says
+ * when a schedule has ended.
  * <li>Task queues: How many tasks are waiting, running, completed and dead. A task is
- * <em>dead</em> when it has used up its attempts. <em>Tasks</em> lists the first 20 dead,
- * due and delayed tasks, with their keys, their failures and the first 1,000 bytes of
- * their payloads.
+ * <em>dead</em> when it has used up its attempts. A queue also shows whether it is
+ * paused, its concurrency for the whole cluster, and how many ordering keys its dead
+ * tasks block. <em>Tasks</em> lists the tasks in each state, with their keys, their
+ * ordering keys, their failures and the first 1,000 bytes of their payloads. It also
+ * finds a task by its exact key. During a rolling update from an earlier release, finding
+ * and pausing can be refused until the feature level has risen.
  * <li>Locks: The holder, for how long it has held the lock, its fencing token, how many
  * are waiting, and the first three of those.
  * <li>Leader elections, queues, maps and other shared data: The leaders and the sizes.
@@ -58,10 +63,11 @@ import org.springframework.context.annotation.Import;
  * takeover, and the operations that it was asked to run.
  * </ul>
  * <p>
- * Each part lists at most 50 rows, and the most urgent come first: jobs that keep
- * failing, queues with dead tasks, and the locks with the most waiters and then those
- * held longest. The filter searches all of them, by a part of the name, by the handler of
- * a stored schedule, or by the instance that holds a lock.
+ * Jobs and tasks come in pages of 20, and each other part lists at most 50 rows. The
+ * application's own jobs come before stored schedules. Otherwise the most urgent come
+ * first: jobs that keep failing, queues with dead tasks, and the locks with the most
+ * waiters and then those held longest. The filter searches all of them, by a part of the
+ * name, by the handler of a stored schedule, or by the instance that holds a lock.
  * <p>
  * The cluster does not know the type of a payload, and a {@code Long} or an
  * {@code Integer} is stored in binary. The page therefore also shows each payload of up
@@ -132,6 +138,8 @@ import org.springframework.context.annotation.Import;
  * <li>{@code delete-task}: Delete a task that is not running.
  * <li>{@code retry-dead-tasks}, {@code delete-dead-tasks}: Retry or delete all dead tasks
  * of a queue.
+ * <li>{@code pause-queue}, {@code resume-queue}: Pause or resume a task queue in the
+ * whole cluster.
  * <li>{@code forget-queue}: Remove a queue that has no listener, with all its tasks.
  * <li>{@code release-lock}: Release a lock by force. This is refused if the lock has
  * changed hands since the page showed it.

@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure.console;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import io.github.atomixspring.Inventory;
 import io.github.atomixspring.cluster.MemberReport;
@@ -27,6 +28,7 @@ import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.spring.schedule.JobPage;
+import io.github.atomixspring.spring.schedule.JobStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +48,28 @@ import org.jspecify.annotations.Nullable;
  */
 record ClusterView(Instant time, @Nullable String application, String node, boolean client, boolean operations,
 		ClusterVerdict consensus, List<MemberReport> members, @Nullable RegistryStatus registry,
-		@Nullable PersistenceStatus persistence, Part<Inventory> inventory, Part<JobPage> jobs,
+		@Nullable PersistenceStatus persistence, Part<Inventory> inventory, Part<Jobs> jobs,
 		List<RecentEvents.Entry> events) {
+
+	/**
+	 * How many jobs or tasks are shown at a time, as in {@code panels.js}.
+	 */
+	static final int PAGE_SIZE = 20;
+
+	/**
+	 * One page of the jobs that match the filter.
+	 */
+	record Jobs(List<JobStatus> jobs, int offset, int total) {
+
+		/**
+		 * Returns the page at an offset, or the last one if the list has shrunk.
+		 */
+		static Jobs of(JobPage all, int offset) {
+			int skipped = Math.min(offset, Math.max(0, all.total() - 1) / PAGE_SIZE * PAGE_SIZE);
+			return new Jobs(all.jobs().stream().skip(skipped).limit(PAGE_SIZE).toList(), skipped, all.total());
+		}
+
+	}
 
 	/**
 	 * A part that may be missing.
@@ -57,6 +79,10 @@ record ClusterView(Instant time, @Nullable String application, String node, bool
 	 * @param problem why it is missing, or null
 	 */
 	record Part<T>(@Nullable T value, @Nullable String problem) {
+
+		<R> Part<R> map(Function<T, R> mapper) {
+			return new Part<>((this.value != null) ? mapper.apply(this.value) : null, this.problem);
+		}
 
 		/**
 		 * Returns an answer, or why it has failed or is not there at the deadline.

@@ -72,7 +72,7 @@ final class ClusterWatch implements SmartLifecycle {
 
 	private final @Nullable String application;
 
-	private final SharedQuery<JobPage> jobs;
+	private final SharedQuery<String, JobPage> jobs;
 
 	private @Nullable EventLoop loop;
 
@@ -108,7 +108,7 @@ final class ClusterWatch implements SmartLifecycle {
 		return this.events;
 	}
 
-	ClusterView view(String filter, boolean operations) {
+	ClusterView view(String filter, int jobOffset, boolean operations) {
 		long began = this.scheduler.nanoTime();
 		Inspector inspector = this.atomix.inspector();
 		long deadline = began + TIMEOUT.toNanos();
@@ -139,7 +139,7 @@ final class ClusterWatch implements SmartLifecycle {
 		}
 		return new ClusterView(Instant.ofEpochMilli(this.scheduler.wallMillis()), this.application, session.node(),
 				own == null, operations, consensus, report.members(), registry, persistence, inventory.join(),
-				matchingJobs.join(), this.events.newestFirst());
+				matchingJobs.join().map((all) -> ClusterView.Jobs.of(all, jobOffset)), this.events.newestFirst());
 	}
 
 	private Statuses observeNode() {
@@ -155,8 +155,12 @@ final class ClusterWatch implements SmartLifecycle {
 		return new Statuses(status, registry, persistence);
 	}
 
+	/**
+	 * Finds all matching jobs, so that one answer serves each page of them and the
+	 * banner.
+	 */
 	private static JobPage find(@Nullable ClusterJobs jobs, String filter) {
-		return (jobs != null) ? jobs.find(filter, 0, ROWS) : new JobPage(List.of(), 0, 0);
+		return (jobs != null) ? jobs.search(filter, 0, Integer.MAX_VALUE) : new JobPage(List.of(), 0, 0);
 	}
 
 	/**

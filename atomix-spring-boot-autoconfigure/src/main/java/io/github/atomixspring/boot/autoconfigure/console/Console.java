@@ -22,12 +22,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
+import io.github.atomixspring.boot.autoconfigure.console.DetailQueries.TaskSelection;
+import io.github.atomixspring.messaging.TaskState;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
+import org.springframework.util.Assert;
+import org.springframework.util.ObjectUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -37,7 +41,7 @@ import org.springframework.util.StringUtils;
 final class Console {
 
 	static final List<String> FILES = List.of("index.html", "console.css", "icon.svg", "console.js", "views.js",
-			"jobs.js", "primitives.js", "cluster.js", "panels.js", "format.js", "dom.js");
+			"jobs.js", "tasks.js", "primitives.js", "cluster.js", "panels.js", "format.js", "dom.js");
 
 	private static final Map<String, String> MEDIA_TYPES = Map.of("html", "text/html", "css", "text/css", "svg",
 			"image/svg+xml", "js", "text/javascript");
@@ -82,16 +86,29 @@ final class Console {
 	ConsoleResponse get(String name, Map<String, String> parameters) {
 		try {
 			return switch (name) {
-				case "state" -> ConsoleResponse
-					.json(this.watch.view(parameters.getOrDefault("filter", ""), this.operations != null));
+				case "state" -> ConsoleResponse.json(this.watch.view(parameters.getOrDefault("filter", ""),
+						offset(parameters), this.operations != null));
 				case "history" -> ConsoleResponse.json(this.details.history(parameters.getOrDefault("job", "")));
-				case "tasks" -> ConsoleResponse.json(this.details.tasks(parameters.getOrDefault("queue", "")));
+				case "tasks" -> ConsoleResponse.json(this.details.tasks(taskSelection(parameters)));
 				default -> file(name);
 			};
 		}
 		catch (IllegalArgumentException ex) {
 			return ConsoleResponse.text(HttpStatus.BAD_REQUEST, String.valueOf(ex.getMessage()));
 		}
+	}
+
+	private static TaskSelection taskSelection(Map<String, String> parameters) {
+		TaskState state = ObjectUtils.caseInsensitiveValueOf(TaskState.values(),
+				parameters.getOrDefault("state", "dead"));
+		return new TaskSelection(parameters.getOrDefault("queue", ""), state, offset(parameters),
+				parameters.get("key"));
+	}
+
+	private static int offset(Map<String, String> parameters) {
+		String offset = parameters.getOrDefault("offset", "0");
+		Assert.isTrue(offset != null && offset.matches("\\d{1,9}"), "'offset' must be the number of rows to skip");
+		return Integer.parseInt(offset);
 	}
 
 	private ConsoleResponse file(String name) {

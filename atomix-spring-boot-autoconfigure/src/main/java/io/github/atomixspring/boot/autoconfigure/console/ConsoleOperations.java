@@ -95,10 +95,12 @@ final class ConsoleOperations {
 			case "run-job" -> job(arguments, ClusterJobs::runNow, "was triggered");
 			case "forget-job" -> job(arguments, ClusterJobs::forget, "was forgotten");
 			case "delete-schedule" -> deleteSchedule(required(arguments, "name"));
-			case "retry-task" -> task(arguments, this.atomix.taskQueueAdmin()::retry, "is delivered now");
+			case "retry-task" -> task(arguments, this.atomix.taskQueueAdmin()::retry, "is due now");
 			case "delete-task" -> task(arguments, this.atomix.taskQueueAdmin()::delete, "was deleted");
 			case "retry-dead-tasks" -> deadTasks(arguments, this.atomix.taskQueueAdmin()::retryDead, "retried");
 			case "delete-dead-tasks" -> deadTasks(arguments, this.atomix.taskQueueAdmin()::deleteDead, "deleted");
+			case "pause-queue" -> queue(arguments, this.atomix.taskQueueAdmin()::pause, "was paused");
+			case "resume-queue" -> queue(arguments, this.atomix.taskQueueAdmin()::resume, "was resumed");
 			case "forget-queue" -> forgetQueue(required(arguments, "name"));
 			default -> throw new IllegalArgumentException("The console has no such operation");
 		};
@@ -150,6 +152,12 @@ final class ConsoleOperations {
 			String done) {
 		String queue = required(arguments, "name");
 		return "All dead tasks of queue '" + queue + "' were " + done + ": " + await(operation.apply(queue));
+	}
+
+	private String queue(Map<String, String> arguments, Function<String, CompletableFuture<?>> operation, String done) {
+		String queue = required(arguments, "name");
+		await(operation.apply(queue));
+		return "Task queue '" + queue + "' " + done;
 	}
 
 	private String forgetQueue(String queue) {

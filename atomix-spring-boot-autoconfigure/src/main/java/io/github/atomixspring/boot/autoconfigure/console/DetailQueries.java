@@ -19,14 +19,13 @@ package io.github.atomixspring.boot.autoconfigure.console;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.console.ClusterView.Part;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.messaging.TaskInfo;
+import io.github.atomixspring.messaging.TaskDetails;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
@@ -46,16 +45,15 @@ final class DetailQueries {
 	 */
 	private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-	private static final int TASKS_PER_STATE = 20;
+	private final SharedQuery<String, History> histories;
 
-	private final SharedQuery<History> histories;
-
-	private final SharedQuery<Tasks> tasks;
+	private final SharedQuery<TaskSelection, Tasks> tasks;
 
 	DetailQueries(Atomix atomix, Supplier<@Nullable ClusterJobs> jobs) {
 		Scheduler scheduler = Schedulers.of(atomix);
 		this.histories = new SharedQuery<>(scheduler, TIMEOUT, (job) -> readHistory(jobs.get(), job));
-		this.tasks = new SharedQuery<>(scheduler, TIMEOUT, (queue) -> readTasks(atomix.taskQueueAdmin(), queue));
+		this.tasks = new SharedQuery<>(scheduler, TIMEOUT,
+				(selection) -> readTasks(atomix.taskQueueAdmin(), selection));
 	}
 
 	Part<History> history(String job) {
@@ -63,21 +61,22 @@ final class DetailQueries {
 		return this.histories.ask(job).join();
 	}
 
-	Part<Tasks> tasks(String queue) {
-		Assert.hasText(queue, "'queue' is missing");
-		return this.tasks.ask(queue).join();
+	Part<Tasks> tasks(TaskSelection selection) {
+		Assert.hasText(selection.queue(), "'queue' is missing");
+		return this.tasks.ask(selection).join();
 	}
 
 	private static History readHistory(@Nullable ClusterJobs jobs, String job) {
 		Assert.state(jobs != null, "This application has no ClusterJobs bean");
-		return new History(jobs.history(job), jobs.stackTraces(job));
+		return new History(jobs.history(job), jobs.stackTraces(job), jobs.argumentJson(job).orElse(null));
 	}
 
-	private static Tasks readTasks(TaskQueueAdmin admin, String queue) {
-		CompletableFuture<List<TaskInfo>> dead = admin.tasks(queue, TaskState.DEAD, 0, TASKS_PER_STATE);
-		CompletableFuture<List<TaskInfo>> pending = admin.tasks(queue, TaskState.PENDING, 0, TASKS_PER_STATE);
-		CompletableFuture<List<TaskInfo>> delayed = admin.tasks(queue, TaskState.DELAYED, 0, TASKS_PER_STATE);
-		return new Tasks(dead.join(), pending.join(), delayed.join());
+	private static Tasks readTasks(TaskQueueAdmin admin, TaskSelection selection) {
+		String key = selection.key();
+		return new Tasks(selection,
+				(key != null) ? admin.find(selection.queue(), key).join().stream().toList()
+						: admin.details(selection.queue(), selection.state(), selection.offset(), ClusterView.PAGE_SIZE)
+							.join());
 	}
 
 	/**
@@ -85,14 +84,22 @@ final class DetailQueries {
 	 *
 	 * @param runs the runs, newest first
 	 * @param stackTraces those of failed runs, by the fencing token of the run
+	 * @param argument the JSON of a stored schedule's argument. It is not in the list of
+	 * jobs, so that the rule that keeps histories from viewers covers it too
 	 */
-	record History(List<JobExecution> runs, Map<Long, String> stackTraces) {
+	record History(List<JobExecution> runs, Map<Long, String> stackTraces, @Nullable String argument) {
 	}
 
 	/**
-	 * The first tasks of a queue in each state but running.
+	 * A page of the tasks in one state or, if there is a key, the task that has it.
 	 */
-	record Tasks(List<TaskInfo> dead, List<TaskInfo> pending, List<TaskInfo> delayed) {
+	record TaskSelection(String queue, TaskState state, int offset, @Nullable String key) {
+	}
+
+	/**
+	 * The selected tasks. The page goes on showing them while it asks for others.
+	 */
+	record Tasks(TaskSelection selection, List<TaskDetails> tasks) {
 	}
 
 }

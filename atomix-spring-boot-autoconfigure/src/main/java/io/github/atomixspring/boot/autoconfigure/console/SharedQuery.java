@@ -32,9 +32,10 @@ import io.github.atomixspring.internal.spring.DelayedTasks;
  * leader it blocks for the operation timeout, so it runs on a thread of its own, and only
  * once at a time for each argument.
  *
+ * @param <A> the type of the argument
  * @param <T> the type of the answer
  */
-final class SharedQuery<T> {
+final class SharedQuery<A, T> {
 
 	private static final int MAX_RUNNING = 16;
 
@@ -46,15 +47,15 @@ final class SharedQuery<T> {
 
 	private static final long MAX_REUSE = TimeUnit.SECONDS.toNanos(10);
 
-	private final Map<String, Call<T>> calls = new HashMap<>();
+	private final Map<A, Call<T>> calls = new HashMap<>();
 
 	private final Scheduler scheduler;
 
 	private final Duration timeout;
 
-	private final Function<String, T> query;
+	private final Function<A, T> query;
 
-	SharedQuery(Scheduler scheduler, Duration timeout, Function<String, T> query) {
+	SharedQuery(Scheduler scheduler, Duration timeout, Function<A, T> query) {
 		this.scheduler = scheduler;
 		this.timeout = timeout;
 		this.query = query;
@@ -63,7 +64,7 @@ final class SharedQuery<T> {
 	/**
 	 * Returns the answer, or why there is none, within the timeout.
 	 */
-	synchronized CompletableFuture<Part<T>> ask(String argument) {
+	synchronized CompletableFuture<Part<T>> ask(A argument) {
 		long now = this.scheduler.nanoTime();
 		this.calls.values().removeIf((call) -> call.isOutdated(now));
 		Call<T> call = this.calls.get(argument);
@@ -82,7 +83,7 @@ final class SharedQuery<T> {
 		return Part.until(this.scheduler, call.deadline(), call.answer().thenApply(Answer::value));
 	}
 
-	private Answer<T> run(String argument) {
+	private Answer<T> run(A argument) {
 		long began = this.scheduler.nanoTime();
 		T value = this.query.apply(argument);
 		long ended = this.scheduler.nanoTime();

@@ -2,6 +2,7 @@
 
 import { sample, WINDOW } from './cluster.js';
 import { h, update } from './dom.js';
+import { offsetOf } from './panels.js';
 import * as views from './views.js';
 
 const INTERVAL = 500;
@@ -13,7 +14,7 @@ const THEME = 'atomix-console-theme';
 
 const element = (id) => document.getElementById(id);
 
-// Histories of jobs and lists of tasks by their path: { value, time, problem, asked, isShown }.
+// Histories of jobs and lists of tasks by their id: { path, value, valuePath, time, problem, asked, isShown }.
 const details = new Map();
 
 const page = {
@@ -28,6 +29,8 @@ const page = {
 	heard: new Map(),
 	samples: [],
 	expanded: new Set(),
+	// What was chosen or typed in the panels, such as the offset of a list, by its id.
+	choices: new Map(),
 	showsCluster: false,
 	// When each listed lock was granted, by its token and name.
 	grantTimes: new Map(),
@@ -39,9 +42,11 @@ const page = {
 		}
 		return this.state.operations && this.permissions.get(operation) === true;
 	},
-	details(path) {
-		details.set(path, Object.assign(details.get(path) ?? { asked: -Infinity }, { isShown: true }));
-		return details.get(path);
+	// The last answer stays until that for a new path arrives, so that its buttons keep the focus.
+	details(id, path) {
+		const part = details.get(id) ?? {};
+		details.set(id, Object.assign(part, part.path !== path && { path, asked: -Infinity }, { isShown: true }));
+		return part;
 	},
 };
 
@@ -99,7 +104,7 @@ async function poll() {
 async function refresh() {
 	const filter = element('filter').value.trim();
 	try {
-		const state = await (await request(`state?${new URLSearchParams({ filter })}`, STATE_TIMEOUT)).json();
+		const state = await (await request(`state?${new URLSearchParams({ filter, offset: offsetOf(page, 'jobs') })}`, STATE_TIMEOUT)).json();
 		if (!page.frozen) {
 			accept(state, filter);
 		}
@@ -141,16 +146,15 @@ async function isPermitted(operation) {
 
 async function loadDetails() {
 	const isDue = ({ asked }) => (page.frozen ? asked === -Infinity : performance.now() - asked > DETAILS_INTERVAL);
-	await Promise.all([...details].filter(([, part]) => isDue(part)).map(async ([path, part]) => {
+	await Promise.all([...details.values()].filter(isDue).map(async (part) => {
+		const { path } = part;
 		part.asked = performance.now();
-		try {
-			const { value, problem } = await (await request(path, STATE_TIMEOUT)).json();
-			Object.assign(part, { problem }, value && { value, time: page.state.time });
+		const { value, problem } = await request(path, STATE_TIMEOUT).then((response) => response.json())
+			.catch((error) => ({ problem: describe(error) }));
+		if (part.path === path) {
+			Object.assign(part, { problem }, (value || part.valuePath !== path) && { value, valuePath: path, time: page.state.time });
+			render();
 		}
-		catch (error) {
-			part.problem = describe(error);
-		}
-		render();
 	}));
 }
 
@@ -195,7 +199,7 @@ function render() {
 	if (page.state) {
 		details.forEach((part) => { part.isShown = false; });
 		Object.entries(views.regions(page)).forEach(([id, content]) => update(element(id), content));
-		details.forEach((part, path) => part.isShown || details.delete(path));
+		details.forEach((part, id) => part.isShown || details.delete(id));
 	}
 }
 
@@ -254,14 +258,28 @@ const buttons = {
 	},
 };
 
+function choose(values) {
+	Object.entries(values).forEach(([id, value]) => page.choices.set(id, value));
+	render();
+	loadDetails();
+}
+
+// Another filter starts at the first page of the jobs.
+element('filter').addEventListener('input', () => page.choices.delete('jobs'));
+element('panels').addEventListener('input', ({ target }) => choose({ [target.dataset.choice]: target.value }));
+
 document.addEventListener('click', ({ target }) => {
 	const button = target.closest('button');
 	if (button?.dataset.action) {
 		perform(JSON.parse(button.dataset.action));
 	}
+	else if (button?.dataset.choose && button.ariaDisabled !== 'true') {
+		choose(JSON.parse(button.dataset.choose));
+	}
 	else if (button?.dataset.expand) {
 		if (!page.expanded.delete(button.dataset.expand)) {
 			page.expanded.add(button.dataset.expand);
+			page.choices.delete(button.dataset.expand);
 		}
 		render();
 		loadDetails();

@@ -58,6 +58,10 @@ function patch(old, fresh) {
 	old.getAttributeNames().filter((name) => !fresh.hasAttribute(name)).forEach((name) => old.removeAttribute(name));
 	[...fresh.attributes].filter(({ name, value }) => old.getAttribute(name) !== value)
 		.forEach(({ name, value }) => old.setAttribute(name, value));
+	// Once something was typed, the attribute no longer sets the text.
+	if (old instanceof HTMLInputElement && old.value !== fresh.value) {
+		old.value = fresh.value;
+	}
 	update(old, [...fresh.childNodes]);
 	return old;
 }

@@ -7,6 +7,7 @@ export const NONE = '–';
 const numbers = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
 const times = new Intl.DateTimeFormat('en-US', { timeStyle: 'medium', hourCycle: 'h23' });
 const days = new Intl.DateTimeFormat('en-US', { month: 'short', day: 'numeric' });
+const dates = new Intl.DateTimeFormat('en-US', { dateStyle: 'medium', timeStyle: 'short', hourCycle: 'h23' });
 
 export const number = (value) => numbers.format(value);
 export const sum = (values) => values.reduce((total, value) => total + value, 0);
@@ -17,6 +18,9 @@ export const figure = (label, value, id) => h('div', h('dt', label), h('dd', { i
 
 /** Shortens the text of an exception to two lines, without the package of its class. */
 export const excerpt = (text) => h('small.line.excerpt', { title: text }, name(text.replace(/^(?:[a-z_][\w]*\.)+(?=[A-Z])/, '')));
+
+/** Writes the ISO 8601 instants in a text as local dates. */
+export const withDates = (text) => text.replace(/(?<= )\d{4}-\d\d-\d\dT[\d:.]+Z/g, (instant) => dates.format(new Date(instant)));
 
 export function clock(instant) {
 	const date = new Date(instant);

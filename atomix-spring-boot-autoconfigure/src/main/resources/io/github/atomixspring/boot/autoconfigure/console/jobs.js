@@ -1,30 +1,32 @@
 // The panel of jobs, with the history of each.
 
 import { h } from './dom.js';
-import { badge, clock, excerpt, name, NONE, number, relative, timeSpan, words } from './format.js';
-import { button, expandable, FIRST_ROWS, lastKnown, onDemand, panel, table, toggle } from './panels.js';
+import { badge, clock, excerpt, name, NONE, number, relative, timeSpan, withDates, words } from './format.js';
+import { button, expandable, FIRST_ROWS, lastKnown, onDemand, paged, panel, table, toggle } from './panels.js';
 
 const OUTCOMES = { RUNNING: 'INFO', SUCCEEDED: 'GOOD', MISSED: 'WARNING', SKIPPED: 'WARNING' };
 
 const outcome = (run) => badge(OUTCOMES[run.outcome] ?? 'CRITICAL', words(run.outcome));
 
-// The text is that of JobStatus.
+// The texts are those of JobStatus.
 const isMissing = (job) => job.problem?.startsWith('No instance has this job');
+const pendingAttempt = (job) => job.problem?.match(/^Attempt \d+(?= is pending)/)?.[0];
+const ENDED = /, ended$/;
 
 export function jobs(page) {
 	const { state } = page;
 	const found = page.jobs?.value;
 	const columns = {
-		Name: (job) => [name(job.name), h('small.line', job.schedule, job.handler && [' · ', name(job.handler)])],
+		Name: (job) => [name(job.name), h('small.line', { title: job.schedule }, withDates(job.schedule.replace(ENDED, '')), job.handler && [' · ', name(job.handler)])],
 		'Next run': (job) => nextRun(job, state),
 		'Last run': (job) => lastRun(job, state),
-		Actions: (job) => h('div.actions', actions(page, job), toggle(page, `history ${job.name}`, 'History', job.name)),
+		Actions: (job) => h('div.actions', actions(page, job), toggle(page, `history ${job.name}`, job.handler ? 'Details' : 'History', job.name)),
 	};
-	const details = (job) => page.expanded.has(`history ${job.name}`) && history(page, job.name);
+	const details = (job) => page.expanded.has(`history ${job.name}`) && h('div.inset', history(page, job.name));
 	return panel('jobs', 'Jobs', found?.total ?? null,
 		state.jobs.problem && lastKnown(state.jobs.problem, page.jobs),
 		found?.total === 0 && h('p.empty', page.jobs.filter ? 'No job matches the filter.' : 'There is no job. Add @ClusterScheduled to a @Scheduled method to see it here.'),
-		found?.total > 0 && expandable(page, 'jobs', found.jobs, found.total, FIRST_ROWS, (shown) => table('Jobs', columns, shown, details)));
+		found?.total > 0 && paged(page, 'jobs', { ...found, items: found.jobs }, FIRST_ROWS, (shown) => table('Jobs', columns, shown, details)));
 }
 
 function nextRun(job, state) {
@@ -35,7 +37,11 @@ function nextRun(job, state) {
 	if (paused || requested) {
 		return paused ? badge('WARNING', 'Paused') : badge('INFO', 'Requested');
 	}
-	return next ? [relative(next, state), h('small.line', clock(next))] : NONE;
+	if (ENDED.test(job.schedule)) {
+		return h('span.badge.neutral', 'Ended');
+	}
+	const attempt = pendingAttempt(job);
+	return next ? [attempt && h('div', badge('WARNING', attempt)), relative(next, state), h('small.line', clock(next))] : NONE;
 }
 
 function lastRun({ running, last, consecutiveFailures, problem }, state) {
@@ -55,13 +61,14 @@ function actions(page, job) {
 	}
 	const controls = job.paused ? action('Resume', 'resume-job', `Resume “${job.name}”?`, 'It runs on its schedule again.') : [
 		action('Pause', 'pause-job', `Pause “${job.name}”?`, 'No instance starts it until it is resumed. A run in progress continues.'),
-		action('Run now', 'run-job', `Run “${job.name}” now?`, 'One instance runs it once, in addition to its schedule.'),
+		action('Run now', 'run-job', `Run “${job.name}” now?`,
+			pendingAttempt(job) ? 'The pending attempt starts now.' : 'One instance runs it once, in addition to its schedule.'),
 	];
 	return [controls, job.handler && action('Delete', 'delete-schedule', `Delete the schedule “${job.name}”?`, 'Its history is deleted too. This cannot be undone.')];
 }
 
 function history(page, job) {
-	return onDemand(page, `history?${new URLSearchParams({ job })}`, ({ runs, stackTraces }) => {
+	return onDemand(page, `history ${job}`, `history?${new URLSearchParams({ job })}`, ({ runs, stackTraces, argument }) => {
 		const items = runs.map((run) => ({ ...run, id: `${run.planned} ${run.number} ${run.attempt}`, stackTrace: stackTraces[run.fencingToken] || null }));
 		const traceId = (run) => `trace ${run.fencingToken}`;
 		const columns = {
@@ -72,8 +79,11 @@ function history(page, job) {
 			Actions: (run) => run.stackTrace && toggle(page, traceId(run), 'Stack trace', clock(run.planned)),
 		};
 		const trace = (run) => run.stackTrace && page.expanded.has(traceId(run)) && h('pre', { tabindex: 0 }, run.stackTrace);
-		return items.length === 0 ? h('p.empty', 'The job has not run yet.')
-			: expandable(page, `runs ${job}`, items, items.length, FIRST_ROWS, (shown) => table(`History of ${job}`, columns, shown, trace));
+		return [
+			argument && h('div.argument', h('small.line', 'Argument'), h('pre.payload', { tabindex: 0 }, argument)),
+			items.length === 0 ? h('p.empty', 'The job has not run yet.')
+				: expandable(page, `runs ${job}`, items, items.length, FIRST_ROWS, (shown) => table(`History of ${job}`, columns, shown, trace)),
+		];
 	});
 }
 

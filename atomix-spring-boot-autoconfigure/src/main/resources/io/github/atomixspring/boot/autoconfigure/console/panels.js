@@ -5,6 +5,9 @@ import { clock, number } from './format.js';
 
 export const FIRST_ROWS = 5;
 
+// As in ClusterView.
+const PAGE_SIZE = 20;
+
 export function panel(id, title, count, ...content) {
 	return h('section.panel.card', { id, 'data-key': id, 'aria-label': title },
 		h('h2', title, count !== null && [' ', h('span.count', number(count))]), content);
@@ -25,13 +28,35 @@ export function toggle(page, id, label, subject) {
 	return h('button', { 'data-expand': id, 'aria-expanded': String(page.expanded.has(id)), 'aria-label': subject && `${label}: ${subject}` }, label);
 }
 
-/** Shows the first items, and the others on request. */
-export function expandable(page, id, items, total, first, show, hint = '. Filter to find the others.') {
+/** Shows the first items, and the others on request. One that is in use stays when others overtake it. */
+export function expandable(page, id, items, total, first, show, isInUse) {
+	const open = page.expanded.has(id);
+	const shown = items.filter((item, index) => open || index < first || isInUse?.(item));
+	return [show(shown), items.length > first && h('footer',
+		h('small', `${number(shown.length)} of ${number(total)}`, open && total > shown.length && '. Filter to find the others.'),
+		toggle(page, id, open ? 'Show fewer' : 'Show more'))];
+}
+
+/** Returns a button that sets some of the choices of the page, by their ids. */
+export function choice(values, attributes, ...label) {
+	return h('button', { 'data-choose': JSON.stringify(values), ...attributes }, label);
+}
+
+export const offsetOf = (page, id) => (page.expanded.has(id) ? page.choices.get(id) ?? 0 : 0);
+export const lastOffset = (total) => Math.floor(Math.max(0, total - 1) / PAGE_SIZE) * PAGE_SIZE;
+
+/** Shows the first items, and on request a page at a time. The caller loads the page at 'offsetOf'. */
+export function paged(page, id, { items, offset, total }, first, show) {
 	const open = page.expanded.has(id);
 	const shown = open ? items : items.slice(0, first);
-	return [show(shown), items.length > first && h('footer',
-		h('small', `${number(shown.length)} of ${number(total)}`, open && total > shown.length && hint),
-		toggle(page, id, open ? 'Show fewer' : 'Show more'))];
+	const last = lastOffset(total);
+	const targets = { First: 0, Previous: Math.max(0, offset - PAGE_SIZE), Next: Math.min(last, offset + PAGE_SIZE), Last: last };
+	// A button that is really disabled would lose the focus.
+	const turns = Object.entries(targets).map(([label, target]) => choice({ [id]: target },
+		{ 'data-key': label, 'aria-label': `${label} page: ${id}`, 'aria-disabled': String(page.frozen || target === offset) }, label));
+	return [show(shown), total > first && h('footer',
+		h('small', `${number(offset + 1)}–${number(offset + shown.length)} of ${number(total)}`),
+		h('div.actions', open && last > 0 && turns), toggle(page, id, open ? 'Show fewer' : 'Show more', id))];
 }
 
 /**
@@ -45,7 +70,7 @@ export function table(title, columns, items, details = () => null) {
 		const below = details(item);
 		return [
 			h('tr', { role: 'row', 'data-key': key }, cells.map(([label, cell], i) => (i === 0
-				? h('th', { role: 'rowheader', scope: 'row' }, cell(item)) : h('td', { role: 'cell', 'data-label': label }, cell(item))))),
+				? h('th', { role: 'rowheader', scope: 'row' }, cell(item)) : h('td', { role: 'cell', 'data-key': label, 'data-label': label }, cell(item))))),
 			below && h('tr.details', { role: 'row', 'data-key': `details ${key}` }, h('td', { role: 'cell', colspan: cells.length }, below)),
 		];
 	};
@@ -60,7 +85,7 @@ export function lastKnown(problem, known) {
 }
 
 /** Shows data that is only requested from the application while it is on the page. */
-export function onDemand(page, path, show) {
-	const { value, time, problem } = page.details(path);
-	return h('div.inset', problem && lastKnown(problem, value && { time }), value ? show(value) : !problem && h('p.empty', 'Loading'));
+export function onDemand(page, id, path, show) {
+	const { value, time, problem } = page.details(id, path);
+	return [problem && (value ? lastKnown(problem, { time }) : h('p.notice', `${problem}.`)), value ? show(value) : !problem && h('p.empty', 'Loading')];
 }

@@ -1,10 +1,9 @@
 // The panels of task queues, locks and the other primitives.
 
 import { h } from './dom.js';
-import { badge, clock, excerpt, name, NONE, number, relative, sum, timeSpan, words } from './format.js';
-import { button, expandable, FIRST_ROWS, lastKnown, onDemand, panel, table, toggle } from './panels.js';
-
-const FIRST_TASKS = 3;
+import { badge, name, NONE, number, sum, timeSpan, words } from './format.js';
+import { button, expandable, FIRST_ROWS, lastKnown, panel, table } from './panels.js';
+import { queueColumns, tasksOf } from './tasks.js';
 
 const is = (wanted) => (type) => type === wanted;
 const holder = (item) => name(item.holder ?? NONE);
@@ -23,7 +22,7 @@ function inventoryNotice({ state, inventory, filter }) {
 }
 
 /** Without a text for that, a panel that has nothing to show is left out. */
-function primitives(page, { id, title, isOfType, empty }, columns, details) {
+function primitives(page, { id, title, isOfType, isInUse, empty }, columns, details) {
 	if (!page.inventory) {
 		return null;
 	}
@@ -34,7 +33,7 @@ function primitives(page, { id, title, isOfType, empty }, columns, details) {
 		return empty && panel(id, title, 0, h('p.empty', page.inventory.filter ? 'Nothing matches the filter.' : empty));
 	}
 	return panel(id, title, total, expandable(page, id, items, total, FIRST_ROWS,
-		(shown) => table(title, { Name: (item) => name(item.name), ...columns }, shown, details)));
+		(shown) => table(title, { Name: (item) => name(item.name), ...columns }, shown, details), isInUse));
 }
 
 /** Tokens have sixteen digits, and only the last ones tell them apart. */
@@ -47,70 +46,8 @@ function waiters({ waiting, next }, severity) {
 }
 
 function taskQueues(page) {
-	const columns = {
-		Waiting: ({ figures }) => [number(figures.pending + (figures.delayed ?? 0)), figures.delayed > 0 && h('small.line', `${number(figures.delayed)} delayed`)],
-		Running: counted('running'),
-		Completed: counted('completed'),
-		Dead: ({ figures }) => (figures.dead > 0 ? badge('CRITICAL', number(figures.dead)) : '0'),
-		Listeners: ({ figures }) => (figures.pending + (figures.delayed ?? 0) > 0 && figures.consumers === 0 ? badge('WARNING', 'None') : number(figures.consumers)),
-		Actions: (queue) => toggle(page, `tasks ${queue.name}`, 'Tasks', queue.name),
-	};
-	return primitives(page, { id: 'tasks', title: 'Task queues', isOfType: is('TASK_QUEUE') }, columns,
-		(queue) => page.expanded.has(`tasks ${queue.name}`) && tasks(page, queue));
-}
-
-function tasks(page, { name: queue, figures }) {
-	const detailsId = (task) => `task ${task.id} ${queue}`;
-	const details = (task) => page.expanded.has(detailsId(task)) && taskDetails(task);
-	const actions = (task, retry) => h('div.actions', retry,
-		action(task, 'Delete', 'delete-task', 'No listener gets the task any more. This cannot be undone.'),
-		toggle(page, detailsId(task), 'Details', `${queue}, task ${task.id}`));
-	const list = (title, items, total, columns, ...more) => items.length > 0 && h('div', { 'data-key': title },
-		expandable(page, `${title} ${queue}`, items, Math.max(total, items.length), FIRST_TASKS,
-			(shown) => table(`${title}s of ${queue}`, { [title]: describeTask, ...columns }, shown, details), ''), more);
-	const action = (task, label, operation, consequence) => button(page, label, operation, { name: queue, task: task.id },
-		`${label} task ${task.key ? `“${task.key}”` : task.id} of “${queue}”?`, consequence);
-	const forAll = (label, operation, consequence) => figures.dead > 1
-		&& button(page, label, operation, { name: queue }, `${label} of “${queue}”?`, consequence);
-	const attempts = (task) => (task.attempts === 0 && !task.failure ? NONE : [
-		number(task.attempts),
-		task.failure && h('small', ', last failed ', relative(task.failure.time, page.state)),
-		task.failure && excerpt(task.failure.exception)]);
-	return onDemand(page, `tasks?${new URLSearchParams({ queue })}`, ({ dead, pending, delayed }) => [
-		dead.length + pending.length + delayed.length === 0 && h('p.empty', 'No task is waiting, and none is dead.'),
-		list('Dead task', dead, figures.dead, {
-			Attempts: attempts,
-			Actions: (task) => actions(task, action(task, 'Retry', 'retry-task', 'A listener gets the task again, with all its attempts.')),
-		}, h('div.actions.all', forAll('Retry all dead tasks', 'retry-dead-tasks', 'Listeners get them again, including those that are not listed here.'),
-			forAll('Delete all dead tasks', 'delete-dead-tasks', 'This includes those that are not listed here, and cannot be undone.'))),
-		list('Due task', pending, figures.pending, { Attempts: attempts, Actions: (task) => actions(task) }),
-		list('Delayed task', delayed, figures.delayed, {
-			Due: ({ dueAt }) => (dueAt ? [relative(dueAt, page.state), h('small.line', clock(dueAt))] : NONE),
-			Attempts: attempts,
-			Actions: (task) => actions(task, action(task, 'Run', 'retry-task', 'A listener gets the task now, instead of when it is due.')),
-		}),
-		figures.consumers === 0 && h('div.actions.all', button(page, 'Forget queue', 'forget-queue', { name: queue }, `Forget “${queue}”?`,
-			'No instance listens to this queue. All its tasks are deleted, which cannot be undone.')),
-	]);
-}
-
-function describeTask({ id, key, payload, size }) {
-	return [name(key ?? `Task ${id}`), h('code.line.excerpt', name(payload)),
-		size >= 1 && size <= 8 && h('small.line', `If the queue holds numbers: ${asNumber(payload, size)}`)];
-}
-
-/** The cluster does not know the type of a task, and the bytes of a Long or an Integer may look like text. */
-function asNumber(payload, size) {
-	const bytes = new TextEncoder().encode(payload);
-	const hex = bytes.length === size ? `0x${[...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('')}` : payload;
-	return BigInt.asIntN(8 * size, BigInt(hex));
-}
-
-function taskDetails({ id, payload, size, failure }) {
-	return [
-		h('small.line', `Task ${id} has ${number(size)} bytes. Its payload begins with:`), h('pre.payload', { tabindex: 0 }, payload),
-		failure && [h('small.line', 'Last failure:'), h('pre', { tabindex: 0 }, failure.stackTrace || failure.exception)],
-	];
+	const isInUse = (queue) => page.expanded.has(`tasks ${queue.name}`);
+	return primitives(page, { id: 'tasks', title: 'Task queues', isOfType: is('TASK_QUEUE'), isInUse }, queueColumns(page), (queue) => tasksOf(page, queue));
 }
 
 function locks(page) {

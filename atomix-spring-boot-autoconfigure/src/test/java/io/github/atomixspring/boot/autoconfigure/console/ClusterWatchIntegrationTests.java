@@ -87,7 +87,7 @@ class ClusterWatchIntegrationTests {
 		client.lock("stock").lock();
 		for (ClusterWatch each : List.of(watch, outside)) {
 			await().untilAsserted(() -> {
-				ClusterView view = each.view("", false);
+				ClusterView view = each.view("", 0, false);
 				assertThat(view.consensus().answering()).isEqualTo(3);
 				assertThat(view.consensus().leader()).isNotNull().isEqualTo(a.status().leader());
 				assertThat(holders(view)).containsExactly("client");
@@ -97,7 +97,7 @@ class ClusterWatchIntegrationTests {
 		c.terminate();
 		assertThat(awaitVerdict(outside, "Too few instances").consensus().answering()).isLessThan(2);
 		// A view leaves out an inventory that is not there in time.
-		ClusterView alone = await().until(() -> watch.view("", false),
+		ClusterView alone = await().until(() -> watch.view("", 0, false),
 				(view) -> view.consensus().verdict().title().equals("Too few instances")
 						&& view.inventory().problem() == null);
 		assertThat(alone.consensus().connected()).isFalse();
@@ -118,7 +118,7 @@ class ClusterWatchIntegrationTests {
 		start(AtomixClient.builder().nodeId("client").registry(registry).build()).lock("stock").lock();
 		for (Atomix node : this.nodes) {
 			await().untilAsserted(() -> {
-				ClusterView view = new ClusterWatch(node, null, () -> null).view("", false);
+				ClusterView view = new ClusterWatch(node, null, () -> null).view("", 0, false);
 				assertThat(view.consensus().verdict().title()).as("%s", view).isEqualTo("Healthy");
 				assertThat(view.consensus().answering()).isEqualTo(3);
 				assertThat(view.consensus().term()).isPositive();
@@ -138,11 +138,11 @@ class ClusterWatchIntegrationTests {
 		Consumer<String> takeover = (text) -> assertThat(text).contains("taken over", "epoch 2", "lost");
 		ClusterWatch early = new ClusterWatch(node, null, () -> null);
 		await().untilAsserted(() -> {
-			ClusterView view = early.view("", false);
+			ClusterView view = early.view("", 0, false);
 			assertThat(view.events()).extracting(RecentEvents.Entry::text).anySatisfy(takeover);
 			assertThat(view.consensus().problems()).anyMatch((problem) -> problem.contains("only copy"));
 		});
-		assertThat(new ClusterWatch(node, null, () -> null).view("", false).events())
+		assertThat(new ClusterWatch(node, null, () -> null).view("", 0, false).events())
 			.filteredOn(RecentEvents.Entry::late)
 			.extracting(RecentEvents.Entry::text)
 			.satisfiesExactly(takeover);
@@ -172,7 +172,8 @@ class ClusterWatchIntegrationTests {
 	}
 
 	private static ClusterView awaitVerdict(ClusterWatch watch, String title) {
-		return await().until(() -> watch.view("", false), (view) -> view.consensus().verdict().title().equals(title));
+		return await().until(() -> watch.view("", 0, false),
+				(view) -> view.consensus().verdict().title().equals(title));
 	}
 
 	private static List<String> holders(ClusterView view) {

@@ -56,7 +56,8 @@ class SharedQueryTests {
 
 	@Test
 	void answerIsReusedInProportionToItsCost() {
-		SharedQuery<String> query = query(Duration.ofMinutes(1), (argument) -> argument + this.now.addAndGet(100));
+		SharedQuery<String, String> query = query(Duration.ofMinutes(1),
+				(argument) -> argument + this.now.addAndGet(100));
 		assertThat(query.ask("at ").join().value()).isEqualTo("at 100");
 		this.now.set(2_099);
 		assertThat(query.ask("at ").join().value()).isEqualTo("at 100");
@@ -66,7 +67,7 @@ class SharedQueryTests {
 
 	@Test
 	void failureIsReportedAndNotReused() {
-		SharedQuery<String> query = query(Duration.ofMinutes(1), (argument) -> {
+		SharedQuery<String, String> query = query(Duration.ofMinutes(1), (argument) -> {
 			this.now.addAndGet(100);
 			throw new IllegalStateException("Failure " + this.calls.get());
 		});
@@ -76,7 +77,7 @@ class SharedQueryTests {
 
 	@Test
 	void blockedQueriesAreSharedAndLimited() {
-		SharedQuery<String> query = query(Duration.ofMillis(1), (argument) -> this.blocked.join());
+		SharedQuery<String, String> query = query(Duration.ofMillis(1), (argument) -> this.blocked.join());
 		List<String> problems = IntStream.rangeClosed(0, 32)
 			.mapToObj((number) -> query.ask("filter " + number / 2).join().problem())
 			.toList();
@@ -85,7 +86,7 @@ class SharedQueryTests {
 		await().untilAsserted(() -> assertThat(this.calls).hasValue(16));
 	}
 
-	private SharedQuery<String> query(Duration timeout, Function<String, String> answer) {
+	private SharedQuery<String, String> query(Duration timeout, Function<String, String> answer) {
 		Scheduler scheduler = mock(Scheduler.class,
 				AdditionalAnswers.delegatesTo(Schedulers.of(SingleMember.atomix())));
 		willAnswer((call) -> this.now.get()).given(scheduler).nanoTime();

@@ -1,0 +1,124 @@
+// The row of a task queue, and the tasks below it.
+
+import { h } from './dom.js';
+import { badge, clock, excerpt, name, NONE, number, relative } from './format.js';
+import { button, choice, lastOffset, offsetOf, onDemand, paged, table, toggle } from './panels.js';
+
+const FIRST_TASKS = 3;
+
+// The labels of the states by the names of their figures, the most urgent first.
+const STATES = { dead: 'Dead', pending: 'Due', delayed: 'Delayed', running: 'Running' };
+
+const wasAttempted = ({ attempts, failure }) => attempts > 0 || Boolean(failure);
+
+export function queueColumns(page) {
+	const waiting = (figures) => figures.pending + (figures.delayed ?? 0);
+	return {
+		Name: (queue) => [name(queue.name), queue.figures.paused > 0 && [' ', badge('WARNING', 'Paused')]],
+		Waiting: ({ figures }) => [number(waiting(figures)), figures.delayed > 0 && h('small.line', `${number(figures.delayed)} delayed`)],
+		Running: ({ figures: { running, clusterConcurrency } }) => [number(running),
+			clusterConcurrency > 0 && h('small.line', { title: 'The concurrency of the whole cluster' }, `at most ${number(clusterConcurrency)}`)],
+		Completed: ({ figures }) => number(figures.completed),
+		Dead: ({ figures: { dead, blockedKeys } }) => [dead > 0 ? badge('CRITICAL', number(dead)) : '0',
+			blockedKeys > 0 && h('small.line', `${number(blockedKeys)} ${blockedKeys === 1 ? 'key' : 'keys'} blocked`)],
+		Listeners: ({ figures }) => (waiting(figures) > 0 && figures.consumers === 0 ? badge('WARNING', 'None') : number(figures.consumers)),
+		Actions: (queue) => h('div.actions', pauseOrResume(page, queue), toggle(page, `tasks ${queue.name}`, 'Tasks', queue.name)),
+	};
+}
+
+function pauseOrResume(page, { name: queue, figures }) {
+	return figures.paused > 0
+		? button(page, 'Resume', 'resume-queue', { name: queue }, `Resume “${queue}”?`, 'Listeners get its tasks again.')
+		: button(page, 'Pause', 'pause-queue', { name: queue }, `Pause “${queue}”?`,
+			'No listener gets a task until it is resumed. Running tasks continue, and new ones can be submitted.');
+}
+
+export function tasksOf(page, { name: queue, figures }) {
+	const [stateId, keyId] = [`state ${queue}`, `key ${queue}`];
+	if (!page.expanded.has(`tasks ${queue}`)) {
+		page.choices.delete(stateId);
+		return null;
+	}
+	// It is chosen once, so that the list does not change its subject while someone reads it.
+	if (!page.choices.has(stateId)) {
+		page.choices.set(stateId, Object.keys(STATES).find((each) => figures[each] > 0) ?? 'pending');
+	}
+	const state = page.choices.get(stateId);
+	const key = page.choices.get(keyId) ?? '';
+	const isSearch = key.trim() !== '';
+	const offset = Math.min(offsetOf(page, `${state} ${queue}`), lastOffset(figures[state] ?? 0));
+	const tabs = Object.entries(STATES).map(([each, label]) => choice({ [stateId]: each, [keyId]: '' },
+		{ 'aria-label': `${label} tasks: ${queue}`, 'aria-pressed': String(!isSearch && each === state) }, label, ' ', h('small', number(figures[each] ?? 0))));
+	return h('div.inset',
+		h('div.toolbar', { 'data-key': 'toolbar' }, h('div.actions', tabs), h('input', {
+			type: 'search', value: key, 'data-choice': keyId, maxlength: 256, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false',
+			placeholder: 'Find a task by its key', 'aria-label': `Find a task by its key: ${queue}`,
+		})),
+		onDemand(page, `tasks ${queue}`, `tasks?${new URLSearchParams(isSearch ? { queue, key } : { queue, state, offset })}`, (found) => list(page, found, figures)),
+		h('div.actions.all', !isSearch && queueActions(page, queue, state, figures)));
+}
+
+function queueActions(page, queue, state, { dead, consumers }) {
+	const forAll = (label, operation, consequence) => button(page, label, operation, { name: queue }, `${label} of “${queue}”?`, consequence);
+	return [
+		state === 'dead' && dead > 1 && [
+			forAll('Retry all dead tasks', 'retry-dead-tasks', 'Listeners get them again, including those that are not listed here.'),
+			forAll('Delete all dead tasks', 'delete-dead-tasks', 'This includes those that are not listed here, and cannot be undone.')],
+		consumers === 0 && button(page, 'Forget queue', 'forget-queue', { name: queue }, `Forget “${queue}”?`,
+			'No instance listens to this queue. All its tasks are deleted, which cannot be undone.'),
+	];
+}
+
+function list(page, { selection, tasks }, figures) {
+	const { queue, key, offset } = selection;
+	const state = (tasks[0] ?? selection).state.toLowerCase();
+	if (tasks.length === 0) {
+		return h('p.empty', key ? ['No task has exactly the key “', name(key), '”. Completed tasks are not kept.'] : `No task is ${STATES[state].toLowerCase()}.`);
+	}
+	const items = tasks.map(({ task, orderingKey }) => ({ ...task, state, orderingKey }));
+	const detailsId = (task) => `task ${task.id} ${queue}`;
+	const columns = {
+		Task: (task) => [key && [badge(state === 'dead' ? 'CRITICAL' : 'INFO', STATES[state]), ' '], describeTask(task)],
+		Due: state === 'delayed' && (({ dueAt }) => (dueAt ? [relative(dueAt, page.state), h('small.line', clock(dueAt))] : NONE)),
+		Attempts: items.some(wasAttempted) && ((task) => (wasAttempted(task) ? describeAttempts(task, page.state) : NONE)),
+		Actions: (task) => h('div.actions', taskActions(page, queue, task), toggle(page, detailsId(task), 'Details', `${queue}, task ${task.id}`)),
+	};
+	const show = (shown) => table(`${STATES[state]} tasks of ${queue}`, columns, shown, (task) => page.expanded.has(detailsId(task)) && taskDetails(task));
+	return key ? show(items) : paged(page, `${state} ${queue}`, { items, offset, total: Math.max(figures[state], offset + items.length) }, FIRST_TASKS, show);
+}
+
+function taskActions(page, queue, { id, key, state, orderingKey }) {
+	const action = (label, operation, consequence) => button(page, label, operation, { name: queue, task: id },
+		`${label} task ${key ? `“${key}”` : id} of “${queue}”?`, consequence);
+	const successors = orderingKey ? ` Later tasks of “${orderingKey}” run without it.` : '';
+	return [
+		state === 'dead' && action('Retry', 'retry-task', 'A listener gets the task again, with all its attempts.'),
+		state === 'delayed' && action('Run', 'retry-task', 'The task becomes due now.'),
+		state !== 'running' && action('Delete', 'delete-task', `No listener gets the task any more.${successors} This cannot be undone.`),
+	];
+}
+
+function describeTask({ id, key, state, orderingKey, payload, size }) {
+	return [name(key ?? `Task ${id}`),
+		orderingKey && h('small.line', state === 'dead' ? 'Blocks the ordering key ' : 'Ordering key ', h('b', name(orderingKey))),
+		h('code.line.excerpt', name(payload)),
+		size >= 1 && size <= 8 && h('small.line', `If the queue holds numbers: ${asNumber(payload, size)}`)];
+}
+
+function describeAttempts({ attempts, failure }, state) {
+	return [number(attempts), failure && [h('small', ', last failed ', relative(failure.time, state)), excerpt(failure.exception)]];
+}
+
+/** The cluster does not know the type of a task, and the bytes of a Long or an Integer may look like text. */
+function asNumber(payload, size) {
+	const bytes = new TextEncoder().encode(payload);
+	const hex = bytes.length === size ? `0x${[...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('')}` : payload;
+	return BigInt.asIntN(8 * size, BigInt(hex));
+}
+
+function taskDetails({ id, payload, size, failure }) {
+	return [
+		h('small.line', `Task ${id} has ${number(size)} bytes. Its payload begins with:`), h('pre.payload', { tabindex: 0 }, payload),
+		failure && [h('small.line', 'Last failure:'), h('pre', { tabindex: 0 }, failure.stackTrace || failure.exception)],
+	];
+}
