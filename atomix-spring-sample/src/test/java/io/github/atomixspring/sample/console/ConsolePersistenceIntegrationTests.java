@@ -96,7 +96,7 @@ class ConsolePersistenceIntegrationTests {
 		this.browser.awaitText("#jobs .inset", "shop-3");
 		this.browser.awaitText("#jobs .inset tbody tr:nth-child(3)", "Failed");
 		this.browser.awaitExactText("#verdict h2, #persistent", "Healthy Persistent");
-		this.browser.screenshot("light", "light", 1280, 1165);
+		this.browser.screenshot("light", "light", 1280, 1145);
 		this.browser.press(HISTORY);
 		this.browser.screenshot("phone", "light", 390, 1000);
 		this.browser.evaluate("document.getElementById('tasks').scrollIntoView()");
