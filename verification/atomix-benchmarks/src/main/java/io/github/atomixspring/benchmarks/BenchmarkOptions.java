@@ -70,7 +70,7 @@ final class BenchmarkOptions {
 			  --snapshot-entries N     the size of the state in a snapshot (default 1000000)
 			  --step-millis N          length of a step
 			  --warm-up-seconds MIN MAX
-			                           warm-up of each system; with --published, 1.5 times as long for
+			                           warm-up of each system; with --published, 2.15 times as long for
 			                           starter and db-scheduler, and half as long for redisson and jobrunr
 			  --heap SIZE              -Xmx of each process (default 1g)
 			  --jvm-option OPTION      one more option for all processes; may be repeated
@@ -342,6 +342,17 @@ final class BenchmarkOptions {
 		return system.type() == SystemType.JOBRUNR && load.isYoung();
 	}
 
+	/**
+	 * Returns where in the interval of a {@link Pace} the young calls of a system come,
+	 * in percent. The systems are spread evenly, because they are measured at once.
+	 */
+	int phase(SystemSpec system) {
+		List<SystemSpec> together = this.systems.stream()
+			.filter((other) -> other.type().supports(Step.YOUNG_PUT))
+			.toList();
+		return together.contains(system) ? 100 * together.indexOf(system) / together.size() : 0;
+	}
+
 	List<Subject> subjects() {
 		return this.systems.stream()
 			.flatMap((system) -> this.steps.stream()
@@ -367,7 +378,7 @@ final class BenchmarkOptions {
 	 */
 	private static int publishedWarmUpPercent(SystemType type) {
 		return switch (type) {
-			case STARTER, DB_SCHEDULER -> 150;
+			case STARTER, DB_SCHEDULER -> 215;
 			case REDISSON, JOBRUNR -> 50;
 			default -> 100;
 		};

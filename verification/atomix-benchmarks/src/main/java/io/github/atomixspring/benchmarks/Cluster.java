@@ -79,6 +79,7 @@ final class Cluster implements AutoCloseable {
 		this.jvmOptions
 			.addAll(List.of("-cp", WorkerClassPath.of(system, System.getProperty("java.class.path"), this.directory)));
 		this.jvmOptions.add("-Xmx" + options.heap());
+		this.jvmOptions.add("-D" + Pace.PHASE + "=" + options.phase(system));
 		this.jvmOptions.addAll(options.jvmOptions());
 	}
 

@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Spreads calls over time. Each comes at a random moment of its interval, so that the
- * calls do not keep step with a timer, or with those of another process.
+ * Spreads calls over time.
  */
 final class Pace {
+
+	/** The system property with the phase of this process, in percent of the interval. */
+	static final String PHASE = "benchmark.phase";
 
 	private static final Duration INTERVAL = Duration.ofMillis(100);
 
@@ -31,13 +33,30 @@ final class Pace {
 	}
 
 	/**
-	 * Calls an operation ten times a second.
+	 * Calls an operation ten times a second. Each call comes at a random moment of its
+	 * interval, so that the calls do not keep step with a timer, or with those of another
+	 * process.
 	 * @throws Exception if the operation fails
 	 */
 	static void repeat(Duration duration, Workload.Operation operation) throws Exception {
-		long begun = System.nanoTime();
+		repeat(System.nanoTime(), INTERVAL, duration, operation);
+	}
+
+	/**
+	 * Calls an operation ten times a second, in the tenth of each interval that begins at
+	 * the {@link #PHASE}. On Linux, all processes read the same clock.
+	 * @throws Exception if the operation fails
+	 */
+	static void repeatInPhase(Duration duration, Workload.Operation operation) throws Exception {
+		long now = System.nanoTime();
+		long phase = INTERVAL.toNanos() * Integer.getInteger(PHASE, 0) / 100;
+		repeat(now + Math.floorMod(phase - now, INTERVAL.toNanos()), INTERVAL.dividedBy(10), duration, operation);
+	}
+
+	private static void repeat(long begun, Duration jitter, Duration duration, Workload.Operation operation)
+			throws Exception {
 		for (long offset = 0; offset < duration.toNanos(); offset += INTERVAL.toNanos()) {
-			long moment = begun + offset + ThreadLocalRandom.current().nextLong(INTERVAL.toNanos());
+			long moment = begun + offset + ThreadLocalRandom.current().nextLong(jitter.toNanos());
 			Polling.sleep(Duration.ofNanos(moment - System.nanoTime()));
 			operation.run();
 		}

@@ -178,7 +178,7 @@ final class Workload {
 				run.record(start, System.nanoTime());
 			};
 			if (step.isPaced()) {
-				Pace.repeat(duration, timed);
+				Pace.repeatInPhase(duration, timed);
 				return;
 			}
 			while (run.goesOn()) {

@@ -85,6 +85,7 @@ class BenchmarkOptionsTests {
 		assertThat(run).filteredOn((turn) -> turn.startsWith("release")).hasSize(6);
 		assertThat(run).filteredOn((turn) -> turn.startsWith("with-starter"))
 			.containsExactly("with-starter APPLICATION_START", "with-starter APPLICATION_MEMORY");
+		assertThat(options.systems()).map(options::phase).startsWith(0, 33, 66);
 		assertThat(options.subjects()).startsWith(Goal.REDISSON, Goal.RELEASE_PERSISTENT, Goal.PERSISTENT);
 		assertThat(options.warmUpSteps(options.systems().get(1))).hasSize(10)
 			.isEqualTo(options.warmUpSteps(options.systems().get(2)));
