@@ -21,7 +21,6 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -83,6 +82,8 @@ final class TaskService extends Service {
 
 	private final TaskBacklog backlog;
 
+	private final TaskAdmission admission;
+
 	/**
 	 * The tasks that are assigned, by token.
 	 */
@@ -123,6 +124,7 @@ final class TaskService extends Service {
 	TaskService(PrimitiveId id) {
 		super(id);
 		this.backlog = new TaskBacklog(id);
+		this.admission = new TaskAdmission(id.name(), this.backlog, this.runningKeys.keySet(), this::capacity);
 	}
 
 	@Override
@@ -206,7 +208,7 @@ final class TaskService extends Service {
 			return awaited;
 		}
 		if (this.backlog.size() >= capacity()) {
-			return full();
+			return this.admission.full();
 		}
 		if (submit.awaited() && this.receipts.isFull()) {
 			return ErrorCode.LIMIT
@@ -225,15 +227,15 @@ final class TaskService extends Service {
 
 	private Result schedule(Call call, long session, Context context) {
 		String key = call.key();
-		if (call.task() == null || !isValid(call)) {
-			return invalid();
+		if (call.task() == null || !TaskAdmission.isValid(call)) {
+			return TaskAdmission.invalid();
 		}
 		boolean replaces = key != null && this.backlog.withKey(key) != null;
 		if (call.ifAbsent() && (replaces || (key != null && this.runningKeys.containsKey(key)))) {
 			return new Result.Flag(false);
 		}
 		if (this.backlog.size() >= capacity() && !replaces) {
-			return full();
+			return this.admission.full();
 		}
 		if (key != null) {
 			withdraw(key, context);
@@ -241,15 +243,6 @@ final class TaskService extends Service {
 		QueuedTask task = newTask(null, call, call.delay() == 0, context);
 		this.backlog.add(withDelay(task, call, session, context), context);
 		return new Receipt(task.id(), Receipt.DONE);
-	}
-
-	private static boolean isValid(Call call) {
-		return call.delay() >= 0 && TaskMessages.length(call.key()) <= TaskMessages.MAX_KEY_LENGTH
-				&& TaskMessages.length(call.orderingKey()) <= TaskMessages.MAX_KEY_LENGTH;
-	}
-
-	private static Result.Failure invalid() {
-		return ErrorCode.ILLEGAL.failure("The delay of a task is negative, or its key is too long");
 	}
 
 	private QueuedTask withDelay(QueuedTask task, Call call, long session, Context context) {
@@ -264,7 +257,7 @@ final class TaskService extends Service {
 		List<Call> calls = tasks.stream().map(WholeTask::call).toList();
 		Result refusal = calls.stream().anyMatch((call) -> call.task() == null || call.ifAbsent())
 				? ErrorCode.ILLEGAL.failure("An imported task needs content, and cannot be conditional")
-				: refusal(calls);
+				: this.admission.refusal(calls);
 		if (refusal != null) {
 			return refusal;
 		}
@@ -300,35 +293,8 @@ final class TaskService extends Service {
 
 	@Override
 	Result.@Nullable Failure refusal(Command write) {
-		return (write instanceof OutboxMessages.Forward forward) ? refusal(forward.calls()) : super.refusal(write);
-	}
-
-	private Result.@Nullable Failure refusal(List<Call> calls) {
-		long size = this.backlog.size();
-		// Whether the calls so far leave a task under each key that they have changed.
-		Map<String, Boolean> changed = new TreeMap<>();
-		for (Call call : calls) {
-			if (!isValid(call)) {
-				return invalid();
-			}
-			String key = call.key();
-			boolean adds = call.task() != null;
-			boolean replaces = key != null && changed.getOrDefault(key, this.backlog.withKey(key) != null);
-			if (key != null) {
-				if (adds && call.ifAbsent()
-						&& changed.getOrDefault(key, replaces || this.runningKeys.containsKey(key))) {
-					continue;
-				}
-				changed.put(key, adds);
-			}
-			if (!adds) {
-				size -= replaces ? 1 : 0;
-			}
-			else if (!replaces && size++ >= capacity()) {
-				return full();
-			}
-		}
-		return null;
+		return (write instanceof OutboxMessages.Forward forward) ? this.admission.refusal(forward.calls())
+				: super.refusal(write);
 	}
 
 	/**
@@ -353,18 +319,6 @@ final class TaskService extends Service {
 
 	private long capacity() {
 		return setting(TaskMessages.CAPACITY, TaskMessages.DEFAULT_CAPACITY);
-	}
-
-	private Result.Failure full() {
-		String queue = "The task queue '" + id().name() + "' has ";
-		if (this.backlog.size() == this.backlog.pendingCount()) {
-			// Results are part of the state, so this must stay the text of earlier
-			// releases.
-			return ErrorCode.LIMIT.failure(queue + capacity() + " pending tasks");
-		}
-		return ErrorCode.LIMIT.failure(queue + "reached its capacity of " + capacity() + " tasks, with "
-				+ this.backlog.pendingCount() + " pending, " + this.backlog.delayed().size() + " delayed and "
-				+ this.backlog.dead().size() + " dead ones. Retry or delete dead tasks, or submit fewer tasks");
 	}
 
 	/**
