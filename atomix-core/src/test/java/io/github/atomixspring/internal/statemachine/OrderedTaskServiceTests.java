@@ -99,7 +99,7 @@ class OrderedTaskServiceTests {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("long")
 	void costOfATaskDoesNotDependOnTheNumberOfKeys() {
 		Map<Integer, Long> best = new TreeMap<>();
 		for (int round = 0; round < 5; round++) {
