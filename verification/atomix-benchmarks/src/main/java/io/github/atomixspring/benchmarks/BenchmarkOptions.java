@@ -40,7 +40,7 @@ final class BenchmarkOptions {
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
 			                           options after it change what it sets
 			  --tasks                  the same for the goals on tasks and young JVMs, with steps of 5 s
-			  --published              about 34 minutes with --release: --tasks, and the other figures of
+			  --published              about 40 minutes with --release: --tasks, and the other figures of
 			                           the recommended setup that the manual and the README show
 			  --release JAR            also measure this atomix-core, as the first system, named release,
 			                           and for the goal on idle time with a registry, as release-registry;
@@ -77,6 +77,8 @@ final class BenchmarkOptions {
 			  --output FILE            the report (default target/cluster-benchmark.md)
 			  --directory DIR          where members keep data (default: a temporary directory)
 			""";
+
+	private static final String NO_PREFETCH = "no-prefetch";
 
 	private final List<SystemSpec> systems = new ArrayList<>();
 
@@ -222,8 +224,8 @@ final class BenchmarkOptions {
 	private void published() {
 		tasks();
 		this.published = true;
-		this.defaultSystems = List.of("redisson", "persistent", "db-scheduler", "starter", "jobrunr", "without-starter",
-				"with-starter");
+		this.defaultSystems = List.of("redisson", "persistent", "db-scheduler", "starter",
+				"starter:" + NO_PREFETCH + ":-Dbenchmark.prefetch=0", "jobrunr", "without-starter", "with-starter");
 		Stream<Step> more = Stream.of(Step.PUT_ASYNC_256, Step.GET_1, Step.GET_32, Step.MIXED_1, Step.MIXED_32,
 				Step.HANDOVER_8, Step.INSERT_1, Step.IDLE, Step.HEAP, Step.FAILOVER, Step.APPLICATION_START,
 				Step.APPLICATION_MEMORY);
@@ -339,7 +341,8 @@ final class BenchmarkOptions {
 		if (system.name().equals(Goal.RELEASE_PERSISTENT.system())) {
 			return Goal.OF_TASKS.stream().noneMatch((goal) -> goal.step() == load);
 		}
-		return system.type() == SystemType.JOBRUNR && load.isYoung();
+		return (system.type() == SystemType.JOBRUNR || system.name().equals(NO_PREFETCH))
+				&& (load.isYoung() || load == Step.TASKS_HEAP);
 	}
 
 	/**
