@@ -93,7 +93,8 @@ public final class FaultSuite implements Callable<Integer> {
 	@Option(names = "--faults", split = ",", paramLabel = "NAME",
 			description = "What happens to them, one after the other, each to a new cluster; several joined by '+' "
 					+ "happen to the same; 'fixed', 'registry', 'persistent' and 'outage' stand for all rows of their kind; default: all.")
-	private List<String> faults = List.of("fixed", "registry", "persistent", OutboxRound.NAME, StoreRound.GROUP);
+	private List<String> faults = List.of("fixed", "registry", "persistent", OutboxRound.NAME, OrderingRound.NAME,
+			StoreRound.GROUP);
 
 	@Option(names = "--repeats", defaultValue = "100", paramLabel = "N",
 			description = "How often a row with a registry repeats its fault at most; default: ${DEFAULT-VALUE}.")
@@ -328,7 +329,8 @@ public final class FaultSuite implements Callable<Integer> {
 	private Row row(String name) {
 		List<Workload> chosen = this.workloads.stream().map(Workload::of).toList();
 		int slack = (this.shortCut) ? SHORT_SLACK : 1;
-		if (this.bug != null && (name.equals(OutboxRound.NAME) || StoreRound.NAMES.contains(name))) {
+		if (this.bug != null
+				&& (List.of(OutboxRound.NAME, OrderingRound.NAME).contains(name) || StoreRound.NAMES.contains(name))) {
 			throw new CommandLine.ParameterException(this.spec.commandLine(),
 					"--seed-bug has no bug for the row " + name + ": use --faults fixed or --faults persistent");
 		}
@@ -339,6 +341,9 @@ public final class FaultSuite implements Callable<Integer> {
 		}
 		if (name.equals(OutboxRound.NAME)) {
 			return new OutboxRound(Math.min(OutboxRound.KILLS, this.repeats), this.seed);
+		}
+		if (name.equals(OrderingRound.NAME)) {
+			return new OrderingRound(this.seed);
 		}
 		if (Scenario.isNamedLikeOne(name)) {
 			Scenario scenario = Scenario.of(name);

@@ -20,18 +20,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.faults.host.Network;
 import io.github.atomixspring.faults.host.Postgres;
-import io.github.atomixspring.faults.node.ArchiveUse;
-import io.github.atomixspring.faults.node.LogSize;
-import io.github.atomixspring.faults.node.NodeConfig;
-import io.github.atomixspring.faults.node.NodeView;
-import io.github.atomixspring.faults.node.RegistryConfig;
 import io.github.atomixspring.faults.node.ShopProcess;
 import io.github.atomixspring.faults.shop.Books;
-import io.github.atomixspring.registry.RegistryOptions;
 
 import org.springframework.dao.DataAccessException;
 
@@ -42,42 +35,15 @@ import org.springframework.dao.DataAccessException;
  * @param kills how many instances are killed around a commit
  * @param seed decides which followers are killed
  */
-record OutboxRound(int kills, long seed) implements Row {
+record OutboxRound(int kills, long seed) implements TaskRow {
 
 	static final String NAME = "outbox";
 
 	static final int KILLS = 20;
 
-	private static final String CELL = "tasks";
-
 	@Override
 	public String name() {
 		return NAME;
-	}
-
-	@Override
-	public List<String> cells() {
-		return List.of(CELL);
-	}
-
-	@Override
-	public int members() {
-		return 3;
-	}
-
-	@Override
-	public List<String> nodes() {
-		return Stream.concat(Cluster.names(Pods.PLACES).stream(), Stream.of(Postgres.NODE)).toList();
-	}
-
-	@Override
-	public boolean needsLoopback() {
-		return true;
-	}
-
-	@Override
-	public String obstacle(boolean loopback) {
-		return Postgres.obstacle();
 	}
 
 	@Override
@@ -86,13 +52,9 @@ record OutboxRound(int kills, long seed) implements Row {
 		try (Postgres database = new Postgres(network, directory)) {
 			database.create();
 			try (Books books = new Books(database.url());
-					Cluster cluster = new Cluster(network, directory, ShopProcess.class, List.of(),
-							(node) -> config(node, network.member(node).host(), database, directory));
+					Cluster cluster = cluster(ShopProcess.class, network, database, directory);
 					Play play = new Play(this, cluster, 1)) {
-				Pods pods = new Pods(cluster, members());
-				pods.start(members());
-				pods.await("all say that they are persistent",
-						() -> Pods.all(cluster.members(), NodeView::isPersistent));
+				Pods pods = start(cluster);
 				play.begin();
 				new Commits(play, cluster, pods, database, books, figures, new Random(this.seed)).play(this.kills);
 				return play.end(CELL, books.judge()).with(figures);
@@ -102,12 +64,6 @@ record OutboxRound(int kills, long seed) implements Row {
 			ex.printStackTrace();
 			return RoundResult.brokenOff(this, ex).with(figures);
 		}
-	}
-
-	private static NodeConfig config(String node, String host, Postgres database, Path directory) {
-		RegistryConfig registry = new RegistryConfig(database.url(), RegistryOptions.defaults().withHost(host), null,
-				ArchiveUse.SYNCHRONOUS, false);
-		return new NodeConfig(node, 0, null, List.of(), directory.toString(), 0, LogSize.USUAL, null, registry);
 	}
 
 }
