@@ -38,6 +38,9 @@ import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
+import io.github.atomixspring.primitive.Registration;
+import org.awaitility.Awaitility;
 
 /**
  * The process of a member or a client that is to run with the library of an earlier
@@ -137,7 +140,7 @@ public final class OperatedNode {
 			try {
 				say("answer " + perform(words[0], (words.length > 1) ? words[1] : ""));
 			}
-			catch (Exception ex) {
+			catch (Exception | AssertionError ex) {
 				say("answer failed: " + line(ex));
 			}
 		}
@@ -164,6 +167,12 @@ public final class OperatedNode {
 			case "submit-tasks" -> new TaskNodes(this.node).submit();
 			case "list-tasks" -> new TaskNodes(this.node).list();
 			case "run-tasks" -> new TaskNodes(this.node).run();
+			case "use-task-option" -> new TaskControlNodes(this.node, argument).use();
+			case "send-task" -> {
+				passed().submit(argument);
+				yield "done";
+			}
+			case "receive-task" -> receiveTask();
 			case "verify" -> verify();
 			case "threads" -> Long.toString(Thread.getAllStackTraces()
 				.keySet()
@@ -179,6 +188,21 @@ public final class OperatedNode {
 
 	private static String await(CompletableFuture<?> future) throws Exception {
 		return "done " + future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+	}
+
+	private DistributedTaskQueue<String> passed() {
+		return this.node.taskQueue("passed", String.class);
+	}
+
+	private String receiveTask() throws Exception {
+		CompletableFuture<String> received = new CompletableFuture<>();
+		try (Registration consumer = passed()
+			.consume((task) -> task.complete().thenRun(() -> received.complete(task.value())))) {
+			received.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+		}
+		// The next task is meant for another node.
+		Awaitility.await().atMost(TIMEOUT).until(() -> passed().statistics().consumers() == 0);
+		return received.get();
 	}
 
 	private String verify() throws Exception {

@@ -123,12 +123,17 @@ final class RollingUpgrade {
 		}
 		else {
 			awaitNewLevel();
+			TaskControls.checkWorking(this.cluster.process("a"));
+			TaskControls.checkPlainTasks(this.cluster.process("a"), this.cluster.process(OldClient.NAME));
 		}
 		this.cluster.checkResult();
 		client.checkStillHoldsItsLock();
 		this.cluster.stop(OldClient.NAME);
 		say("The old client has held its lock all along, and has stopped");
-		awaitNewLevel();
+		if (holdsLevelBack()) {
+			awaitNewLevel();
+			TaskControls.checkWorking(this.cluster.process("a"));
+		}
 		checkLateClient();
 		if (this.newLevel > this.oldLevel) {
 			checkOldReleaseRefusesDirectory();
@@ -153,6 +158,10 @@ final class RollingUpgrade {
 	private void checkMixed(String upgraded) throws IOException {
 		for (String next : List.of("c", upgraded)) {
 			this.cluster.makeLeader(next);
+			if (this.oldLevel < FeatureLevel.TASK_CONTROL) {
+				TaskControls.checkRefused(this.cluster.process(upgraded));
+			}
+			TaskControls.checkPlainTasks(this.cluster.process(upgraded), this.cluster.process("c"));
 			this.cluster.awaitProgress();
 			this.cluster.checkSameStates();
 			say("Under the leader '" + next + "' all states are the same");
