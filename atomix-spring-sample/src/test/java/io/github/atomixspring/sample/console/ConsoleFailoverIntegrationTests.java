@@ -96,7 +96,9 @@ class ConsoleFailoverIntegrationTests {
 		IDS.stream().filter((id) -> !id.equals(watcher)).forEach((id) -> this.members.get(id).killSoon());
 		this.browser.awaitText("#verdict", "Too few instances");
 		this.browser.awaitText("#problems", "not connected");
-		this.browser.screenshot("no-majority", "light", 1280, 1000);
+		// The count of running members lags until a later roll call.
+		this.browser.awaitNoText("#problems", "2 of 3");
+		this.browser.screenshot("no-majority", "light", 1280, 1073);
 		// Someone who only comes now sees the holders, too.
 		this.browser.open(this.webPorts.get(watcher), "/");
 		this.browser.awaitText("#locks", "catalog-import");
