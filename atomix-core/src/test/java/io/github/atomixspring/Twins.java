@@ -41,6 +41,7 @@ import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.DistributedCounterMap;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.DistributedNavigableMap;
+import io.github.atomixspring.messaging.TaskSubmitter;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.sync.DistributedCyclicBarrier;
 import io.github.atomixspring.sync.DistributedSemaphore;
@@ -142,7 +143,10 @@ final class Twins {
 			allowed.add(Optional.class.getName() + "<" + handle.getName() + ">");
 		}
 		String returned = other.getGenericReturnType().getTypeName();
-		if (allowed.stream()
+		if (method.getReturnType() == TaskSubmitter.class) {
+			differences.addAll(new Twins(TaskSubmitter.class, other.getReturnType()).differences());
+		}
+		else if (allowed.stream()
 			.noneMatch((type) -> returned.equals(CompletableFuture.class.getName() + "<" + type + ">"))) {
 			differences.add(subject + " returns " + returned);
 		}

@@ -18,7 +18,7 @@ package io.github.atomixspring.internal.statemachine;
 
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -33,10 +33,10 @@ import org.jspecify.annotations.Nullable;
 final class TaskLines {
 
 	/**
-	 * The id of the task that holds each key. It is never iterated, so its order cannot
-	 * reach the state.
+	 * The id of the task that holds each key. A snapshot does not keep the order of this
+	 * map, so it must never be iterated.
 	 */
-	private final Map<String, Long> holders = new HashMap<>();
+	private final Map<String, Long> holders = new LinkedHashMap<>();
 
 	private final TreeMap<Place, QueuedTask> waiting = new TreeMap<>(
 			Comparator.comparing(Place::key).thenComparingLong(Place::number));
