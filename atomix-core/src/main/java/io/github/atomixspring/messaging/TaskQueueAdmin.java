@@ -118,14 +118,18 @@ public interface TaskQueueAdmin {
 	 * Like {@link #queue}, and also tells what keeps tasks from running.
 	 */
 	default CompletableFuture<TaskQueueStatus> status(String queue) {
-		return unsupported("report a status");
+		return queue(queue).thenApply(TaskQueueAdmin::unrestricted);
 	}
 
 	/**
 	 * Returns the {@link #status} of all queues, sorted by name.
 	 */
 	default CompletableFuture<List<TaskQueueStatus>> statuses() {
-		return unsupported("report a status");
+		return queues().thenApply((queues) -> queues.stream().map(TaskQueueAdmin::unrestricted).toList());
+	}
+
+	private static TaskQueueStatus unrestricted(TaskQueueSummary summary) {
+		return new TaskQueueStatus(summary, false, 0, 0);
 	}
 
 	/**
@@ -142,7 +146,8 @@ public interface TaskQueueAdmin {
 	 * Like {@link #tasks}, with the ordering key of each task.
 	 */
 	default CompletableFuture<List<TaskDetails>> details(String queue, TaskState state, int offset, int limit) {
-		return unsupported("list details");
+		return tasks(queue, state, offset, limit)
+			.thenApply((tasks) -> tasks.stream().map((task) -> new TaskDetails(task, state, null)).toList());
 	}
 
 	private <T> CompletableFuture<T> unsupported(String action) {

@@ -105,8 +105,7 @@ class LeavingSnippetsTests {
 				assertThat(send(context, "POST", "atomixtransfer/page.jsonl/import")).startsWith("200");
 				assertThat(send(context, "GET", "atomixjobs/newsletter-17/argument")).startsWith("200")
 					.contains("tenant");
-				assertThat(send(context, "GET", "atomixjobs?storedLast=true")).startsWith("200")
-					.contains("newsletter-17");
+				assertThat(send(context, "GET", "atomixjobs")).startsWith("200").contains("newsletter-17");
 				assertThat(send(context, "POST", "atomixtransfer/work.jsonl/export")).startsWith("200");
 				assertThat(send(context, "GET", "atomixtransfer/work.jsonl"))
 					.contains(example.stream().map((line) -> line.substring(0, line.length() - 1)).toList());

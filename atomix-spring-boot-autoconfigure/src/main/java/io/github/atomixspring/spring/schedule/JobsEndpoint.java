@@ -38,8 +38,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * These are the requests to {@code /actuator/atomixjobs}:
  * <ul>
  * <li>{@code GET} lists the jobs, optionally with
- * {@code ?filter=report&offset=0&limit=50}. They are sorted by name or, with
- * {@code storedLast=true}, as by {@link ClusterJobs#search}.</li>
+ * {@code ?filter=report&offset=0&limit=50}.</li>
  * <li>{@code GET /{name}} shows one job and its history.</li>
  * <li>{@code GET /{name}/argument} shows the argument of a stored schedule. As for the
  * content of tasks, read-only access is enough.</li>
@@ -84,11 +83,6 @@ public class JobsEndpoint {
 	 */
 	@ReadOperation
 	public PageDescriptor page(@Nullable String filter, @Nullable Integer offset, @Nullable Integer limit) {
-		return page(filter, offset, limit, false);
-	}
-
-	PageDescriptor page(@Nullable String filter, @Nullable Integer offset, @Nullable Integer limit,
-			boolean storedLast) {
 		int skipped = Objects.requireNonNullElse(offset, 0);
 		if (skipped < 0 || (limit != null && limit < 0)) {
 			String message = "'offset' and 'limit' must not be negative";
@@ -96,7 +90,7 @@ public class JobsEndpoint {
 		}
 		int size = Objects.requireNonNullElse(limit, Math.max(DEFAULT_LIMIT, this.jobs.annotatedJobs()));
 		JobPage page = JobPage.of(this.jobs.readStatuses(), Objects.requireNonNullElse(filter, ""),
-				(storedLast) ? JobPage.STORED_LAST : Comparator.comparing(JobStatus::name), skipped, size);
+				Comparator.comparing(JobStatus::name), skipped, size);
 		return new PageDescriptor(page.jobs(), page.total(), page.failing());
 	}
 

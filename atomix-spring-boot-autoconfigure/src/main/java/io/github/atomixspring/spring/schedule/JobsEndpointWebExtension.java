@@ -63,20 +63,10 @@ public class JobsEndpointWebExtension {
 	 * @param limit the maximum number of jobs, or null for the default of the endpoint
 	 * @return the response
 	 */
-	public WebEndpointResponse<OperationResponseBody> page(@Nullable String filter, @Nullable Integer offset,
-			@Nullable Integer limit) {
-		return page(filter, offset, limit, false);
-	}
-
-	/**
-	 * Returns a page of the jobs in one of two orders.
-	 * @param storedLast true for the order of {@link ClusterJobs#search}, or else by name
-	 * @return the response
-	 */
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> page(@Nullable String filter, @Nullable Integer offset,
-			@Nullable Integer limit, @Nullable Boolean storedLast) {
-		return respond(() -> this.endpoint.page(filter, offset, limit, Boolean.TRUE.equals(storedLast)));
+			@Nullable Integer limit) {
+		return respond(() -> this.endpoint.page(filter, offset, limit));
 	}
 
 	/**

@@ -119,8 +119,7 @@ class JobOptionsTests {
 			assertThat(web.argument("option-17", "argument").getBody())
 				.isEqualTo(new JobsEndpoint.ArgumentDescriptor("{\"id\":17}"));
 			assertThat(web.argument("option-own", "argument").getStatus()).isEqualTo(404);
-			assertThat(web.page("option-", 0, 1, true).getBody()).asString().contains("option-own");
-			assertThat(web.page("option-", 0, 1, null).getBody()).asString().contains("option-17");
+			assertThat(web.page("option-", 0, 1).getBody()).asString().contains("option-17");
 			assertThatIllegalArgumentException()
 				.isThrownBy(() -> jobs.register("dated", DAILY.endAt(Instant.MAX), JobRun::ensureHeld))
 				.withMessageContaining("endAt");

@@ -33,6 +33,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.util.ClassUtils;
 
 /**
  * Gives the failures of {@link TasksEndpoint} their HTTP status, and answers with the
@@ -51,13 +52,20 @@ class TasksEndpointWebExtension {
 
 	@ReadOperation
 	WebEndpointResponse<OperationResponseBody> queues() {
-		return respond(this.endpoint::statuses);
+		return respond(isOverridden("queues") ? this.endpoint::queues : this.endpoint::statuses);
 	}
 
 	@ReadOperation
 	WebEndpointResponse<OperationResponseBody> tasks(@Selector String queue, @Nullable TaskState state,
 			@Nullable Integer offset, @Nullable String key) {
-		return respond(() -> this.endpoint.details(queue, state, offset, key));
+		return respond(() -> isOverridden("tasks", String.class, TaskState.class, Integer.class)
+				? this.endpoint.tasks(queue, state, offset) : this.endpoint.details(queue, state, offset, key));
+	}
+
+	// A subclass may hide queues or the content of tasks, and must not be bypassed.
+	private boolean isOverridden(String method, Class<?>... parameters) {
+		Class<?> type = ClassUtils.getUserClass(this.endpoint);
+		return ClassUtils.getMethod(type, method, parameters).getDeclaringClass() != TasksEndpoint.class;
 	}
 
 	@WriteOperation
