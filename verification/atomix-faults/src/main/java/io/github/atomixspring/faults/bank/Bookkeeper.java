@@ -40,7 +40,8 @@ class Bookkeeper {
 	}
 
 	@Transactional
-	@TaskListener(queue = BankApplication.QUEUE, concurrency = "4", backoff = "200ms", maxBackoff = "1s")
+	@TaskListener(queue = BankApplication.QUEUE, concurrency = "4", prefetch = "${bank.prefetch}", backoff = "200ms",
+			maxBackoff = "1s")
 	void book(Payment payment) {
 		long attempt = Objects.requireNonNull(this.jdbc.queryForObject(
 				"insert into booking (payment, account, nanos) values (?, ?, ?) returning attempt", Long.class,

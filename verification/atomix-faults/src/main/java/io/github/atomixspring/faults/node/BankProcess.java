@@ -43,9 +43,12 @@ public final class BankProcess implements Conversation.Program {
 	private final AtomixReplica atomix;
 
 	private BankProcess(NodeConfig config) {
+		// Every other instance prefetches, so that the faults hit both kinds.
+		int prefetch = config.id().matches(".*[13579]") ? 8 : 0;
 		this.context = new SpringApplicationBuilder(BankApplication.class).web(WebApplicationType.NONE)
 			.properties(ShopProcess.properties(config))
 			.properties("atomix.fencing.enabled=true", "atomix.outbox.submit-after-commit=false")
+			.properties("bank.prefetch=" + prefetch)
 			.run();
 		this.atomix = this.context.getBean(AtomixReplica.class);
 	}
