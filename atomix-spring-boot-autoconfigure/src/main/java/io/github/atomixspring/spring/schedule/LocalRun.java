@@ -203,7 +203,8 @@ final class LocalRun implements JobRun {
 
 	@Override
 	public String toString() {
-		return "Run " + number() + " of job '" + job() + "' for " + planned();
+		return "Run " + number() + " of job '" + job() + "' for " + planned()
+				+ ((attempt() > 1) ? " (attempt " + attempt() + ")" : "");
 	}
 
 	/**
