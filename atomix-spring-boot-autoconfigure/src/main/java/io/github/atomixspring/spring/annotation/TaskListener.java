@@ -148,8 +148,9 @@ public @interface TaskListener {
 	 * After that time, the method is interrupted, its coroutine or the future that it has
 	 * returned is canceled, and it can no longer complete or fail its {@code Task}. When
 	 * the method has ended, the attempt fails with a
-	 * {@link java.util.concurrent.TimeoutException}. A method that ignores the interrupt
-	 * keeps its task and its ordering key, and the health shows a warning meanwhile.
+	 * {@link java.util.concurrent.TimeoutException}, and a {@code @Transactional} on the
+	 * method rolls back. A method that ignores the interrupt keeps its task and its
+	 * ordering key, and the health shows a warning meanwhile.
 	 * <p>
 	 * Work that the method has passed to another thread is neither awaited nor fenced.
 	 * Canceling stops the work behind {@code Mono.toFuture()}, but not that behind

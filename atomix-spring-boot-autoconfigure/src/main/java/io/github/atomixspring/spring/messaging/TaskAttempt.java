@@ -18,7 +18,6 @@ package io.github.atomixspring.spring.messaging;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
@@ -117,10 +116,8 @@ final class TaskAttempt<T> implements CallScope {
 	}
 
 	@Override
-	public void returned(CompletionStage<?> work) {
-		if (this.timeout != null) {
-			this.timeout.returned(work);
-		}
+	public @Nullable Object runMethod(Invoker method) throws Throwable {
+		return (this.timeout != null) ? this.timeout.runMethod(method) : method.invoke();
 	}
 
 	private void settleInTime(CallOutcome outcome) {

@@ -106,8 +106,29 @@ final class TaskTimeout implements CallScope {
 	}
 
 	@Override
-	public void returned(CompletionStage<?> work) {
-		whenExpired(() -> work.toCompletableFuture().cancel(true));
+	public @Nullable Object runMethod(Invoker method) throws Throwable {
+		requireTimeLeft(null);
+		Object result;
+		try {
+			result = method.invoke();
+		}
+		catch (Exception ex) {
+			requireTimeLeft(ex);
+			throw ex;
+		}
+		if (result instanceof CompletionStage<?> work) {
+			whenExpired(() -> work.toCompletableFuture().cancel(true));
+		}
+		requireTimeLeft(null);
+		return result;
+	}
+
+	// The attempt will fail, so a transaction around the method must not commit. Spring
+	// would commit it after an InterruptedException, as after any checked one.
+	private void requireTimeLeft(@Nullable Exception cause) {
+		if (this.task.isExpired()) {
+			throw new IllegalStateException("The timeout of " + TaskNames.of(this.task) + " has passed", cause);
+		}
 	}
 
 }

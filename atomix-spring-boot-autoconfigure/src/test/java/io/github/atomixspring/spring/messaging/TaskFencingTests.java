@@ -22,6 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 import javax.sql.DataSource;
@@ -56,6 +57,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -171,6 +174,19 @@ class TaskFencingTests {
 			awaitSeen("read committed", "late rolled back");
 			await().until(() -> tasks(TaskState.DEAD).size() == 1);
 		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "returns", "throws" })
+	void transactionalMethodThatEndsAfterItsTimeoutIsRolledBackWithoutFencing(String ending) {
+		this.jdbc.execute("CREATE TABLE BOOKING (ID INT)");
+		application(Late.class, (task) -> this.jdbc.update("INSERT INTO BOOKING VALUES (1)"))
+			.withPropertyValues("atomix.fencing.enabled=false")
+			.run((context) -> {
+				this.queue.submit(ending);
+				await().until(() -> tasks(TaskState.DEAD).size() == 1);
+				assertThat(this.jdbc.queryForList("SELECT ID FROM BOOKING")).isEmpty();
+			});
 	}
 
 	@Test
@@ -316,6 +332,29 @@ class TaskFencingTests {
 		@Override
 		void handle(Task<String> task) {
 			super.handle(task);
+		}
+
+	}
+
+	@EnableTransactionManagement
+	static class Late {
+
+		private final Work work;
+
+		Late(Work work) {
+			this.work = work;
+		}
+
+		@Transactional
+		@TaskListener(queue = "${queue}", timeout = "500ms", maxAttempts = "1")
+		void handle(Task<String> task) throws InterruptedException {
+			this.work.accept(task);
+			while (!Thread.interrupted()) {
+				LockSupport.park();
+			}
+			if (task.value().equals("throws")) {
+				throw new InterruptedException();
+			}
 		}
 
 	}

@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.spring.guard;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod.Invoker;
@@ -123,17 +122,6 @@ final class AdvisedCall {
 		this.lastRun = run;
 		this.rejection = null;
 		return run;
-	}
-
-	/**
-	 * Calls the method itself, behind all advice.
-	 */
-	@Nullable Object passToMethod(Invoker invoker) throws Throwable {
-		Object result = invoker.invoke();
-		if (result instanceof CompletionStage<?> work) {
-			this.scope.returned(work);
-		}
-		return result;
 	}
 
 	CallScope scope() {

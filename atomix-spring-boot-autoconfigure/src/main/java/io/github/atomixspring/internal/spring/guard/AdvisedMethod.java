@@ -95,7 +95,7 @@ public final class AdvisedMethod {
 			}
 		});
 		try {
-			follow(scope.run(() -> watch(bean) ? call.passToProxy(invoker) : call.passToMethod(invoker)), result);
+			follow(scope.run(() -> watch(bean) ? call.passToProxy(invoker) : scope.runMethod(invoker)), result);
 		}
 		catch (Throwable ex) {
 			result.completeExceptionally(ex);
@@ -179,7 +179,7 @@ public final class AdvisedMethod {
 		}
 		// The target can be a proxy too, as that of a scoped bean.
 		return watch(invocation.getThis()) ? call.passToProxy(invocation::proceed)
-				: proceed(() -> call.passToMethod(invocation::proceed), call.beginRun());
+				: proceed(() -> call.scope().runMethod(invocation::proceed), call.beginRun());
 	}
 
 	private static @Nullable Object proceed(Invoker invoker, CompletableFuture<@Nullable Object> end) throws Throwable {

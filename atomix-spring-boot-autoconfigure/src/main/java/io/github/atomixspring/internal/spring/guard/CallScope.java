@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.spring.guard;
 
-import java.util.concurrent.CompletionStage;
-
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod.Invoker;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +38,10 @@ public interface CallScope {
 	@Nullable Object run(Invoker part) throws Throwable;
 
 	/**
-	 * Takes note of a future that the method itself has returned, unlike one of its
-	 * advice.
+	 * Runs the method itself, behind all advice.
 	 */
-	default void returned(CompletionStage<?> work) {
+	default @Nullable Object runMethod(Invoker method) throws Throwable {
+		return method.invoke();
 	}
 
 }
