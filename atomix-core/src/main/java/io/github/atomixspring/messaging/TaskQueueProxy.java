@@ -416,7 +416,8 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 		@Override
 		public CompletableFuture<TaskQueueStatistics> statistics() {
-			return session().expose(count());
+			// Acknowledgments pass through the mailbox, and must not be overtaken.
+			return session().expose(mailbox().start(TaskQueueProxy.this::count));
 		}
 
 	}

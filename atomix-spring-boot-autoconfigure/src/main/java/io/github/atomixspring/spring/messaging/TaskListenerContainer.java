@@ -113,6 +113,8 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 
 	private final SuspectTurn suspectTurn;
 
+	private volatile @Nullable CompletableFuture<Registration> registration;
+
 	private final TaskLimits limits;
 
 	private final Supplier<TaskContext> context;
@@ -145,7 +147,8 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		int limit = this.limits.clusterConcurrency();
 		CompletableFuture<Registration> registered = (limit > 0) ? async.consume(consumer, limit, receiver)
 				: async.consume(consumer, receiver);
-		return registered.whenComplete((registration, failure) -> {
+		this.registration = registered;
+		return registered.whenComplete((result, failure) -> {
 			if (failure != null && AtomixException.unwrap(failure) instanceof CommandRejectedException refusal) {
 				Registration warning = this.context.get()
 					.showWarning(this + " takes no tasks yet: " + refusal.getMessage());
@@ -154,16 +157,22 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		});
 	}
 
-	// A node that stops drops what it has not sent, which with a prefetch can be hundreds
-	// of acknowledgments. A read is only answered after them.
 	@Override
 	CompletableFuture<Void> suspend() {
-		if (this.limits.prefetch() == 0 || !isRegistered()) {
-			return super.suspend();
-		}
-		return super.suspend().thenCompose((stopped) -> DelayedTasks.completeOnTimeout(this.scheduler,
-				this.queue.async().statistics().handle((counts, failure) -> failure == null), false,
-				ACKNOWLEDGMENT_TIMEOUT))
+		boolean prefetches = this.limits.prefetch() > 0 && isRunning();
+		CompletableFuture<Registration> last = this.registration;
+		CompletableFuture<Void> stopped = super.suspend();
+		return (prefetches && last != null) ? stopped.thenCompose((done) -> awaitAcknowledgments(last)) : stopped;
+	}
+
+	// A node that stops drops what it has not sent, which with a prefetch can be hundreds
+	// of acknowledgments. A read is only answered after them. The first tasks can arrive
+	// before the answer to the registration, which then has yet to be closed.
+	private CompletableFuture<Void> awaitAcknowledgments(CompletableFuture<Registration> last) {
+		CompletableFuture<Boolean> answered = last.thenAccept(Registration::close)
+			.thenCompose((closed) -> this.queue.async().statistics())
+			.handle((counts, failure) -> failure == null || last.isCompletedExceptionally());
+		return DelayedTasks.completeOnTimeout(this.scheduler, answered, false, ACKNOWLEDGMENT_TIMEOUT)
 			.thenAccept((confirmed) -> {
 				if (!confirmed) {
 					logger.warn(
