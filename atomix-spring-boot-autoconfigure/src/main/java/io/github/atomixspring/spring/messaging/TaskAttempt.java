@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.spring.messaging;
 
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -31,8 +30,6 @@ import io.github.atomixspring.internal.spring.guard.CallOutcome.Succeeded;
 import io.github.atomixspring.internal.spring.guard.CallScope;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.messaging.SettledTask.Settlement;
-import io.micrometer.observation.Observation;
-import io.micrometer.observation.transport.ReceiverContext;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +56,7 @@ final class TaskAttempt<T> implements CallScope {
 
 	private final @Nullable TaskTimeout timeout;
 
-	private Observation observation = Observation.NOOP;
+	private @Nullable TaskObservation observation;
 
 	private long startedAt;
 
@@ -109,8 +106,7 @@ final class TaskAttempt<T> implements CallScope {
 
 	@Override
 	public @Nullable Object run(Invoker part) throws Throwable {
-		try (Observation.Scope scope = openScope();
-				Registration bound = (this.fence != null) ? this.fence.bind() : null) {
+		try (Registration scope = openScope(); Registration bound = (this.fence != null) ? this.fence.bind() : null) {
 			return (this.timeout != null) ? this.timeout.run(part) : part.invoke();
 		}
 	}
@@ -146,19 +142,19 @@ final class TaskAttempt<T> implements CallScope {
 		}
 		this.failure = failed.failure();
 		// The error handler and the log line belong to the trace, but are not fenced.
-		try (Observation.Scope scope = openScope()) {
+		try (Registration scope = openScope()) {
 			this.settler.settle(handle, outcome,
 					this.fence != null && this.fence.hasRefused() && !this.task.isExpired());
 		}
 	}
 
-	private Observation.Scope openScope() {
+	private @Nullable Registration openScope() {
 		try {
-			return this.observation.isNoop() ? Observation.Scope.NOOP : this.observation.openScope();
+			return (this.observation != null) ? this.observation.openScope() : null;
 		}
 		catch (RuntimeException ex) {
 			logUnobserved(ex);
-			return Observation.Scope.NOOP;
+			return null;
 		}
 	}
 
@@ -185,17 +181,8 @@ final class TaskAttempt<T> implements CallScope {
 				observer.started(this.setup.queue(), Math.max(0, context.scheduler().wallMillis() - this.task.dueAt()));
 			}
 		}
-		if (!context.observations().isNoop()) {
-			ReceiverContext<Map<String, String>> receiver = new ReceiverContext<>(Map::get);
-			receiver.setCarrier(this.task.headers());
-			this.observation = Observation
-				.createNotStarted("atomix.task.process", () -> receiver, context.observations())
-				.contextualName("process " + this.setup.queue())
-				.lowCardinalityKeyValue("queue", this.setup.queue())
-				.lowCardinalityKeyValue("listener", this.setup.listener())
-				.highCardinalityKeyValue("task.id", Long.toString(this.task.id()))
-				.highCardinalityKeyValue("task.attempt", Integer.toString(this.task.deliveryCount()))
-				.start();
+		if (context.observations() != null) {
+			this.observation = context.observations().start(this.setup, this.task);
 		}
 	}
 
@@ -210,10 +197,9 @@ final class TaskAttempt<T> implements CallScope {
 		if (observer != null) {
 			observer.ended(this.setup.queue(), outcome, this.setup.context().scheduler().nanoTime() - this.startedAt);
 		}
-		if (error != null) {
-			this.observation.error(error);
+		if (this.observation != null) {
+			this.observation.stop(outcome.tag(), error);
 		}
-		this.observation.lowCardinalityKeyValue("outcome", outcome.tag()).stop();
 	}
 
 	/**

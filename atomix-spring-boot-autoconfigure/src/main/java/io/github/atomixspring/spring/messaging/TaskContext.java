@@ -27,7 +27,6 @@ import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.ForeignTokens;
-import io.micrometer.observation.ObservationRegistry;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -36,17 +35,21 @@ import org.slf4j.MDC;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.core.task.support.CompositeTaskDecorator;
+import org.springframework.util.ClassUtils;
 
 /**
  * What the application has set up for the attempts of its task listeners.
  *
  * @param fenced whether fencing is enabled
  */
-record TaskContext(Scheduler scheduler, ObservationRegistry observations, @Nullable TaskDecorator decorator,
-		@Nullable TaskAttemptObserver observer, @Nullable ProblemRegister problems, boolean fenced) {
+record TaskContext(Scheduler scheduler, TaskObservation.@Nullable Factory observations,
+		@Nullable TaskDecorator decorator, @Nullable TaskAttemptObserver observer, @Nullable ProblemRegister problems,
+		boolean fenced) {
 
-	static final TaskContext NONE = new TaskContext(Schedulers.fallback(), ObservationRegistry.NOOP, null, null, null,
-			false);
+	static final TaskContext NONE = new TaskContext(Schedulers.fallback(), null, null, null, null, false);
+
+	private static final boolean OBSERVATIONS_PRESENT = ClassUtils
+		.isPresent("io.micrometer.observation.ObservationRegistry", TaskContext.class.getClassLoader());
 
 	private static final Log logger = LogFactory.getLog(TaskContext.class);
 
@@ -57,7 +60,7 @@ record TaskContext(Scheduler scheduler, ObservationRegistry observations, @Nulla
 		// Spring Boot combines them in the same way for its executor and its scheduler.
 		List<TaskDecorator> decorators = beans.getBeanProvider(TaskDecorator.class).orderedStream().toList();
 		return new TaskContext((node != null) ? Schedulers.of(node) : Schedulers.fallback(),
-				beans.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP),
+				OBSERVATIONS_PRESENT ? TaskObservation.factory(beans) : null,
 				decorators.isEmpty() ? null : new CompositeTaskDecorator(decorators),
 				beans.getBeanProvider(TaskAttemptObserver.class).getIfUnique(),
 				(node != null) ? ProblemRegister.of(node) : null,
