@@ -40,7 +40,7 @@ final class BenchmarkOptions {
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
 			                           options after it change what it sets
 			  --tasks                  the same for the goals on tasks and young JVMs, with steps of 5 s
-			  --published              about 40 minutes with --release: --tasks, and the other figures of
+			  --published              about 35 minutes with --release: --tasks, and the other figures of
 			                           the recommended setup that the manual and the README show
 			  --release JAR            also measure this atomix-core, as the first system, named release,
 			                           and for the goal on idle time with a registry, as release-registry;
