@@ -147,8 +147,8 @@ public class WorkTransfer {
 	 * @return what was imported
 	 * @throws IllegalArgumentException if a line is refused. The message has its number
 	 * and the cause, and nothing was changed
-	 * @throws AtomixException if the cluster fails. If the import had begun to change it,
-	 * the message says which lines are imported
+	 * @throws io.github.atomixspring.primitive.AtomixException if the cluster fails. If
+	 * the import had begun to change it, the message says which lines are imported
 	 * @throws IOException if the stream or the temporary file fails
 	 */
 	public Counts importFrom(InputStream input) throws IOException {
