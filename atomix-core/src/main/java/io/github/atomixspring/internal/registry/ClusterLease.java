@@ -157,6 +157,10 @@ final class ClusterLease {
 	 * @param millis the remainder of the lease at some time after that
 	 */
 	synchronized void extend(String group, long askedAt, long millis) {
+		if (millis == 0) {
+			// This says neither that the group has had a lease, nor when that ended.
+			return;
+		}
 		long deadline = askedAt + TimeUnit.MILLISECONDS.toNanos(millis);
 		if (!this.grant.group().equals(group) || deadline - this.grant.deadline() > 0) {
 			this.grant = new Grant(group, deadline);
@@ -167,6 +171,15 @@ final class ClusterLease {
 		Grant current = this.grant;
 		return (current.group().equals(group))
 				? Math.max(0, TimeUnit.NANOSECONDS.toMillis(current.deadline() - this.scheduler.leaseTime())) : 0;
+	}
+
+	/**
+	 * Returns how many nanoseconds ago the lease ended, which is negative while it lasts.
+	 * @return the time, or null if this node has never had the lease of that group
+	 */
+	@Nullable Long nanosSinceEnd(String group) {
+		Grant current = this.grant;
+		return (current.group().equals(group)) ? this.scheduler.leaseTime() - current.deadline() : null;
 	}
 
 	long fullMillis() {

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.registry;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -29,6 +30,11 @@ import org.jspecify.annotations.Nullable;
  * Lets a node serve its log while the record names it and the lease lasts.
  */
 final class RegistryServingLease implements ServingLease {
+
+	/**
+	 * The time for a failed write, the read that follows it, and the next write.
+	 */
+	private static final long RECOVERY_TIME = TimeUnit.SECONDS.toNanos(3 * RegistryCalls.TIMEOUT_SECONDS);
 
 	private final RecordStore store;
 
@@ -104,7 +110,20 @@ final class RegistryServingLease implements ServingLease {
 	@Override
 	public @Nullable String outage() {
 		String problem = this.calls.problem();
-		return (problem != null) ? StoreFailures.outage(this.calls.registryName(), "registry", problem) : null;
+		return (problem != null && isPausedByFailures())
+				? StoreFailures.outage(this.calls.registryName(), "registry", problem) : null;
+	}
+
+	/**
+	 * Returns whether failures have let the lease end, or have long kept it from being
+	 * renewed. The problem of a write is remembered until the next one has succeeded. On
+	 * a node that has just started or woken up, it does not show that the registry is
+	 * down.
+	 */
+	private boolean isPausedByFailures() {
+		ClusterRecord record = this.store.record();
+		Long paused = (record != null) ? this.lease.nanosSinceEnd(record.group()) : null;
+		return paused != null && this.calls.silence() >= Math.min(paused, RECOVERY_TIME);
 	}
 
 	@Override

@@ -129,6 +129,41 @@ class RegistryServingLeaseTests {
 		assertThat(this.serving.outage()).contains("Connection refused");
 	}
 
+	@Test
+	void lostAnswerBeforeTheFirstLeaseOfAGroupIsNoOutage() {
+		loseAnswerTo(this.record.succeededBy(Sketches.voter("a"), "next", 2));
+		this.lease.extend("next", this.scheduler.leaseTime(), 0);
+		this.time.runFor(LEASE);
+		assertThat(this.serving.outage()).isNull();
+	}
+
+	@Test
+	void failureAfterTheEndOfTheLeaseIsAnOutageOnceItLasts() {
+		this.time.runFor(LEASE.multipliedBy(2));
+		loseAnswerTo(this.record);
+		this.time.runFor(Duration.ofSeconds(14));
+		assertThat(this.serving.outage()).isNull();
+		this.time.runFor(Duration.ofSeconds(1));
+		assertThat(this.serving.outage()).isNotNull();
+	}
+
+	@Test
+	void failureThatHasLetTheLeaseEndIsAnOutageAtOnce() {
+		this.time.runFor(Duration.ofSeconds(28));
+		loseAnswerTo(this.record);
+		this.time.runFor(Duration.ofSeconds(1));
+		assertThat(this.serving.isValid()).isFalse();
+		assertThat(this.serving.outage()).isNotNull();
+	}
+
+	private void loseAnswerTo(ClusterRecord next) {
+		this.registry.answersToLose.set(1);
+		this.lease.write(this.store.view(), next);
+		this.time.join(this.store.start(), LEASE);
+		assertThat(this.store.record()).isEqualTo(next);
+		assertThat(this.calls.hasWriteProblem()).isTrue();
+	}
+
 	private RegistryServingLease voter(boolean pauses) {
 		RegistryServingLease created = new RegistryServingLease(this.store, this.calls, this.lease, this.log,
 				this.admission, pauses);
