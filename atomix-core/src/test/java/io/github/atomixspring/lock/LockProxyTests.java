@@ -178,7 +178,7 @@ class LockProxyTests {
 		this.session.unlink();
 		CompletableFuture<Optional<LockHandle>> wait = this.lock.async().tryLock(Duration.ofSeconds(2));
 		this.cluster.advance(Duration.ofSeconds(2));
-		assertThat(wait).failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(UnavailableException.class);
+		assertThat(wait).isCompletedWithValue(Optional.empty());
 		this.session.link();
 		assertThat(this.other.isLocked()).isFalse();
 		assertThat(this.other.queueLength()).isZero();

@@ -199,7 +199,7 @@ class SemaphoreProxyTests {
 		CompletableFuture<PermitHandle> cancelled = this.semaphore.async().acquire();
 		cancelled.cancel(false);
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(wait).failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(UnavailableException.class);
+		assertThat(wait).isCompletedWithValue(Optional.empty());
 		this.session.link();
 		assertThat(this.session.submitted(Command.Create.class)).hasSize(1);
 		assertThat(this.session.submitted(SemaphoreMessages.Acquire.class)).isEmpty();
@@ -240,7 +240,7 @@ class SemaphoreProxyTests {
 		this.session.unlink();
 		CompletableFuture<Optional<PermitHandle>> wait = this.semaphore.async().tryAcquire(Duration.ofSeconds(2));
 		this.cluster.advance(Duration.ofSeconds(2));
-		assertThat(wait).failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(UnavailableException.class);
+		assertThat(wait).isCompletedWithValue(Optional.empty());
 		this.session.link();
 		assertThat(this.other.availablePermits()).isEqualTo(3);
 		assertThat(this.semaphore.heldPermits()).isZero();

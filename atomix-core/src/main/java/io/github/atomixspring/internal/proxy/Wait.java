@@ -56,6 +56,11 @@ public final class Wait<T> {
 	boolean overdue;
 
 	/**
+	 * Whether it fails if its time runs out without a word from the cluster.
+	 */
+	boolean strict;
+
+	/**
 	 * How many commands with the present number are not answered.
 	 */
 	private int asked;

@@ -28,10 +28,12 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.StrictWaits;
 import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;
@@ -113,7 +115,7 @@ class WaitListTests {
 
 	@ParameterizedTest
 	@CsvSource({ "10, 1000", "15000, 15000" })
-	void acquisitionWithoutAnAnswerIsUnavailableAndLeavesNothing(long timeout, long end) {
+	void strictAcquisitionWithoutAnAnswerIsUnavailableAndLeavesNothing(long timeout, long end) {
 		this.session.unlink();
 		Wait<Long> wait = acquireWithin(Duration.ofMillis(timeout));
 		this.cluster.advance(Duration.ofMillis(end - 1));
@@ -140,7 +142,7 @@ class WaitListTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void queuedAcquisitionThatEndsWithoutAConnectionIsUnavailable(boolean expired) {
+	void strictAcquisitionThatEndsWithoutAConnectionIsUnavailable(boolean expired) {
 		Wait<Long> first = this.other.begin();
 		Wait<Long> wait = acquireWithin(Duration.ofSeconds(2));
 		this.session.suspend();
@@ -150,6 +152,28 @@ class WaitListTests {
 		this.other.waits.withdraw(first);
 		this.cluster.advance(Duration.ofSeconds(2));
 		assertUnavailable(wait);
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 10, 2000 })
+	void acquisitionWithoutAnAnswerEndsEmptyAndLeavesNothing(long timeout) {
+		this.session.unlink();
+		Wait<Long> wait = this.own.begin();
+		this.own.waits.limitAcquisition(wait, Duration.ofMillis(timeout));
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(wait.outcome()).isCompletedWithValue(Optional.empty());
+		this.session.link();
+		assertThat(state().held()).isFalse();
+	}
+
+	@Test
+	void acquisitionWhoseRequestFailsAfterItsTimeEndsEmpty() {
+		CompletableFuture<Result> answer = new CompletableFuture<>();
+		Wait<Long> wait = this.own.waits.begin((number) -> answer);
+		this.own.waits.limitAcquisition(wait, Duration.ofMillis(10));
+		this.cluster.advance(Duration.ofMillis(20));
+		answer.completeExceptionally(new UnavailableException("The cluster could not be reached", null));
+		assertThat(wait.outcome()).isCompletedWithValue(Optional.empty());
 	}
 
 	@Test
@@ -168,7 +192,9 @@ class WaitListTests {
 
 	private Wait<Long> acquireWithin(Duration timeout) {
 		Wait<Long> wait = this.own.begin();
-		this.own.waits.limitAcquisition(wait, timeout);
+		try (Registration strict = StrictWaits.set(true)) {
+			this.own.waits.limitAcquisition(wait, timeout);
+		}
 		return wait;
 	}
 

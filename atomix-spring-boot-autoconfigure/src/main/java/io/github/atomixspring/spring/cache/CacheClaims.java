@@ -19,16 +19,20 @@ package io.github.atomixspring.spring.cache;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Sha256;
+import io.github.atomixspring.internal.runtime.StrictWaits;
 import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.apache.commons.logging.Log;
@@ -82,7 +86,7 @@ final class CacheClaims {
 	 */
 	CompletableFuture<Claim> claim(byte[] key) {
 		DistributedLock lock = this.atomix.lock(this.lockPrefix + digest(key));
-		return lock.async().tryLock(this.options.loadTimeout()).thenCompose((handle) -> {
+		return acquire(lock).thenCompose((handle) -> {
 			if (handle.isEmpty()) {
 				return CompletableFuture.failedFuture(timeout());
 			}
@@ -93,6 +97,14 @@ final class CacheClaims {
 				lock.close();
 			}
 		});
+	}
+
+	// Without a cluster, the caller loads the value itself instead of blaming another
+	// loader.
+	private CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock) {
+		try (Registration strict = StrictWaits.set(true)) {
+			return lock.async().tryLock(this.options.loadTimeout());
+		}
 	}
 
 	/**

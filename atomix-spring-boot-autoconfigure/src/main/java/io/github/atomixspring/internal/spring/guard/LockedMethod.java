@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.runtime.StrictWaits;
 import io.github.atomixspring.internal.spring.guard.LockQueue.Waiter;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.lock.AsyncDistributedLock;
@@ -32,6 +33,7 @@ import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
+import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.lock.HeldLock;
 import io.github.atomixspring.spring.lock.LockNotAcquiredException;
 import org.aopalliance.intercept.MethodInvocation;
@@ -164,7 +166,14 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	}
 
 	private boolean tryLock(DistributedLock lock, Duration wait) throws InterruptedException {
-		return (this.lease != null) ? lock.tryLock(wait, this.lease) : lock.tryLock(wait);
+		try (Registration strict = strictUnlessSkipping()) {
+			return (this.lease != null) ? lock.tryLock(wait, this.lease) : lock.tryLock(wait);
+		}
+	}
+
+	// An exception says whether the lock was taken (409) or the cluster was away (503).
+	private Registration strictUnlessSkipping() {
+		return StrictWaits.set(this.guarded.otherwise() != Otherwise.SKIP);
 	}
 
 	private boolean declaresInterruption() {
@@ -205,7 +214,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 * @return the handle, or empty if the time ran out
 	 */
 	CompletableFuture<Optional<LockHandle>> acquire(AsyncDistributedLock lock) {
-		try (Registration waiting = this.entities.beforeWait()) {
+		try (Registration waiting = this.entities.beforeWait(); Registration strict = strictUnlessSkipping()) {
 			return (this.lease != null) ? lock.tryLock(this.maxWait, this.lease) : lock.tryLock(this.maxWait);
 		}
 	}
