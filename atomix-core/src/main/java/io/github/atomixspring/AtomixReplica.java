@@ -484,9 +484,10 @@ public final class AtomixReplica extends AbstractNode {
 	 * switches leaves only some partitions restored. The exception then says so; repeat
 	 * the restore with {@link #forceRestore}.
 	 * @param source the file
-	 * @return a future that completes when the restore is committed. It fails with
-	 * {@link io.github.atomixspring.cluster.BackupException} if the file cannot be used
-	 * or the cluster has primitives, with
+	 * @return a future that completes when the restore is committed, and this member has
+	 * its new session. Calls that begin afterward, on any node that is connected, use a
+	 * new session. It fails with {@link io.github.atomixspring.cluster.BackupException}
+	 * if the file cannot be used or the cluster has primitives, with
 	 * {@link io.github.atomixspring.cluster.NotLeadingException} if this member is not
 	 * the Raft leader, with {@link io.github.atomixspring.primitive.UnavailableException}
 	 * if nothing was changed, and with
@@ -494,8 +495,7 @@ public final class AtomixReplica extends AbstractNode {
 	 * unknown
 	 */
 	public CompletableFuture<Void> restore(Path source) {
-		Objects.requireNonNull(source, "'source' must not be null");
-		return asLeader(this.member.backups(), (backups) -> backups.restore(source, false));
+		return restore(source, false);
 	}
 
 	/**
@@ -504,8 +504,13 @@ public final class AtomixReplica extends AbstractNode {
 	 * @return as for {@link #restore}
 	 */
 	public CompletableFuture<Void> forceRestore(Path source) {
+		return restore(source, true);
+	}
+
+	private CompletableFuture<Void> restore(Path source, boolean forced) {
 		Objects.requireNonNull(source, "'source' must not be null");
-		return asLeader(this.member.backups(), (backups) -> backups.restore(source, true));
+		return asLeader(this.member.backups(),
+				(backups) -> backups.restore(source, forced).thenCompose((restored) -> whenConnected()));
 	}
 
 	/**

@@ -83,11 +83,7 @@ final class LastBackup {
 	private static void restore(AtomixReplica replica, Path file) throws IOException {
 		replica.start();
 		awaitSession(replica);
-		long before = replica.session().id();
 		replica.restore(file).join();
-		// A restore ends all sessions.
-		Clock.await(RESTORE, () -> replica.session().id() != before);
-		awaitSession(replica);
 	}
 
 	private static void awaitSession(AtomixReplica replica) throws IOException {
