@@ -39,6 +39,7 @@ import io.github.atomixspring.internal.member.RaftMember;
 import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.net.tls.KeyRole;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.registry.AutomaticTls;
 import io.github.atomixspring.internal.registry.OwnAddress;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
@@ -571,6 +572,8 @@ public final class AtomixReplica extends AbstractNode {
 
 		private boolean single;
 
+		private int maxFeatureLevel = FeatureLevel.LATEST;
+
 		private Builder() {
 		}
 
@@ -768,6 +771,22 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
+		 * Holds the cluster at a feature level, so that it can go back to the release
+		 * that has that level. The cluster refuses operations that need a higher one. Set
+		 * this on all replicas. By default, the level rises as soon as all members
+		 * support the next one.
+		 * <p>
+		 * A level is never lowered. If the cluster already has a higher one, this node
+		 * takes part at that level, and logs a warning.
+		 * @param level the highest level, at least 2, or 3 with a registry
+		 * @return this builder
+		 */
+		public Builder maxFeatureLevel(int level) {
+			this.maxFeatureLevel = level;
+			return this;
+		}
+
+		/**
 		 * Sets the host or address on which the server listens, if it differs from the
 		 * one at which other nodes reach this member.
 		 * @param newBindHost the host
@@ -946,7 +965,7 @@ public final class AtomixReplica extends AbstractNode {
 			}
 			ServerConfig server = new ServerConfig(clusterName(), self, all, directory, bind, sessionTimeout(),
 					this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure, tls, partitions(),
-					this.minFreeSpace, this.maxHeapUse, this.single, registryConfig, scheduler);
+					this.minFreeSpace, this.maxHeapUse, this.single, this.maxFeatureLevel, registryConfig, scheduler);
 			return new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()), automaticTls);
 		}
 

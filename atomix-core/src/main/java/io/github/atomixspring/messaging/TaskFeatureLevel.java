@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class TaskFeatureLevel {
 
 	private static final String REMEDY = ", which the cluster has not reached. Upgrade all members. "
-			+ "The level rises within two minutes after the last old member has gone";
+			+ "The level rises within two minutes after the last old member has gone, "
+			+ "unless atomix.cluster.max-feature-level holds it";
 
 	static final String REQUIREMENT = "Delays, keys and the dead-letter queue of tasks need the feature level "
 			+ FeatureLevel.DELAYED_TASKS + REMEDY;

@@ -63,12 +63,13 @@ import org.slf4j.LoggerFactory;
  * @param maxHeapUse the percentage of the heap up to which the member accepts writes, or
  * 0 or 100 for no limit
  * @param single whether this member forms a cluster alone even if other nodes list it
+ * @param maxFeatureLevel the feature level above which this member lets no cluster rise
  * @param registry the settings of the registry, or null if the members are fixed
  */
 public record ServerConfig(String cluster, Member self, List<Member> members, Path directory, String bindHost,
 		Duration sessionTimeout, @Nullable Duration electionTimeout, long snapshotThreshold,
 		Map<String, String> raftProperties, boolean insecure, @Nullable TlsConfig tls, int partitions,
-		long minFreeSpace, int maxHeapUse, boolean single, @Nullable RegistryNodeConfig registry,
+		long minFreeSpace, int maxHeapUse, boolean single, int maxFeatureLevel, @Nullable RegistryNodeConfig registry,
 		Scheduler scheduler) implements MemberConfig {
 
 	/**
@@ -134,6 +135,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		check(electionTimeout == null || electionTimeout.compareTo(MIN_ELECTION_TIMEOUT) >= 0,
 				"the election timeout must be at least 50 ms, not " + electionTimeout);
 		RULES.checkLimits(snapshotThreshold, minFreeSpace, maxHeapUse);
+		RULES.checkMaxFeatureLevel(maxFeatureLevel, registry != null);
 		RULES.checkRaftProperties(raftProperties);
 		// Ratis splits the path at commas and expands variables in it.
 		String path = directory.toString();

@@ -240,6 +240,23 @@ class FeatureLevelUpgraderIntegrationTests {
 		});
 	}
 
+	@Test
+	void oneFollowerHoldsTheLevelAndAMemberThatHoldsALowerOneIsTakenIn() {
+		for (String id : List.of("n3", "n1", "n2")) {
+			stop(id);
+			start(id, FeatureLevel.LATEST, (id.equals("n3")) ? 4 : FeatureLevel.LATEST);
+			awaitMember(id);
+		}
+		Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> {
+			RaftMember leader = newLeader();
+			assertThat(failure(leader.levels().require(0, 5))).hasMessageContainingAll("'n3'", "max-feature-level");
+			assertThat(leader.levels().requiredLevel()).isEqualTo(4);
+		});
+		start("n4", FeatureLevel.LATEST, 3);
+		leader().changeMembers(MemberChange.add(this.members.get(3)), TIMEOUT).join();
+		Awaitility.await().atMost(TIMEOUT).until(() -> node("n4").engine(0).level() == 4);
+	}
+
 	private void assertNotRestored(Path backup, String... texts) {
 		Awaitility.await()
 			.atMost(TIMEOUT)
@@ -273,10 +290,15 @@ class FeatureLevelUpgraderIntegrationTests {
 	}
 
 	private void start(String id, int known) {
+		start(id, known, FeatureLevel.LATEST);
+	}
+
+	private void start(String id, int known, int held) {
 		List<Member> listed = (id.equals("n4")) ? this.members : this.members.subList(0, 3);
 		ServerConfig config = TestConfig.of("aging", id, listed, this.directory.resolve(id))
 			// The long timeout keeps a busy machine from deposing the leader.
 			.withTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(5))
+			.withMaxFeatureLevel(held)
 			.build();
 		RaftMember member = new RaftMember(config, TestEngines.create(known), null);
 		this.nodes.put(id, member);

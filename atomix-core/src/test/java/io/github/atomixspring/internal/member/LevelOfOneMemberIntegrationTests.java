@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.ratis.TestEngines;
 import io.github.atomixspring.testing.FreePorts;
+import io.github.atomixspring.testing.LogWatch;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -87,6 +88,38 @@ class LevelOfOneMemberIntegrationTests {
 				return member.engine(0).level() >= FeatureLevel.KEY_MIGRATION;
 			});
 		}
+	}
+
+	@Test
+	void aHeldLevelRisesOnlyWithoutTheHoldAndIsNeverLowered() {
+		int held = FeatureLevel.LATEST - 1;
+		try (RaftMember member = startHolding(held)) {
+			member.levels().check();
+			member.levels().check();
+			assertThatThrownBy(member.levels().require(0, FeatureLevel.LATEST)::join)
+				.hasMessageContaining("atomix.cluster.max-feature-level is " + held);
+			assertThat(member.levels().requiredLevel()).isEqualTo(held);
+		}
+		try (RaftMember member = startHolding(FeatureLevel.LATEST)) {
+			Awaitility.await().until(() -> {
+				member.levels().check();
+				return member.engine(0).level() == FeatureLevel.LATEST;
+			});
+		}
+		try (LogWatch log = new LogWatch(); RaftMember member = startHolding(held)) {
+			assertThat(member.engine(0).level()).isEqualTo(FeatureLevel.LATEST);
+			Awaitility.await()
+				.untilAsserted(() -> assertThat(log.lines())
+					.anyMatch((line) -> line.contains("max-feature-level is " + held)));
+		}
+	}
+
+	private RaftMember startHolding(int level) {
+		RaftMember member = new RaftMember(TestConfig.from(config()).withMaxFeatureLevel(level).build(), null);
+		TestMembers.start(member);
+		Awaitility.await()
+			.until(() -> member.statistics().gateway().serving() == 1 && member.engine(0).lastNumber() > 0);
+		return member;
 	}
 
 	private RaftMember start(int known) {

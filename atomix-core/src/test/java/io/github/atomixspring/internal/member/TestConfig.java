@@ -24,6 +24,7 @@ import java.util.Map;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,8 @@ public final class TestConfig {
 
 	private boolean single;
 
+	private int maxFeatureLevel;
+
 	private Scheduler scheduler;
 
 	private TestConfig(ServerConfig base) {
@@ -71,6 +74,7 @@ public final class TestConfig {
 		this.minFreeSpace = base.minFreeSpace();
 		this.maxHeapUse = base.maxHeapUse();
 		this.single = base.single();
+		this.maxFeatureLevel = base.maxFeatureLevel();
 		this.scheduler = base.scheduler();
 	}
 
@@ -82,7 +86,7 @@ public final class TestConfig {
 		Member member = ServerConfig.find(self, members);
 		return from(new ServerConfig(cluster, member, members, directory, member.host(), Duration.ofSeconds(10), null,
 				ServerConfig.DEFAULT_SNAPSHOT_THRESHOLD, Map.of(), false, null, 1, ServerConfig.DEFAULT_MIN_FREE_SPACE,
-				ServerConfig.DEFAULT_MAX_HEAP_USE, false, null, Scheduler.system(self)));
+				ServerConfig.DEFAULT_MAX_HEAP_USE, false, FeatureLevel.LATEST, null, Scheduler.system(self)));
 	}
 
 	public static TestConfig from(ServerConfig base) {
@@ -136,6 +140,11 @@ public final class TestConfig {
 		return this;
 	}
 
+	public TestConfig withMaxFeatureLevel(int level) {
+		this.maxFeatureLevel = level;
+		return this;
+	}
+
 	public TestConfig withScheduler(Scheduler other) {
 		this.scheduler = other;
 		return this;
@@ -145,7 +154,7 @@ public final class TestConfig {
 		return new ServerConfig(this.base.cluster(), this.base.self(), this.base.members(), this.base.directory(),
 				this.bindHost, this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties,
 				this.insecure, this.tls, this.partitions, this.minFreeSpace, this.maxHeapUse, this.single,
-				this.base.registry(), this.scheduler);
+				this.maxFeatureLevel, this.base.registry(), this.scheduler);
 	}
 
 }

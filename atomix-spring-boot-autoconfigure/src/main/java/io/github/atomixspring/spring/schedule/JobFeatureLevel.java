@@ -51,7 +51,8 @@ final class JobFeatureLevel {
 	static String explain(String consequence) {
 		return consequence + ", because 'maxAttempts', 'backoff', 'maxBackoff', 'startAt' and 'endAt' need the "
 				+ "feature level " + LEVEL + ", which the cluster has not reached. Upgrade all members. The level "
-				+ "rises within two minutes after the last old member has gone";
+				+ "rises within two minutes after the last old member has gone, "
+				+ "unless atomix.cluster.max-feature-level holds it";
 	}
 
 }
