@@ -238,15 +238,15 @@ public final class AtomixClient extends AbstractNode {
 				Scheduler scheduler = Scheduler.system(node);
 				ClientTransport transport = new ClientTransport(found, clusterName(), node, tlsForAnyHost(),
 						(tls) -> Transports.links(node, 0, tls), scheduler);
-				return new AtomixClient(session(node, scheduler),
+				return configure(new AtomixClient(session(node, scheduler),
 						new RegistryConnector(found.toString(), () -> AsyncStore.of(found, "registry", node, scheduler),
 								clusterName(), node, transport, scheduler),
-						transport);
+						transport));
 			}
 			List<Member> preferred = MemberRules.BUILDER.checkClient(members(), this.preferredMembers);
 			ServerConfig.checkPartitions(partitions());
 			MemberRules.BUILDER.checkHosts(MemberRules.MEMBERS, members());
-			return new AtomixClient(session(node, Scheduler.system(node)), members(), preferred, tls());
+			return configure(new AtomixClient(session(node, Scheduler.system(node)), members(), preferred, tls()));
 		}
 
 	}

@@ -966,7 +966,8 @@ public final class AtomixReplica extends AbstractNode {
 			ServerConfig server = new ServerConfig(clusterName(), self, all, directory, bind, sessionTimeout(),
 					this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure, tls, partitions(),
 					this.minFreeSpace, this.maxHeapUse, this.single, this.maxFeatureLevel, registryConfig, scheduler);
-			return new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()), automaticTls);
+			return configure(
+					new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()), automaticTls));
 		}
 
 		private List<Member> knownMembers() {

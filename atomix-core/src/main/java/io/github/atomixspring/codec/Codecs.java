@@ -156,7 +156,7 @@ public final class Codecs {
 	/**
 	 * Returns the variant of a codec for the values of a cache. It keeps the order of all
 	 * sets and maps, so equal values may have different bytes. It rejects a value that
-	 * would lose more than its class leaves out on purpose, because a cache can simply
+	 * would lose more than its transient and ignored fields, because a cache can simply
 	 * skip it.
 	 * @param <T> the type of the values
 	 * @return the variant, which is the codec itself unless it writes JSON
@@ -167,8 +167,8 @@ public final class Codecs {
 
 	/**
 	 * Checks the type of a JSON codec before any value is written. Logs a warning if a
-	 * property can only be stored while it is null or empty. Other codecs always pass the
-	 * check.
+	 * property can only be stored while it is null or empty, or if it is hidden, as by
+	 * {@code WRITE_ONLY}. Other codecs always pass the check.
 	 * @throws CodecException if no value of its type can be stored
 	 */
 	public static void checkType(Codec<?> codec) {

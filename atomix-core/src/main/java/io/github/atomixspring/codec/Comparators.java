@@ -19,12 +19,14 @@ package io.github.atomixspring.codec;
 import java.text.Collator;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.PriorityBlockingQueue;
@@ -36,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * Knows the containers with a comparator, which JSON cannot store.
  */
 final class Comparators {
+
+	private static final Set<String> REVERSE_ORDERS = Set.of("kotlin.comparisons.ReverseOrderComparator",
+			"com.google.common.collect.ReverseNaturalOrdering");
 
 	private Comparators() {
 	}
@@ -69,11 +74,8 @@ final class Comparators {
 	 */
 	static boolean changesLookups(Object container) {
 		Comparator<?> comparator = of(container);
-		return comparator != null && (comparator == String.CASE_INSENSITIVE_ORDER || comparator instanceof Collator);
-	}
-
-	static boolean ignoresCase(Object container) {
-		return of(container) == String.CASE_INSENSITIVE_ORDER && !isPriorityQueue(container);
+		return comparator != null && (comparator == String.CASE_INSENSITIVE_ORDER
+				|| comparator.equals(String.CASE_INSENSITIVE_ORDER.reversed()) || comparator instanceof Collator);
 	}
 
 	static boolean isPriorityQueue(Object container) {
@@ -87,7 +89,11 @@ final class Comparators {
 		return IntStream.range(1, keys.size()).allMatch((i) -> comparator.compare(keys.get(i - 1), keys.get(i)) < 0);
 	}
 
-	private static @Nullable Comparator<?> of(Object container) {
+	/**
+	 * Returns the comparator of a container, or null for the natural order. The reverse
+	 * order is always that of the JDK.
+	 */
+	static @Nullable Comparator<?> of(Object container) {
 		Comparator<?> comparator = null;
 		if (container instanceof SortedMap<?, ?> map) {
 			comparator = map.comparator();
@@ -100,6 +106,13 @@ final class Comparators {
 		}
 		else if (container instanceof PriorityBlockingQueue<?> queue) {
 			comparator = queue.comparator();
+		}
+		if (comparator != null
+				&& (REVERSE_ORDERS.contains(comparator.getClass().getName()) || Collections.reverseOrder(comparator)
+					.getClass()
+					.getName()
+					.equals("kotlin.comparisons.NaturalOrderComparator"))) {
+			return Comparator.reverseOrder();
 		}
 		// The JDK, Guava and Kotlin each have a comparator of this name.
 		return (comparator == null || comparator.getClass().getSimpleName().startsWith("NaturalOrder")) ? null

@@ -27,23 +27,42 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 
 /**
- * Keeps what a class hides out of the extended forms, unless it is {@link Stored}.
+ * Keeps what a class hides out of the extended forms, unless it is {@link Stored} or the
+ * mappers keep it.
  */
 final class DiscreetIntrospector extends ExtendedIntrospector {
 
 	private static final long serialVersionUID = 1L;
 
-	DiscreetIntrospector(StateModule.Scope scope) {
+	private final transient JsonMappers mappers;
+
+	DiscreetIntrospector(StateModule.Scope scope, JsonMappers mappers) {
 		super(scope);
+		this.mappers = mappers;
+	}
+
+	private boolean isKept(MapperConfig<?> config, Annotated annotated) {
+		if (!(annotated instanceof AnnotatedMember member)) {
+			return false;
+		}
+		// Only the module of Kotlin may know the name of a parameter.
+		String implicit = config.getAnnotationIntrospector().findImplicitPropertyName(config, member);
+		return isStored(member) || keeps(propertyOf(member)) || (implicit != null && keeps(implicit));
+	}
+
+	@Override
+	boolean keeps(String field) {
+		return this.mappers.keeps(field);
 	}
 
 	@Override
 	public JsonProperty.@Nullable Access findPropertyAccess(MapperConfig<?> config, Annotated annotated) {
 		JsonProperty property = _findAnnotation(annotated, JsonProperty.class);
-		return (property != null && property.access() == JsonProperty.Access.WRITE_ONLY && !isStored(annotated))
+		return (property != null && property.access() == JsonProperty.Access.WRITE_ONLY && !isKept(config, annotated))
 				? property.access() : null;
 	}
 
@@ -61,19 +80,20 @@ final class DiscreetIntrospector extends ExtendedIntrospector {
 
 	@Override
 	public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated annotated) {
-		return (Masks.hasFilter(annotated) && !isStored(annotated))
+		return (Masks.hasFilter(annotated) && !isKept(config, annotated))
 				? JsonInclude.Value.from(annotated.getAnnotation(JsonInclude.class))
 				: super.findPropertyInclusion(config, annotated);
 	}
 
-	private static List<String> findStoredNames(SerializationConfig config, Class<?> type) {
-		if (StateFields.of(type).stream().noneMatch(StateFields.StateField::stored)) {
+	private List<String> findStoredNames(SerializationConfig config, Class<?> type) {
+		if (StateFields.of(type).stream().noneMatch((field) -> field.stored() || keeps(field.name()))) {
 			return List.of();
 		}
 		return HiddenProperties.describe(config, type)
 			.findProperties()
 			.stream()
-			.filter((property) -> StateFields.isStored(type, property.getInternalName()))
+			.filter((property) -> StateFields.isStored(type, property.getInternalName())
+					|| keeps(property.getInternalName()))
 			.map(BeanPropertyDefinition::getName)
 			.toList();
 	}

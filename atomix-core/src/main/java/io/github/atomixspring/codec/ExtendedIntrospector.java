@@ -127,9 +127,11 @@ class ExtendedIntrospector extends StateIntrospector {
 	 * member before it has merged the annotations of a property.
 	 */
 	static boolean isStored(Annotated annotated) {
-		if (!(annotated instanceof AnnotatedMember member)) {
-			return false;
-		}
+		return annotated instanceof AnnotatedMember member && (member.hasAnnotation(Stored.class)
+				|| StateFields.isStored(member.getDeclaringClass(), propertyOf(member)));
+	}
+
+	static String propertyOf(AnnotatedMember member) {
 		String name = member.getName();
 		if (member instanceof AnnotatedParameter parameter
 				&& parameter.getOwner().getMember() instanceof Executable creator) {
@@ -140,7 +142,7 @@ class ExtendedIntrospector extends StateIntrospector {
 		else if (member instanceof AnnotatedMethod) {
 			name = name.replaceFirst("^[gs]et(?=\\p{Lu})", "");
 		}
-		return member.hasAnnotation(Stored.class) || StateFields.isStored(member.getDeclaringClass(), name);
+		return name;
 	}
 
 	@Override

@@ -17,10 +17,18 @@
 package io.github.atomixspring.codec;
 
 import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Difference.Kind;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +43,7 @@ import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedMethod;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.introspect.ClassIntrospector;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Knows the fields that a class hides or masks on purpose. Hidden ones are those that
@@ -81,6 +90,43 @@ final class HiddenProperties {
 			return null;
 		}
 		return (intent.getter == null || isMasking(intent.getter, owner, field)) ? intent.kind : null;
+	}
+
+	/**
+	 * Returns the hidden fields that the declaration of a type leads to.
+	 */
+	Set<String> findDeclared(JavaType root) {
+		Set<String> found = new TreeSet<>();
+		Set<Class<?>> visited = new HashSet<>();
+		Set<JavaType> types = Collections.newSetFromMap(new IdentityHashMap<>());
+		Deque<JavaType> open = new ArrayDeque<>(List.of(root));
+		SerializationConfig config = this.mappers.get(StateModule.Scope.EXTENDED).serializationConfig();
+		while (!open.isEmpty()) {
+			JavaType type = open.remove();
+			Class<?> raw = type.getRawClass();
+			if (types.add(type)) {
+				open.addAll(
+						type.isArrayType() ? List.of(type.getContentType()) : type.getBindings().getTypeParameters());
+				Stream.ofNullable(type.getSuperClass()).forEach(open::add);
+			}
+			if (ClassUtil.isJDKClass(raw) || !visited.add(raw)) {
+				continue;
+			}
+			config.getSubtypeResolver()
+				.collectAndResolveSubtypesByClass(config,
+						config.classIntrospectorInstance().forOperation(config).introspectClassAnnotations(type))
+				.forEach((subtype) -> open.add(config.constructType(subtype.getType())));
+			for (StateFields.StateField field : StateFields.of(raw)) {
+				Intent intent = this.intents.get(raw).get(field.name());
+				if (intent != null && intent.kind == Kind.HIDDEN) {
+					found.add(field.field().getDeclaringClass().getSimpleName() + "." + field.name());
+				}
+				else if (intent == null && !field.leftOut()) {
+					open.add(JsonMappers.TYPES.constructType(field.field().getGenericType()));
+				}
+			}
+		}
+		return found;
 	}
 
 	private static boolean isMasking(Method getter, Object owner, StateFields.StateField field) {

@@ -84,11 +84,12 @@ final class JsonReader {
 	}
 
 	private @Nullable Object read(byte[] bytes, StateModule.Scope scope) {
-		if (scope.isExtended() && IgnoredCase.hasMark(bytes)) {
-			return this.mappers.ignoringCase()
+		if (scope.isExtended() && OrderMarks.hasMark(bytes)) {
+			return this.mappers.readingMarks()
 				.get(scope)
 				.readerFor(this.type)
-				.withAttribute(IgnoredCase.class, bytes)
+				.withAttribute(OrderMarks.class, bytes)
+				.withAttribute(JavaType.class, this.type)
 				.readValue(bytes);
 		}
 		ObjectReader reader = this.readers.get(scope);

@@ -64,7 +64,7 @@ final class KeyWriter {
 		this.mappers = mappers;
 		this.reader = reader;
 		this.revealing = new JsonWriter(mappers.revealing(), type, reader, JsonCodec.Use.KEYS);
-		this.discreet = new JsonWriter(mappers, type, reader, JsonCodec.Use.KEYS);
+		this.discreet = new JsonWriter(mappers.discreet(), type, reader, JsonCodec.Use.KEYS);
 		for (StateModule.Scope form : JsonWriter.FORMS) {
 			this.unsetFields.add(new UnsetFields(() -> this.revealing.writer(form), reader::read));
 			this.visibleFields.add(new UnsetFields(() -> this.discreet.writer(form), reader::read));
@@ -93,11 +93,14 @@ final class KeyWriter {
 		if (Arrays.equals(visible, full.bytes())) {
 			return new WrittenKey(visible, null, full.shortened(), shortenable);
 		}
+		byte[] digested = appendDigest(visible, formOf(key, full.bytes()).shortest());
+		if (!this.mappers.isDiscreet()) {
+			return new WrittenKey(full.bytes(), digested, full.shortened(), true);
+		}
 		if (mode != Mode.QUIET) {
 			this.revealing.log().hiddenInKey(findHidden(key, visible));
 		}
-		return new WrittenKey(appendDigest(visible, formOf(key, full.bytes()).shortest()), full.bytes(),
-				full.shortened(), true);
+		return new WrittenKey(digested, full.bytes(), full.shortened(), true);
 	}
 
 	private byte[] writeVisible(Object key, JsonWriter.Written full, Function<Loss, CodecException> refusal) {
@@ -139,7 +142,7 @@ final class KeyWriter {
 	private static byte[] appendDigest(byte[] json, byte[] full) {
 		byte[] digest = Sha256.of(full);
 		byte[] bytes = Arrays.copyOf(json, json.length + 1 + 4 * DIGEST_BYTES);
-		// A tab in this place would be the mark of IgnoredCase.
+		// A tab in this place would be one of the OrderMarks to 32aff2fa.
 		bytes[json.length] = ' ';
 		for (int i = 0; i < 4 * DIGEST_BYTES; i++) {
 			bytes[json.length + 1 + i] = DIGITS[(digest[i / 4] >> (2 * (i % 4))) & 3];

@@ -96,4 +96,18 @@ final class LossLog {
 		}
 	}
 
+	/**
+	 * Warns of the fields that a type hides, before any value is written.
+	 */
+	void hiddenInType(Set<String> fields) {
+		if (!fields.isEmpty() && this.properties.add(fields.toString())) {
+			logger.warn(
+					"The type {} has fields that a Jackson annotation such as WRITE_ONLY hides: {}."
+							+ " Such a field is only written to a primitive from which it has been read, and a result"
+							+ " that would lose it is not cached. {}{}. To store all of them, set"
+							+ " atomix.serialization.store-write-only=true",
+					this.type.toCanonical(), String.join(", ", fields), Difference.INTENDED, Difference.OPT_IN);
+		}
+	}
+
 }

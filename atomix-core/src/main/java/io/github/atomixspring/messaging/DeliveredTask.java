@@ -16,7 +16,10 @@
 
 package io.github.atomixspring.messaging;
 
+import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**
@@ -24,18 +27,28 @@ import io.github.atomixspring.session.PrimitiveSession;
  *
  * @param <T> the type of the tasks
  */
-final class DeliveredTask<T> extends AbstractDeliveredTask<T> {
+final class DeliveredTask<T> extends AbstractDeliveredTask<T> implements KeptProperties.Movable {
 
 	private final T value;
 
-	DeliveredTask(PrimitiveSession session, PrimitiveId queue, Delivery delivery, T value) {
+	private final Encoding<T> encoding;
+
+	DeliveredTask(PrimitiveSession session, PrimitiveId queue, Delivery delivery, Encoding<T> encoding) {
 		super(session, queue, delivery);
-		this.value = value;
+		this.encoding = encoding;
+		this.value = encoding.decode(delivery.content());
 	}
 
 	@Override
 	public T value() {
 		return this.value;
+	}
+
+	@Override
+	public void prepareMoveTo(DistributedPrimitive target) {
+		if (target instanceof TaskQueueProxy<?> proxy) {
+			proxy.encoding().keepPropertiesOf(this.encoding);
+		}
 	}
 
 }

@@ -123,7 +123,7 @@ public final class ReleasedValues {
 	 * Returns values without a secret that 3027a7a took and 62243e28 refused.
 	 */
 	static List<Key> lossy() {
-		SortedSet<Integer> descending = new TreeSet<>(Comparator.reverseOrder());
+		SortedSet<Integer> descending = new TreeSet<>(Comparator.comparing((rank) -> -rank));
 		descending.addAll(List.of(1, 2));
 		SortedMap<String, String> collated = new TreeMap<>(Collator.getInstance(Locale.ROOT));
 		collated.put("a", "b");

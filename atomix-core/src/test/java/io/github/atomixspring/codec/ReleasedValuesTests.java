@@ -68,8 +68,13 @@ class ReleasedValuesTests {
 	void whatAClassHidesStaysHiddenAndIsLoggedOnce(Key value) {
 		Codec<Object> codec = codec(MAPPERS, value);
 		assertThat(codec.encode(value.value())).isEqualTo(released("3027a7a", value));
-		assertThat(Codecs.forCaches(codec(CACHE_MAPPERS, value)).encode(value.value()))
-			.isEqualTo(released("3027a7a", value));
+		Codec<Object> cached = Codecs.forCaches(codec(CACHE_MAPPERS, value));
+		if (value.name().startsWith("write-only") || ReleasedKeys.read("62243e28/values.txt", value).contains(SECRET)) {
+			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> cached.encode(value.value()));
+		}
+		else {
+			assertThat(cached.encode(value.value())).isEqualTo(released("3027a7a", value));
+		}
 		assertThat(this.log.messages()).singleElement()
 			.asString()
 			.contains(value.type().getTypeName(), "' is ")
@@ -86,7 +91,7 @@ class ReleasedValuesTests {
 
 	@ParameterizedTest
 	@MethodSource({ VALUES + "hidden", VALUES + "besideFormat" })
-	void hiddenPropertyThatWasStoredIsReadAndCompared(Key value) {
+	void hiddenPropertyThatWasStoredIsReadComparedAndWrittenBack(Key value) {
 		byte[] released = released("62243e28", value);
 		byte[] other = new String(released, StandardCharsets.UTF_8).replace(SECRET, "t")
 			.getBytes(StandardCharsets.UTF_8);
@@ -95,7 +100,8 @@ class ReleasedValuesTests {
 		assertThat(map.get("k")).usingRecursiveComparison().isEqualTo(value.value());
 		assertThat(map.remove("k", value.codec().decode(other))).isFalse();
 		assertThat(map.replace("k", value.value(), value.value())).isTrue();
-		assertThat(map(this.cluster.connect("n"), Codecs.bytes()).get("k")).asString().doesNotContain(SECRET);
+		assertThat(map(this.cluster.connect("n"), Codecs.bytes()).get("k")).asString().contains(SECRET);
+		assertThat(map.get("k")).usingRecursiveComparison().isEqualTo(value.value());
 		assertThat(map.remove("k", value.value())).isTrue();
 	}
 
@@ -104,6 +110,13 @@ class ReleasedValuesTests {
 	void valueThatWasStoredBy3027a7aIsTheExpectedOne(Key value) {
 		map(this.cluster.connect("n"), Codecs.bytes()).put("k", released("3027a7a", value));
 		assertThat(map(this.cluster.connect("n"), value.codec()).remove("k", value.value())).isTrue();
+	}
+
+	@ParameterizedTest
+	@MethodSource({ VALUES + "hidden", VALUES + "besideFormat" })
+	void codecThatStoresWriteOnlyWritesTheBytesOf62243e28(Key value) {
+		assertThat(JsonCodecs.defaults().storingWriteOnly().withModules().json(value.type()).encode(value.value()))
+			.isEqualTo(released("62243e28", value));
 	}
 
 	@ParameterizedTest
@@ -130,7 +143,7 @@ class ReleasedValuesTests {
 			byte[] bytes = codec.encode(value.value());
 			assertThat(codec.decode(bytes)).isEqualTo(value.value())
 				.extracting("values")
-				.matches(Comparators::ignoresCase);
+				.matches((values) -> Comparators.of(values) == String.CASE_INSENSITIVE_ORDER);
 			assertThat(JsonMappers.FORMER.readValue(bytes, value.value().getClass())).isEqualTo(value.value());
 		}
 		assertThat(value.codec().encode(value.value())).asString()
@@ -139,7 +152,7 @@ class ReleasedValuesTests {
 	}
 
 	@Test
-	void onlyTheContainerThatIgnoredCaseDoesSoAgain() {
+	void onlyTheContainerThatOrderMarksDoesSoAgain() {
 		record Request(Map<String, Map<String, String>> parts, Map<String, String> plain, LostStateTests.Booking at) {
 		}
 		Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

@@ -20,6 +20,8 @@ import com.fasterxml.jackson.annotation.JsonInclude
 import com.fasterxml.jackson.annotation.JsonProperty
 import io.github.atomixspring.codec.Codecs
 import io.github.atomixspring.codec.Stored
+import io.github.atomixspring.internal.keyform.KeptProperties
+import java.util.SortedSet
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.seconds
 import org.assertj.core.api.Assertions.assertThat
@@ -86,6 +88,27 @@ class KotlinValuesTests {
 		assertThat(codec.decode(bytes)).isEqualTo(Login("ann", "digest", null))
 	}
 
+	@Test
+	fun writeOnlyPropertyThatWasReadIsWrittenBackFromACopy() {
+		val codec = Codecs.forType(Login::class.java)
+		val kept = KeptProperties()
+		fun update(json: String): Login {
+			val login = read<Login>(json)
+			kept.noteRead("logins", codec, json.toByteArray(), login)
+			return codec.decode(kept.writerFor("logins", codec).encode(login.copy(pin = "new")))
+		}
+		assertThat(update("""{"name":"a","hash":"h","password":"p"}""")).isEqualTo(Login("a", "h", "p"))
+		assertThat(update("""{"name":"a","hash":"h","pin":"old"}""")).isEqualTo(Login("a", "h", null, "new"))
+	}
+
+	@Test
+	fun reverseOrderComesBack() {
+		val codec = Codecs.forCaches(Codecs.forType(Ranks::class.java))
+		for (ranks in listOf(sortedSetOf(reverseOrder<Int>(), 1, 3), sortedSetOf(naturalOrder<Int>(), 1, 3).descendingSet())) {
+			assertThat(codec.decode(codec.encode(Ranks(ranks))).values.first()).isEqualTo(3)
+		}
+	}
+
 	private inline fun <reified T : Any> assertComesBack(value: T) {
 		val codec = Codecs.forType(T::class.java)
 		Codecs.checkType(codec)
@@ -118,6 +141,8 @@ class KotlinValuesTests {
 		@param:JsonProperty(access = JsonProperty.Access.WRITE_ONLY) val password: String?,
 		@get:JsonProperty(access = JsonProperty.Access.WRITE_ONLY) val pin: String = "",
 	)
+
+	data class Ranks(val values: SortedSet<Int>)
 
 	data class Door(val name: String, private val code: String = "a", var isOpen: Boolean = true)
 

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bytes what this release writes
  * @param revealed what 62243e28 writes, if it has a property in clear that the class
- * hides. These bytes must only be sent in a command if they are stored already
+ * hides. These bytes must only be sent in a command if they are stored already. If the
+ * codec stores hidden properties itself, this is the form with a digest instead
  * @param shortened what 3027a7a writes, if it lacks a part of the key. These bytes are
  * also those of the key that has no such part
  * @param shortenable whether keys of this kind can have shortened bytes

@@ -99,8 +99,10 @@ public record EncodedKey(KeyForm present, @Nullable Migration migration, @Nullab
 	 *
 	 * @param revealed that of 62243e28, or null if it is the present one
 	 * @param shortened that of 3027a7a, or null if it is the present one
+	 * @param copied whether its hidden properties were read from the primitive, so that a
+	 * new entry keeps them
 	 */
-	public record Earlier(@Nullable EncodedKey revealed, @Nullable EncodedKey shortened) {
+	public record Earlier(@Nullable EncodedKey revealed, @Nullable EncodedKey shortened, boolean copied) {
 
 		List<EncodedKey> keys() {
 			return Stream.concat(Stream.ofNullable(this.revealed), Stream.ofNullable(this.shortened)).toList();

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 
+import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.metrics.OperationObserver;
@@ -34,7 +35,7 @@ import io.github.atomixspring.session.SessionState;
  * What stands for the sessions of a node with several partitions: its state is the worst
  * of theirs, and its id that of the session with the first partition.
  */
-final class CombinedSession implements Session, SchedulerProvider {
+final class CombinedSession implements Session, SchedulerProvider, KeptProperties.Provider {
 
 	private final List<SessionClient> sessions;
 
@@ -86,6 +87,11 @@ final class CombinedSession implements Session, SchedulerProvider {
 	@Override
 	public Duration operationTimeout() {
 		return first().operationTimeout();
+	}
+
+	@Override
+	public KeptProperties keptProperties() {
+		return KeptProperties.of(this.sessions.get(0));
 	}
 
 	@Override

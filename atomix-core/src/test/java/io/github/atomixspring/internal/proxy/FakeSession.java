@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
+import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
@@ -59,7 +60,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A session on a {@link FakeCluster} whose link, answers and states a test decides.
  */
-public final class FakeSession implements PrimitiveSession {
+public final class FakeSession implements PrimitiveSession, KeptProperties.Provider {
+
+	private final KeptProperties keptProperties = new KeptProperties();
 
 	private final FakeCluster cluster;
 
@@ -530,6 +533,11 @@ public final class FakeSession implements PrimitiveSession {
 			tasks.add(task);
 			this.callbackExecutor.execute(() -> serial.execute(() -> tasks.remove().run()));
 		};
+	}
+
+	@Override
+	public KeptProperties keptProperties() {
+		return this.keptProperties;
 	}
 
 	@Override

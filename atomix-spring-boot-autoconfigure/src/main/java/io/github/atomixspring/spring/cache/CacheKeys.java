@@ -22,6 +22,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.keyform.KeyFormCodec;
 import io.github.atomixspring.internal.keyform.WrittenKey;
 import io.github.atomixspring.internal.spring.NodeProblem;
@@ -56,7 +57,8 @@ final class CacheKeys {
 		this.uncached = new NodeProblem(atomix, logger, PROBLEM_LIFETIME);
 		this.cache = cache;
 		this.declared = (codec != null);
-		this.codec = (codec != null) ? Codecs.forKeys((Codec<Object>) codec) : new StableKeyCodec();
+		this.codec = (codec != null) ? Codecs.forKeys(KeptProperties.of(atomix.session()).adapt((Codec<Object>) codec))
+				: new StableKeyCodec();
 	}
 
 	byte[] encode(Object key) {

@@ -25,11 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.keyform.HiddenPropertyException;
+import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.keyform.KeyFormCodec;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -90,8 +93,13 @@ final class CacheValues {
 	CacheValues(Atomix atomix, String cache, @Nullable Codec<?> codec) {
 		this.uncached = new NodeProblem(atomix, logger, PROBLEM_LIFETIME);
 		this.cache = cache;
-		this.codec = (codec != null) ? Codecs.forCaches((Codec<Object>) codec) : new SimpleTypeCodec();
+		this.codec = (codec != null)
+				? Codecs.forCaches(KeptProperties.of(atomix.session()).adapt((Codec<Object>) codec))
+				: new SimpleTypeCodec();
 		this.format = formatOf(this.codec);
+		if (this.codec instanceof KeyFormCodec<?> json) {
+			json.warnOfHiddenFields();
+		}
 	}
 
 	private static byte formatOf(Codec<?> codec) {
@@ -111,7 +119,7 @@ final class CacheValues {
 	 * Encodes a value.
 	 * @param value the value, or {@link NullValue}
 	 */
-	byte[] encode(Object value) {
+	private byte[] encode(Object value) {
 		if (value instanceof NullValue) {
 			return new byte[] { NULL };
 		}
@@ -131,11 +139,24 @@ final class CacheValues {
 	 * @throws CodecException if the type of the values is not declared, or is another one
 	 */
 	byte @Nullable [] encodeIfStorable(Object value) {
+		return encodeOrReport(value,
+				(cause) -> !(this.codec instanceof SimpleTypeCodec || cause instanceof ClassCastException));
+	}
+
+	/**
+	 * Encodes a value.
+	 * @return its bytes, or null if it would lose a hidden property, which is reported
+	 */
+	byte @Nullable [] encodeUnlessHidden(Object value) {
+		return encodeOrReport(value, (cause) -> cause != null && cause.getCause() instanceof HiddenPropertyException);
+	}
+
+	private byte @Nullable [] encodeOrReport(Object value, Predicate<@Nullable Throwable> tolerated) {
 		try {
 			return encode(value);
 		}
 		catch (CodecException ex) {
-			if (this.codec instanceof SimpleTypeCodec || ex.getCause() instanceof ClassCastException) {
+			if (!tolerated.test(ex.getCause())) {
 				throw ex;
 			}
 			this.uncached.report(ex.getMessage() + ". Such values are not cached");

@@ -114,17 +114,45 @@ class UncacheableResultsTests {
 			Bank bank = context.getBean(Bank.class);
 			Account account = new Account();
 			account.blocked = true;
-			account.password = "secret";
 			account.notes.add(new Note());
 			account.notes.get(0).account = account;
 			for (int key = 0; key < 2; key++) {
 				bank.account(key, account);
 				Account hit = bank.account(key, null).orElseThrow();
 				assertThat(hit.blocked).isFalse();
-				assertThat(hit.password).isNull();
 				assertThat(hit.notes).hasSize(1);
 			}
-			assertThat(output).containsOnlyOnce("'blocked', 'notes[0].account'").containsOnlyOnce("'password'");
+			assertThat(output).containsOnlyOnce("'blocked', 'notes[0].account'");
+		});
+	}
+
+	@Test
+	void resultThatWouldLoseAWriteOnlyPropertyIsNotCachedAndEvictsTheOldOne(CapturedOutput output) {
+		this.contextRunner.run((context) -> {
+			Bank bank = context.getBean(Bank.class);
+			Account account = new Account();
+			bank.account(1, account);
+			assertThat(bank.account(1, null)).isPresent();
+			account.password = "secret";
+			bank.save(1, account);
+			assertThat(bank.account(1, account)).containsSame(account);
+			assertThat(context.getBean(CacheManager.class).getCache("accounts").putIfAbsent(1, account)).isNull();
+			assertThat(bank.account(1, null)).isEmpty();
+			assertReported(context, output, "Cache 'accounts' cannot store", "'password'");
+		});
+	}
+
+	@Test
+	void storeWriteOnlyCachesThatPropertyAndNoResultThatLosesAnother() {
+		this.contextRunner.withPropertyValues("atomix.serialization.store-write-only=true").run((context) -> {
+			Bank bank = context.getBean(Bank.class);
+			Account account = new Account();
+			account.password = "secret";
+			bank.account(1, account);
+			assertThat(bank.account(1, null).orElseThrow().password).isEqualTo("secret");
+			account.blocked = true;
+			bank.save(1, account);
+			assertThat(bank.account(1, null)).isEmpty();
 		});
 	}
 
@@ -135,7 +163,7 @@ class UncacheableResultsTests {
 			Account account = new Account();
 			bank.account(1, account);
 			assertThat(bank.account(1, null)).isPresent();
-			account.amounts = new TreeSet<>(Comparator.reverseOrder());
+			account.amounts = new TreeSet<>(Comparator.comparing(String::valueOf));
 			bank.save(1, account);
 			assertThat(bank.account(1, null)).isEmpty();
 			assertReported(context, output, "Cache 'accounts' cannot store", "'amounts'");
