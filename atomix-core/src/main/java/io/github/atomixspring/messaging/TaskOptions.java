@@ -140,12 +140,13 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 	 * A reactive transaction that is rolled back or canceled sends nothing. To find that
 	 * transaction, Atomix wraps Reactor's operators in applications that have a reactive
 	 * transaction manager, and that use a task queue or inject {@code Atomix} or
-	 * {@code ClusterJobs}. It also finds the transaction of a {@code suspend} function
-	 * with {@code @Transactional}. It does not find it in other coroutines, such as the
-	 * block of {@code executeAndAwait}, or in a callback that directly follows a
-	 * {@code Sinks} publisher. Make a call there with a {@code Mono.fromRunnable} that is
-	 * part of the chain. A rollback of a reactive {@code NESTED} transaction does not
-	 * undo its calls.
+	 * {@code ClusterJobs}, unless {@code atomix.outbox.reactor-hook} is false. It also
+	 * finds the transaction of a {@code suspend} function with {@code @Transactional}. It
+	 * does not find it in other coroutines, such as the block of {@code executeAndAwait},
+	 * or in a callback that directly follows a {@code Sinks} publisher. In a chain of 64
+	 * or more operators, later callbacks after such a publisher can miss it too. Make a
+	 * call there with a {@code Mono.fromRunnable} that is part of the chain. A rollback
+	 * of a reactive {@code NESTED} transaction does not undo its calls.
 	 * @return the options
 	 */
 	public TaskOptions afterCommit() {

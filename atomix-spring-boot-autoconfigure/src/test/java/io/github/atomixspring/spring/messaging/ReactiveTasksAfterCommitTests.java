@@ -17,14 +17,17 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import com.example.reactive.AtomixHolder;
 import io.github.atomixspring.Atomix;
@@ -42,9 +45,12 @@ import io.r2dbc.spi.ConnectionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.reactivestreams.Publisher;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
@@ -307,6 +313,96 @@ class ReactiveTasksAfterCommitTests {
 			context.getBean(Atomix.class).taskQueue(this.name, String.class);
 			assertThat(isWrapped()).isFalse();
 		});
+	}
+
+	@ParameterizedTest
+	@MethodSource
+	void longChainWorksInsideAndOutsideOfTransactions(BiFunction<Publisher<?>, Mono<?>, Publisher<?>> append) {
+		Function<String, Flux<Object>> chain = (task) -> {
+			Publisher<?> all = Mono.fromCallable(() -> 0);
+			for (int i = 0; i < 5_000; i++) {
+				all = append.apply(all, Mono.fromCallable(() -> 1));
+			}
+			return Flux.<Object>from(all).doOnComplete(() -> submit(task));
+		};
+		run(() -> {
+			finish(chain.apply("outside"));
+			finish(this.service.flux(() -> chain.apply("committed")));
+			finish(this.service.flux(() -> chain.apply("rolled back").concatWith(failure())));
+			assertThat(submitted()).containsExactly("outside", "committed");
+		});
+	}
+
+	static Stream<Named<BiFunction<Publisher<?>, Mono<?>, Publisher<?>>>> longChainWorksInsideAndOutsideOfTransactions() {
+		return Stream.of(Named.of("then", (all, step) -> Mono.from(all).then(step)),
+				Named.of("thenReturn", (all, step) -> Mono.from(all).then(step).thenReturn(1)),
+				Named.of("concatWith", (all, step) -> Flux.<Object>from(all).concatWith(step)),
+				Named.of("mergeWith", (all, step) -> Flux.<Object>from(all).mergeWith(step)),
+				Named.of("and", (all, step) -> Mono.from(all).and(step)),
+				Named.of("Mono.or", (all, step) -> Mono.<Object>from(all).or(step)),
+				Named.of("Flux.or", (all, step) -> Flux.<Object>from(all).or(step)),
+				Named.of("Mono.zipWith", (all, step) -> Mono.from(all).zipWith(step, (left, right) -> left)),
+				Named.of("Flux.zipWith", (all, step) -> Flux.from(all).zipWith(step, (left, right) -> left)),
+				Named.of("startWith", (all, step) -> Flux.<Object>from(all).startWith(step)));
+	}
+
+	@Test
+	void stepsOfALongFlatMapChainDoNotDeepenTheStackAndMayBlock() {
+		run(() -> {
+			List<Long> depths = new ArrayList<>();
+			Mono<Long> depth = Mono.fromCallable(() -> StackWalker.getInstance().walk(Stream::count));
+			Mono<?> step = Mono.fromCallable(() -> depths.add(query().flatMap((row) -> depth).block(TIMEOUT)));
+			Mono<?> all = step;
+			for (int i = 0; i < 100; i++) {
+				all = all.flatMap((previous) -> step);
+			}
+			finish(all);
+			assertThat(depths.get(100)).isEqualTo(depths.get(80));
+		});
+	}
+
+	@Test
+	void stepsOfALongChainKeepTheirOrderAndTheirTransaction() {
+		run(() -> {
+			for (Mono<Object> end : List.of(failure(), query())) {
+				Sinks.Empty<Void> sink = Sinks.empty();
+				Mono<Void> all = Mono.empty();
+				for (int i = 0; i < 90; i++) {
+					all = all.then((i == 80) ? sink.asMono() : Mono.empty()).then(submitting("task " + i));
+				}
+				finishAfter(sink, all.then(end));
+			}
+			assertThat(submitted()).isEqualTo(IntStream.range(0, 90).mapToObj((n) -> "task " + n).toList());
+		});
+	}
+
+	@Test
+	void shortChainKeepsItsTransactionAfterASink() {
+		run(() -> {
+			Sinks.Empty<Void> sink = Sinks.empty();
+			finishAfter(sink, query().then(sink.asMono()).thenReturn("rolled back").map(this::submit).then(failure()));
+			assertThat(submitted()).isEmpty();
+		});
+	}
+
+	@Test
+	void propertyTurnsTheHookOffWithOneWarning(CapturedOutput output) {
+		run(contextRunner().withPropertyValues("atomix.outbox.reactor-hook=false"), () -> {
+			queue();
+			assertThat(isWrapped()).isFalse();
+			finish(this.service.mono(() -> submitting("at once").then(failure())));
+			assertThat(submitted()).containsExactly("at once");
+		});
+		assertThat(output).containsOnlyOnce("atomix.outbox.reactor-hook");
+	}
+
+	private void finishAfter(Sinks.Empty<Void> sink, Mono<?> work) {
+		CompletableFuture<?> ended = this.service.mono(() -> work)
+			.onErrorComplete(OrderRejectedException.class)
+			.toFuture();
+		await().until(() -> sink.currentSubscriberCount() == 1);
+		sink.tryEmitEmpty().orThrow();
+		assertThat(ended).succeedsWithin(TIMEOUT);
 	}
 
 	private ApplicationContextRunner contextRunner() {

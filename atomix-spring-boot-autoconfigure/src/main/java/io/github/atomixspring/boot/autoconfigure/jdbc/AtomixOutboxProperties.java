@@ -48,6 +48,13 @@ public class AtomixOutboxProperties {
 	 */
 	private @Nullable SchemaInitialization initializeSchema;
 
+	/**
+	 * Whether to wrap Reactor's operators, so that tasks and stored schedules can wait
+	 * for the commit of a reactive transaction. Only applies with a reactive transaction
+	 * manager.
+	 */
+	private boolean reactorHook = true;
+
 	public @Nullable Boolean getSubmitAfterCommit() {
 		return this.submitAfterCommit;
 	}
@@ -70,6 +77,14 @@ public class AtomixOutboxProperties {
 
 	public void setInitializeSchema(@Nullable SchemaInitialization initializeSchema) {
 		this.initializeSchema = initializeSchema;
+	}
+
+	public boolean isReactorHook() {
+		return this.reactorHook;
+	}
+
+	public void setReactorHook(boolean reactorHook) {
+		this.reactorHook = reactorHook;
 	}
 
 }

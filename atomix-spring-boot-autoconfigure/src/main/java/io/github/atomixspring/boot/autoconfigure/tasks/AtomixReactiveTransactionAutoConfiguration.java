@@ -26,9 +26,11 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.transaction.ReactiveTransactionManager;
 
 /**
@@ -50,8 +52,12 @@ public final class AtomixReactiveTransactionAutoConfiguration {
 	static class TrackerConfiguration {
 
 		@Bean
-		static ReactiveTransactionTracker atomixReactiveTransactionTracker() {
-			return new ReactiveTransactionTracker(Atomix.class, ClusterJobs.class);
+		static ReactiveTransactionTracker atomixReactiveTransactionTracker(Environment environment) {
+			// Unlike a condition, this is also evaluated after ahead-of-time processing.
+			boolean enabled = Binder.get(environment)
+				.bind("atomix.outbox.reactor-hook", Boolean.class)
+				.orElseGet(() -> true);
+			return new ReactiveTransactionTracker(enabled, Atomix.class, ClusterJobs.class);
 		}
 
 	}

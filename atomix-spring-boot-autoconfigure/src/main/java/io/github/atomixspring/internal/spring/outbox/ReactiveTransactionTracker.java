@@ -23,6 +23,8 @@ import io.github.atomixspring.internal.spring.guard.CoroutineBinding;
 import io.github.atomixspring.internal.spring.guard.CoroutineCompletion;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Hooks;
 
@@ -42,6 +44,10 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class ReactiveTransactionTracker implements BeanPostProcessor, DisposableBean {
 
+	private static final Log logger = LogFactory.getLog(ReactiveTransactionTracker.class);
+
+	private final boolean enabled;
+
 	private final String hook = ObjectUtils.identityToString(this);
 
 	private final List<Class<?>> entryPoints;
@@ -50,18 +56,26 @@ public final class ReactiveTransactionTracker implements BeanPostProcessor, Disp
 
 	/**
 	 * Creates a tracker, which leaves all operators alone until a call can be expected.
+	 * @param enabled false to change nothing, and only warn of the consequence
 	 * @param entryPoints the types through which a bean can make a call without notice.
 	 * By then, it would be too late to wrap the operators of its transaction
 	 */
-	public ReactiveTransactionTracker(Class<?>... entryPoints) {
+	public ReactiveTransactionTracker(boolean enabled, Class<?>... entryPoints) {
+		this.enabled = enabled;
 		this.entryPoints = List.of(entryPoints);
+		if (!enabled) {
+			logger.warn("atomix.outbox.reactor-hook is false, so afterCommit() and atomix.outbox.submit-after-commit "
+					+ "cannot see a reactive transaction. A task or schedule of such a transaction takes effect at "
+					+ "once, even if that is rolled back. Make such calls after the commit, or remove the property");
+			return;
+		}
 		Hooks.onEachOperator(this.hook, (operator) -> (this.reachable || AfterCommitCalls.areExpected())
 				? ScopedOperators.wrap(operator) : operator);
 	}
 
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
-		if (!this.reachable && !bean.getClass().getName().startsWith("io.github.atomixspring.")) {
+		if (this.enabled && !this.reachable && !bean.getClass().getName().startsWith("io.github.atomixspring.")) {
 			ReflectionUtils.doWithFields(bean.getClass(), (field) -> this.reachable = true,
 					(field) -> this.entryPoints.stream().anyMatch((type) -> type.isAssignableFrom(field.getType())));
 		}
@@ -70,7 +84,7 @@ public final class ReactiveTransactionTracker implements BeanPostProcessor, Disp
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (bean instanceof Advised proxy && KotlinDetector.isKotlinType(AopUtils.getTargetClass(bean))
+		if (this.enabled && bean instanceof Advised proxy && KotlinDetector.isKotlinType(AopUtils.getTargetClass(bean))
 				&& !proxy.isFrozen() && Arrays.stream(proxy.getAdvisors())
 					.anyMatch(BeanFactoryTransactionAttributeSourceAdvisor.class::isInstance)) {
 			proxy.addAdvice((MethodInterceptor) ReactiveTransactionTracker::bindCoroutine);

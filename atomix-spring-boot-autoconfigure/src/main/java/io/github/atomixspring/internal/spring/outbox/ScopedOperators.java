@@ -42,6 +42,9 @@ import reactor.util.context.Context;
  * Wraps Reactor's operators, so that each signal binds the {@link ReactiveScope} of its
  * subscriber. Reactor's own propagation would need another library, and would also change
  * all other thread-local values of the application.
+ * <p>
+ * The number of wrappers in a chain is bounded. A synchronous operator that a loop
+ * appends gets none, and runs in the scope that the wrappers of its inputs have bound.
  */
 final class ScopedOperators {
 
@@ -53,20 +56,25 @@ final class ScopedOperators {
 				|| operator instanceof ScopedFlux || operator instanceof ConnectableFlux) {
 			return operator;
 		}
+		Scannable parts = Scannable.from(operator);
+		int length = OperatorChains.length(operator);
+		if (OperatorChains.isAppendedByLoop(operator, length)
+				&& parts.scanUnsafe(Attr.RUN_STYLE) == Attr.RunStyle.SYNC) {
+			return operator;
+		}
 		// Reactor lets publishOn move a Callable or an Iterable to its scheduler only if
 		// it can see them. Applications rely on that to keep the event loop free.
-		Scannable parts = Scannable.from(operator);
 		if (operator instanceof Mono<Object> mono) {
 			if (mono.getClass().getName().equals("reactor.core.publisher.MonoPublishOn")
 					&& parts.scanUnsafe(Attr.PARENT) instanceof ScopedMono parent && parent.isCallable()
 					&& parts.scanUnsafe(Attr.RUN_ON) instanceof Scheduler scheduler) {
 				return parent.subscribeOn(scheduler);
 			}
-			return new ScopedMono(mono);
+			return new ScopedMono(mono, length);
 		}
 		if (operator instanceof Flux<Object> flux) {
 			return (flux instanceof Fuseable && parts.scanUnsafe(Attr.PARENT) == null
-					&& parts.scanUnsafe(Attr.RUN_STYLE) == Attr.RunStyle.SYNC) ? flux : new ScopedFlux(flux);
+					&& parts.scanUnsafe(Attr.RUN_STYLE) == Attr.RunStyle.SYNC) ? flux : new ScopedFlux(flux, length);
 		}
 		return (operator instanceof ParallelFlux)
 				? Operators.<Object, Object>liftPublisher((source, actual) -> new ScopedSubscriber(actual))
@@ -74,17 +82,48 @@ final class ScopedOperators {
 				: operator;
 	}
 
+	/**
+	 * Returns whether Reactor asks if an operator is its own. With automatic context
+	 * propagation, it wraps any other one once more.
+	 */
+	private static boolean isInternal(Attr<?> key) {
+		return key.getClass() != Attr.class;
+	}
+
 	private static void subscribe(CorePublisher<?> source, CoreSubscriber<Object> actual) {
 		ScopedSubscriber subscriber = new ScopedSubscriber(actual);
+		if (ChainSteps.isStep(actual)) {
+			ChainSteps.run(actual, () -> subscribeInScope(source, subscriber));
+		}
+		else {
+			subscribeInScope(source, subscriber);
+		}
+	}
+
+	private static void subscribeInScope(CorePublisher<?> source, ScopedSubscriber subscriber) {
 		try (Registration bound = ReactiveScope.bind(subscriber.scope)) {
 			source.subscribe(subscriber);
 		}
 	}
 
-	private static final class ScopedMono extends MonoOperator<Object, Object> {
+	private static final class ScopedMono extends MonoOperator<Object, Object> implements OperatorChains.Wrapper {
 
-		ScopedMono(Mono<Object> source) {
+		private final int length;
+
+		ScopedMono(Mono<Object> source, int length) {
 			super(source);
+			this.length = length;
+		}
+
+		@Override
+		public int length() {
+			return this.length;
+		}
+
+		@Override
+		@SuppressWarnings("rawtypes")
+		public @Nullable Object scanUnsafe(Attr key) {
+			return isInternal(key) ? Scannable.from(this.source).scanUnsafe(key) : super.scanUnsafe(key);
 		}
 
 		boolean isCallable() {
@@ -111,10 +150,24 @@ final class ScopedOperators {
 
 	}
 
-	private static final class ScopedFlux extends FluxOperator<Object, Object> {
+	private static final class ScopedFlux extends FluxOperator<Object, Object> implements OperatorChains.Wrapper {
 
-		ScopedFlux(Flux<Object> source) {
+		private final int length;
+
+		ScopedFlux(Flux<Object> source, int length) {
 			super(source);
+			this.length = length;
+		}
+
+		@Override
+		public int length() {
+			return this.length;
+		}
+
+		@Override
+		@SuppressWarnings("rawtypes")
+		public @Nullable Object scanUnsafe(Attr key) {
+			return isInternal(key) ? Scannable.from(this.source).scanUnsafe(key) : super.scanUnsafe(key);
 		}
 
 		@Override
