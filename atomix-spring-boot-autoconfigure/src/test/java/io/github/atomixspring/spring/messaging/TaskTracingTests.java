@@ -17,6 +17,7 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import javax.sql.DataSource;
@@ -27,13 +28,17 @@ import brave.propagation.ThreadLocalCurrentTraceContext;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.observation.AtomixObservationAutoConfiguration;
+import io.github.atomixspring.internal.runtime.TaskHeaders;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationHandler.FirstMatchingCompositeObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.observation.transport.SenderContext;
 import io.micrometer.tracing.brave.bridge.BraveCurrentTraceContext;
 import io.micrometer.tracing.brave.bridge.BravePropagator;
 import io.micrometer.tracing.brave.bridge.BraveTracer;
@@ -45,6 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -94,6 +100,34 @@ class TaskTracingTests {
 		}
 	}
 
+	@Test
+	void onlyConfiguredBaggageIsStored() {
+		String prefix = "management.tracing.baggage.";
+		Map<String, String> sent = Map.of("traceparent", "trace", "baggage",
+				"email=a%40b,Tenant=acme;source=web, user = 7,tenants=all,plan=gold", "uberctx-email", "a",
+				"ot-baggage-email", "a", "uberctx-plan", "gold");
+		this.registry.observationConfig().observationHandler(new Propagation(sent));
+		try (ListenerCluster cluster = new ListenerCluster()) {
+			assertStored(cluster.contextRunner(), Map.of("traceparent", "trace"));
+			assertStored(
+					cluster.contextRunner()
+						.withPropertyValues(prefix + "remote-fields=tenant,region",
+								prefix + "correlation.fields[0]=user", prefix + "tag-fields=plan"),
+					Map.of("traceparent", "trace", "baggage", "Tenant=acme;source=web, user = 7,plan=gold",
+							"uberctx-plan", "gold"));
+		}
+	}
+
+	private void assertStored(ApplicationContextRunner runner, Map<String, String> expected) {
+		runner.withConfiguration(AutoConfigurations.of(AtomixObservationAutoConfiguration.class))
+			.withBean(ObservationRegistry.class, () -> this.registry)
+			.run((context) -> {
+				String stored = Observation.createNotStarted("request", this.registry)
+					.observe(() -> TaskHeaders.capture(Schedulers.of(context.getBean(Atomix.class)), "mails"));
+				assertThat(TaskHeaders.decode(stored)).isEqualTo(expected);
+			});
+	}
+
 	private String assertContinued(Runnable submission) {
 		String trace = Observation.createNotStarted("request", this.registry).observe(() -> {
 			submission.run();
@@ -118,6 +152,23 @@ class TaskTracingTests {
 					new PropagatingReceiverTracingObservationHandler<>(tracer, propagator),
 					new DefaultTracingObservationHandler(tracer)));
 		return tracing;
+	}
+
+	/**
+	 * Passes on all that a request has brought, as OpenTelemetry does.
+	 */
+	record Propagation(Map<String, String> headers) implements ObservationHandler<SenderContext<Object>> {
+
+		@Override
+		public boolean supportsContext(Observation.Context context) {
+			return context instanceof SenderContext;
+		}
+
+		@Override
+		public void onStart(SenderContext<Object> context) {
+			this.headers.forEach((name, value) -> context.getSetter().set(context.getCarrier(), name, value));
+		}
+
 	}
 
 	record Mails(List<String> traces) {

@@ -31,6 +31,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link AtomixObservations}.
@@ -58,8 +59,8 @@ public final class AtomixObservationAutoConfiguration {
 	}
 
 	@Bean
-	TaskTraces atomixTaskTraces(Atomix atomix, ObservationRegistry registry) {
-		return new TaskTraces(atomix, registry);
+	TaskTraces atomixTaskTraces(Atomix atomix, ObservationRegistry registry, Environment environment) {
+		return new TaskTraces(atomix, registry, environment);
 	}
 
 }

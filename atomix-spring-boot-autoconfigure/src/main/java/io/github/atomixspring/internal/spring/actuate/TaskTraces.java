@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.core.env.Environment;
 
 /**
  * Puts the trace of the submitter into the headers of a task.
@@ -40,11 +41,14 @@ public final class TaskTraces implements SmartInitializingSingleton, DisposableB
 
 	private final ObservationRegistry registry;
 
+	private final ConfiguredBaggage baggage;
+
 	private @Nullable Registration registration;
 
-	public TaskTraces(Atomix atomix, ObservationRegistry registry) {
+	public TaskTraces(Atomix atomix, ObservationRegistry registry, Environment environment) {
 		this.atomix = atomix;
 		this.registry = registry;
+		this.baggage = new ConfiguredBaggage(environment);
 	}
 
 	@Override
@@ -59,7 +63,7 @@ public final class TaskTraces implements SmartInitializingSingleton, DisposableB
 		}
 		Map<String, String> headers = new HashMap<>();
 		SenderContext<Map<String, String>> sender = new SenderContext<>(
-				(carrier, name, value) -> headers.put(name, value));
+				(carrier, name, value) -> headers.compute(name, (key, old) -> this.baggage.filter(name, value)));
 		sender.setCarrier(headers);
 		// It only marks the moment, since the task may be sent much later, from the
 		// outbox.
