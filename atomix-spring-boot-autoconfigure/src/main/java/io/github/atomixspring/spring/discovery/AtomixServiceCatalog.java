@@ -27,6 +27,7 @@ import io.github.atomixspring.group.GroupEvent;
 import io.github.atomixspring.group.GroupMember;
 import io.github.atomixspring.group.GroupView;
 import io.github.atomixspring.internal.runtime.MarkedPrimitives;
+import io.github.atomixspring.internal.spring.NonTransactionalEvents;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.Registration;
@@ -166,7 +167,7 @@ public class AtomixServiceCatalog implements SmartLifecycle {
 		this.instances = now;
 		this.read = true;
 		if (!now.up.equals(before.up)) {
-			this.publisher.publishEvent(new HeartbeatEvent(this, event.view().version()));
+			NonTransactionalEvents.publish(this.publisher, new HeartbeatEvent(this, event.view().version()));
 		}
 	}
 

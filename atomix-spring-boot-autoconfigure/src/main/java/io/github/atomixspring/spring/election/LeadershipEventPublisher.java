@@ -25,6 +25,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.spring.NonTransactionalEvents;
 import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import io.github.atomixspring.spring.event.LeadershipRevokedEvent;
@@ -150,7 +151,7 @@ class LeadershipEventPublisher implements Candidacy.TermListener {
 
 	private void publish(AbstractLeadershipEvent event) {
 		try {
-			this.publisher.publishEvent(event);
+			NonTransactionalEvents.publish(this.publisher, event);
 		}
 		catch (RuntimeException | Error ex) {
 			logger.error("Listener of " + event + " failed", ex);

@@ -19,6 +19,8 @@ package io.github.atomixspring.spring.messaging;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixClientCustomizer;
@@ -28,7 +30,9 @@ import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.spring.annotation.Clustered;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
+import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.event.ClusterEventsResyncEvent;
+import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import io.github.atomixspring.spring.event.RemoteEvent;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -52,6 +56,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.core.env.Environment;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -60,6 +65,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.function.SingletonSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -104,6 +110,26 @@ class ClusterEventsTests {
 			// Whatever went round would have come before the last one.
 			assertThat(log(one)).containsExactly("a", "b", "c", "d");
 			assertThat(log(two)).containsExactly("a", "b", "c", "d");
+		});
+	}
+
+	@Test
+	void modulithStoresARemoteEventOnlyForListenersThatAreCalled() {
+		run(Recorder.class, Modulith.class, (one, two) -> {
+			publish(one, "a");
+			await().untilAsserted(() -> assertThat(log(two)).contains("plain", "fallback"));
+			assertThat(log(two)).containsExactlyInAnyOrder("plain", "fallback", "stored for fallback");
+			publish(two, "b");
+			assertThat(log(two)).contains("stored for skipped");
+		});
+	}
+
+	@Test
+	void modulithStoresNoLeadershipEventForAListenerThatIsNotCalled() {
+		cluster.contextRunner().withUserConfiguration(Modulith.class).run((context) -> {
+			context.getBean(LeaderElections.class).enter("modulith");
+			await().untilAsserted(() -> assertThat(log(context)).contains("plain"));
+			assertThat(log(context)).doesNotContain("stored for skipped");
 		});
 	}
 
@@ -628,6 +654,39 @@ class ClusterEventsTests {
 				}
 			}
 
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableTransactionManagement
+	static class Modulith extends Log {
+
+		@Bean
+		ApplicationEventMulticaster applicationEventMulticaster(Environment environment) throws Exception {
+			String events = "org.springframework.modulith.events.";
+			Object registry = mock(Class.forName(events + "core.EventPublicationRegistry"), (call) -> {
+				call.<Stream<?>>getArgument(1).forEach((listener) -> super.entries.add("stored for " + listener));
+				return List.of();
+			});
+			return (ApplicationEventMulticaster) Class.forName(events + "support.PersistentApplicationEventMulticaster")
+				.getConstructor(Supplier.class, Supplier.class)
+				.newInstance(SingletonSupplier.of(registry), SingletonSupplier.of(environment));
+		}
+
+		@EventListener({ Announcement.class, LeadershipGrantedEvent.class })
+		void plain() {
+			super.entries.add("plain");
+		}
+
+		@TransactionalEventListener(id = "fallback", fallbackExecution = true)
+		void fallback(Announcement event) {
+			super.entries.add("fallback");
+		}
+
+		@TransactionalEventListener(id = "skipped", classes = { Announcement.class, LeadershipGrantedEvent.class })
+		void skipped() {
+			super.entries.add("skipped");
 		}
 
 	}
