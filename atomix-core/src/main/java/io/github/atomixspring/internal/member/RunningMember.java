@@ -41,6 +41,7 @@ import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.ratis.VoteGuard;
 import io.github.atomixspring.internal.ratis.log.StateHandoff;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Poller;
 import io.github.atomixspring.internal.runtime.Signal;
@@ -200,9 +201,9 @@ final class RunningMember implements Supervised<RaftNode> {
 
 	@Override
 	public RaftNode startServer(@Nullable RaftGroups groups, FailureListener failures) throws IOException {
-		return RaftNode.start(this.config, this.storage.metadata().peer(), groups,
-				new PartitionDivisions(this.engines, this.storage, this.headroom, failures), this.services, this.client,
-				this.votes, this.metrics);
+		return DaemonThreads.withoutThreadLocals(() -> RaftNode.start(this.config, this.storage.metadata().peer(),
+				groups, new PartitionDivisions(this.engines, this.storage, this.headroom, failures), this.services,
+				this.client, this.votes, this.metrics));
 	}
 
 	@Override

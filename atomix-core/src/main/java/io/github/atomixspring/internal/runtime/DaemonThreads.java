@@ -16,6 +16,9 @@
 
 package io.github.atomixspring.internal.runtime;
 
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
 
 /**
@@ -34,8 +37,59 @@ public final class DaemonThreads {
 		return (task) -> {
 			Thread thread = new Thread(null, task, name, 0, false);
 			thread.setDaemon(true);
+			// Since Java 19, such a thread would not inherit the class loader either.
+			thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
 			return thread;
 		};
+	}
+
+	/**
+	 * Calls a library that creates threads, and leaves them nothing to inherit. The call
+	 * runs on a new thread, which gets the interrupts of the waiting caller.
+	 * @throws E if the call does
+	 */
+	@SuppressWarnings("unchecked")
+	public static <T, E extends Exception> T withoutThreadLocals(Call<T, E> call) throws E {
+		FutureTask<T> task = new FutureTask<>(call::call);
+		Thread thread = named("atomix-library-call").newThread(task);
+		thread.setDaemon(Thread.currentThread().isDaemon());
+		thread.start();
+		boolean interrupted = false;
+		try {
+			while (true) {
+				try {
+					return task.get();
+				}
+				catch (InterruptedException ex) {
+					interrupted = true;
+					thread.interrupt();
+				}
+			}
+		}
+		catch (ExecutionException ex) {
+			if (ex.getCause() instanceof Error error) {
+				throw error;
+			}
+			throw (E) Objects.requireNonNull(ex.getCause());
+		}
+		finally {
+			if (interrupted) {
+				Thread.currentThread().interrupt();
+			}
+		}
+	}
+
+	/**
+	 * A call of a library.
+	 *
+	 * @param <T> the type of its result
+	 * @param <E> the type of its checked exception
+	 */
+	@FunctionalInterface
+	public interface Call<T, E extends Exception> {
+
+		T call() throws E;
+
 	}
 
 }

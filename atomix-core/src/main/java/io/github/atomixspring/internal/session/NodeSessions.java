@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.Session;
@@ -117,7 +118,9 @@ public final class NodeSessions implements Sessions, AutoCloseable {
 		for (SessionClient session : this.sessions) {
 			if (session != own) {
 				others.add(CompletableFuture.runAsync(() -> action.accept(session),
-						(task) -> new Thread(task, "atomix-session-" + session.node() + "-stop").start()));
+						(task) -> DaemonThreads.named("atomix-session-" + session.node() + "-stop")
+							.newThread(task)
+							.start()));
 			}
 		}
 		try {

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import io.github.atomixspring.internal.spring.NonTransactionalEvents;
+import io.github.atomixspring.internal.spring.VirtualThreads;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.MemberCategory;
@@ -24,14 +26,16 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.boot.context.properties.bind.BindableRuntimeHintsRegistrar;
 
 /**
- * Makes known what is bound to properties before there are beans, and how the empty text
- * becomes a declared primitive.
+ * Makes known what is bound to properties before there are beans, how the empty text
+ * becomes a declared primitive, and what is called by reflection.
  */
 class AtomixRuntimeHints implements RuntimeHintsRegistrar {
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		BindableRuntimeHintsRegistrar.forTypes(PrimitivesProperties.class).registerHints(hints, classLoader);
+		VirtualThreads.registerHints(hints.reflection());
+		NonTransactionalEvents.registerHints(hints.reflection(), classLoader);
 		for (Class<?> type : DeclaredPrimitive.class.getDeclaredClasses()) {
 			hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);
 		}

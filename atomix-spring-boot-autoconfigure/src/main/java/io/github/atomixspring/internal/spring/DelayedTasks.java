@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +40,8 @@ public final class DelayedTasks {
 	 * @return closes to cancel the task
 	 */
 	public static Registration schedule(Scheduler scheduler, Duration delay, Runnable task) {
-		return scheduler.schedule(TimeUnit.NANOSECONDS.convert(delay), () -> {
-			Thread thread = new Thread(task, "atomix-delayed-task");
-			thread.setDaemon(true);
-			thread.start();
-		});
+		return scheduler.schedule(TimeUnit.NANOSECONDS.convert(delay),
+				() -> DaemonThreads.named("atomix-delayed-task").newThread(task).start());
 	}
 
 	/**

@@ -18,6 +18,8 @@ package io.github.atomixspring.internal.spring;
 
 import java.util.concurrent.CountDownLatch;
 
+import io.github.atomixspring.internal.runtime.DaemonThreads;
+
 /**
  * Keeps the process alive until it is closed. All threads of a node are daemons, so that
  * none of them holds up an application that has come to its end; one that waits for work
@@ -37,9 +39,7 @@ public final class KeepAliveThread implements AutoCloseable {
 	 */
 	public static KeepAliveThread start(String name) {
 		KeepAliveThread keepAlive = new KeepAliveThread();
-		// Virtual threads, and those that daemons start, are daemons unless told
-		// otherwise.
-		Thread thread = new Thread(keepAlive::await, name);
+		Thread thread = DaemonThreads.named(name).newThread(keepAlive::await);
 		thread.setDaemon(false);
 		thread.start();
 		return keepAlive;

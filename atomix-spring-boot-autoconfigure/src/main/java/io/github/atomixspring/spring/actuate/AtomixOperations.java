@@ -39,6 +39,7 @@ import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.election.AsyncDistributedLeaderElection;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.lock.AsyncDistributedLock;
@@ -338,9 +339,7 @@ class AtomixOperations {
 	 * Runs a task that waits for other members on a thread of its own.
 	 */
 	static void run(Runnable task) {
-		Thread thread = new Thread(task, "atomix-endpoint");
-		thread.setDaemon(true);
-		thread.start();
+		DaemonThreads.named("atomix-endpoint").newThread(task).start();
 	}
 
 	/**

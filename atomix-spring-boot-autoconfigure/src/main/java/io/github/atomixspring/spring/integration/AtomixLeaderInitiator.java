@@ -19,10 +19,13 @@ package io.github.atomixspring.spring.integration;
 import java.util.concurrent.ThreadFactory;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
+import io.github.atomixspring.internal.spring.NonTransactionalEvents;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationEventPublisherAware;
 import org.springframework.context.SmartLifecycle;
@@ -30,7 +33,6 @@ import org.springframework.integration.leader.Candidate;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.event.DefaultLeaderEventPublisher;
 import org.springframework.integration.leader.event.LeaderEventPublisher;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.util.Assert;
 
 /**
@@ -97,17 +99,11 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 		Assert.notNull(candidate, "'candidate' must not be null");
 		Assert.notNull(prefix, "'prefix' must not be null");
 		String election = prefix + candidate.getRole();
-		ThreadFactory threadFactory = threadFactory();
+		ThreadFactory threadFactory = DaemonThreads.named("atomix-leadership-" + candidate.getRole());
 		this.elections = new LeaderElections(atomix, this::onEvent, threadFactory, true);
 		this.elections.enter(election);
 		this.context = new ElectionContext(this.elections, election, candidate.getRole());
 		this.calls = new CandidateNotifier(candidate, this.context, threadFactory);
-	}
-
-	private static ThreadFactory threadFactory() {
-		CustomizableThreadFactory threadFactory = new CustomizableThreadFactory("atomix-leadership-");
-		threadFactory.setDaemon(true);
-		return threadFactory;
 	}
 
 	/**
@@ -122,7 +118,8 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 	@Override
 	public void setApplicationEventPublisher(ApplicationEventPublisher applicationEventPublisher) {
 		if (this.leaderEventPublisher == null) {
-			this.leaderEventPublisher = new DefaultLeaderEventPublisher(applicationEventPublisher);
+			this.leaderEventPublisher = new DefaultLeaderEventPublisher(
+					(event) -> NonTransactionalEvents.publish(applicationEventPublisher, (ApplicationEvent) event));
 		}
 	}
 

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.messaging.TopicListener;
 import io.github.atomixspring.primitive.Registration;
@@ -57,7 +58,8 @@ final class TopicListenerContainer<T> extends AbstractListenerContainer {
 				this.subscribed = true;
 				return registration;
 			});
-		registered.thenRunAsync(subscription::begin);
+		registered.thenRunAsync(subscription::begin,
+				(task) -> DaemonThreads.named("atomix-subscription").newThread(task).start());
 		return registered;
 	}
 

@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.test;
 import java.util.Collection;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.election.Leadership;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
@@ -77,13 +78,8 @@ public final class TestLeadership implements AutoCloseable {
 	 */
 	TestLeadership(ApplicationEventPublisher publisher) {
 		this.events = new AnnouncedEvents(publisher);
-		this.elections = new LeaderElections(this.cluster.atomix(), this.events, TestLeadership::thread, true);
-	}
-
-	private static Thread thread(Runnable task) {
-		Thread thread = new Thread(task, "atomix-test-leadership");
-		thread.setDaemon(true);
-		return thread;
+		this.elections = new LeaderElections(this.cluster.atomix(), this.events,
+				DaemonThreads.named("atomix-test-leadership"), true);
 	}
 
 	Atomix atomix() {

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.ratis.grpc;
 
 import java.util.Objects;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.net.tls.PeerProblem;
 import io.github.atomixspring.internal.net.tls.TlsMismatchException;
 import io.github.atomixspring.internal.net.tls.TlsMode;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
 import org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup;
@@ -69,10 +71,9 @@ final class GrpcChannels {
 	GrpcChannels(String name, @Nullable TlsConfig tls) {
 		this.mode = TlsMode.of(tls);
 		this.ssl = (tls != null) ? new FreshSslContext(tls, true) : null;
-		this.group = new NioEventLoopGroup(1, new DefaultThreadFactory(name, true));
+		this.group = new NioEventLoopGroup(1, nettyThreads(name));
 		this.resolver = new ThreadPoolExecutor(RESOLVERS, RESOLVERS, CLOSE_SECONDS, TimeUnit.SECONDS,
-				new LinkedBlockingQueue<>(), new DefaultThreadFactory(name + "-resolver", true),
-				new ThreadPoolExecutor.DiscardPolicy()) {
+				new LinkedBlockingQueue<>(), nettyThreads(name + "-resolver"), new ThreadPoolExecutor.DiscardPolicy()) {
 
 			// Not before: a lookup that ends opens its connection.
 			@Override
@@ -82,6 +83,14 @@ final class GrpcChannels {
 
 		};
 		this.resolver.allowCoreThreadTimeOut(true);
+	}
+
+	/**
+	 * Netty caches buffers only for its own class of threads, which always inherits.
+	 */
+	static ThreadFactory nettyThreads(String name) {
+		ThreadFactory threads = new DefaultThreadFactory(name, true);
+		return (task) -> DaemonThreads.withoutThreadLocals(() -> threads.newThread(task));
 	}
 
 	/**

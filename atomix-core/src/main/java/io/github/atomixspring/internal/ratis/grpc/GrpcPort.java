@@ -54,7 +54,6 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
 import org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup;
-import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,8 +98,7 @@ public final class GrpcPort implements FallbackPort.Server {
 	public GrpcPort(MemberConfig config, RaftServer server, PortServices services, @Nullable AccessGuard access,
 			PendingConnections pending, Refusals refusals, @Nullable MessageLoss loss) throws IOException {
 		PortNegotiator negotiator = new PortNegotiator(config.tls(), pending, refusals);
-		this.threads = new NioEventLoopGroup(THREADS,
-				new DefaultThreadFactory("atomix-port-" + config.self().id(), true));
+		this.threads = new NioEventLoopGroup(THREADS, GrpcChannels.nettyThreads("atomix-port-" + config.self().id()));
 		Parameters parameters = new Parameters();
 		GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) -> {
 			builder.bossEventLoopGroup(this.threads).workerEventLoopGroup(this.threads);

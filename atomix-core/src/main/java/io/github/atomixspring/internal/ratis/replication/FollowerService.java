@@ -23,6 +23,7 @@ import io.github.atomixspring.internal.net.FrameHandler;
 import io.github.atomixspring.internal.net.FrameSink;
 import io.github.atomixspring.internal.net.Greeting;
 import io.github.atomixspring.internal.net.WireService;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -94,15 +95,14 @@ final class FollowerService implements WireService {
 		private void install(InstallSnapshotRequestProto request) throws IOException {
 			this.server.targetDivision(request.getServerRequest());
 			awaitInstaller();
-			Thread thread = new Thread(() -> {
+			Thread thread = DaemonThreads.named(Thread.currentThread().getName() + "-snapshot").newThread(() -> {
 				try {
 					this.sink.send(LogFrames.encode(LogFrames.SNAPSHOT, this.server.install(request)));
 				}
 				catch (IOException | RuntimeException | Error ex) {
 					fail(ex);
 				}
-			}, Thread.currentThread().getName() + "-snapshot");
-			thread.setDaemon(true);
+			});
 			thread.start();
 			this.installer = thread;
 		}

@@ -26,6 +26,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
@@ -134,8 +135,7 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 	}
 
 	private void startThread(Runnable task) {
-		Thread thread = new Thread(task, "atomix-config-refresh");
-		thread.setDaemon(true);
+		Thread thread = DaemonThreads.named("atomix-config-refresh").newThread(task);
 		thread.setContextClassLoader(this.context.getClassLoader());
 		thread.start();
 	}

@@ -28,6 +28,7 @@ import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.pool.HikariPool;
 import com.zaxxer.hikari.pool.HikariPool.PoolInitializationException;
 import com.zaxxer.hikari.util.Credentials;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +90,9 @@ public final class RegistryPool extends HikariDataSource {
 
 	private HikariPool newPool() throws SQLException {
 		validate();
+		if (getThreadFactory() == null) {
+			setThreadFactory(DaemonThreads.named(getPoolName() + ":pool"));
+		}
 		DataSource driver = getDataSource();
 		if (driver != null && getInitializationFailTimeout() == 1) {
 			// This replaces the default check of HikariCP, which logs its connection. The

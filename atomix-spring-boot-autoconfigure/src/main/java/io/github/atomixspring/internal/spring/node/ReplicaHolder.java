@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.spring.node;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +71,7 @@ public final class ReplicaHolder implements DisposableBean {
 	}
 
 	public void startInBackground(Consumer<AtomixReplica> start) {
-		Thread thread = new Thread(() -> start.accept(this.replica), "atomix-start");
-		thread.setDaemon(true);
+		Thread thread = DaemonThreads.named("atomix-start").newThread(() -> start.accept(this.replica));
 		thread.setUncaughtExceptionHandler((failed, ex) -> this.failure = ex);
 		thread.start();
 		this.starting = thread;

@@ -21,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.spring.ReservedPort;
 import io.github.atomixspring.internal.spring.TemporaryDirectory;
 
@@ -45,7 +46,7 @@ public final class TestDefaults {
 	private static boolean exiting;
 
 	static {
-		Thread hook = new Thread(TestDefaults::exit, "atomix-test-cleanup");
+		Thread hook = DaemonThreads.named("atomix-test-cleanup").newThread(TestDefaults::exit);
 		hook.setContextClassLoader(null);
 		Runtime.getRuntime().addShutdownHook(hook);
 	}
