@@ -22,8 +22,11 @@ import java.util.concurrent.Future;
 
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
+import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
+import io.github.atomixspring.messaging.TaskHandler;
 import io.github.atomixspring.spring.annotation.Clustered;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
@@ -31,6 +34,9 @@ import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.Answers;
 import reactor.core.publisher.Mono;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -45,6 +51,11 @@ import org.springframework.core.NestedExceptionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
 
 /**
  * What a user reads about listeners that cannot work.
@@ -123,6 +134,31 @@ class ListenerFailureTests {
 			.extracting((failure) -> ((InvalidAnnotationException) failure).getAction())
 			.asString()
 			.contains("Task<String>");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void orderedTaskIsNeitherMovedNorDroppedAfterItsLastDelivery(boolean withDeadLetters) {
+		Task<String> task = mock();
+		given(task.orderingKey()).willReturn("ann");
+		given(task.deliveryCount()).willReturn(1);
+		DistributedTaskQueue<String> queue = mock(Answers.RETURNS_DEEP_STUBS);
+		DistributedTaskQueue<String> deadLetters = mock(Answers.RETURNS_DEEP_STUBS);
+		given(queue.async().consume(any(), any())).willAnswer((call) -> {
+			call.<TaskHandler<String>>getArgument(1).handle(task);
+			return new CompletableFuture<>();
+		});
+		RuntimeException failure = new IllegalStateException("expected by the test");
+		this.contextRunner.run((context) -> context.getBean(MessageListeners.class)
+			.addTaskListener("ordered", queue, new TaskListenerOptions<>(ConsumerOptions.parallel(1), 1,
+					withDeadLetters ? deadLetters : null, null), (handed) -> {
+						throw failure;
+					}));
+		// Only a task that is dead in its own queue keeps the next one of its key
+		// waiting.
+		then(task).should().deadLetter(failure);
+		then(task).should(never()).complete();
+		then(deadLetters).shouldHaveNoInteractions();
 	}
 
 	@Test
