@@ -50,7 +50,7 @@ enum FenceDialect {
 		boolean qualified = table.contains(".");
 		return switch (this) {
 			case POSTGRESQL -> "SELECT CONCAT_WS('/', EXTRACT(EPOCH FROM PG_POSTMASTER_START_TIME()),"
-					+ " CURRENT_DATABASE(), CAST(CAST('" + table + "' AS REGCLASS) AS OID))";
+					+ " CURRENT_DATABASE(), CAST(CAST('" + table.replace("'", "''") + "' AS REGCLASS) AS OID))";
 			case MYSQL -> "SELECT CONCAT_WS('/', @@HOSTNAME, @@PORT, @@DATADIR" + ((qualified) ? ")" : ", DATABASE())");
 			case H2 -> "SELECT CONCAT_WS('/', DATABASE_PATH(), DATABASE()" + ((qualified) ? ")" : ", CURRENT_SCHEMA)");
 		};

@@ -16,6 +16,9 @@
 
 package io.github.atomixspring.spring.fencing;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -79,8 +83,8 @@ class FenceTableTests {
 		return "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=60000";
 	}
 
-	AbstractPlatformTransactionManager createManager() {
-		return new JdbcTransactionManager(this.pool);
+	AbstractPlatformTransactionManager createManager(DataSource dataSource) {
+		return new JdbcTransactionManager(dataSource);
 	}
 
 	String countWaiting() {
@@ -97,7 +101,7 @@ class FenceTableTests {
 		this.pool.setJdbcUrl(url());
 		this.jdbc.execute("CREATE TABLE tally (id INT PRIMARY KEY, amount INT)");
 		this.jdbc.update("INSERT INTO tally VALUES (1, 0)");
-		this.manager = createManager();
+		this.manager = createManager(this.pool);
 		this.table.fence(this.manager);
 		this.table.prepare();
 	}
@@ -222,6 +226,54 @@ class FenceTableTests {
 			add.run();
 		})));
 		assertThat(amount()).isEqualTo(2);
+	}
+
+	@Test
+	void tenantWithoutATableIsFencedInTheDefaultSchema() {
+		this.jdbc.execute("CREATE SCHEMA acme");
+		Runnable work = transactionOfTenant("acme");
+		under("a", 2, work);
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> fenced(1, Assertions::fail));
+		// It must not wait for the row that its own thread has locked through another
+		// pool.
+		fenced(3, work);
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> under("a", 2, work));
+	}
+
+	@Test
+	void tenantWithATableIsFencedInItsOwnSchema() {
+		this.jdbc.execute("CREATE SCHEMA globex");
+		new FenceTable(this.pool, "globex.ATOMIX_FENCE", "test", () -> true).prepare();
+		Runnable work = transactionOfTenant("globex");
+		under("a", 1, work);
+		assertThat(this.jdbc.update("UPDATE globex.ATOMIX_FENCE SET TOKEN = 2")).isOne();
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> under("a", 1, work));
+		assertThat(rows()).isEmpty();
+	}
+
+	private Runnable transactionOfTenant(String schema) {
+		AtomicBoolean started = new AtomicBoolean();
+		DataSource tenants = new DriverManagerDataSource(this.pool.getJdbcUrl()) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				Connection connection = super.getConnection();
+				if (started.get()) {
+					try (Statement statement = connection.createStatement()) {
+						statement.execute((getUrl().contains("postgresql") ? "SET search_path TO " : "USE ") + schema);
+					}
+				}
+				return connection;
+			}
+
+		};
+		AbstractPlatformTransactionManager ofTenants = createManager(tenants);
+		FenceTable fences = new FenceTable(tenants, "ATOMIX_FENCE", "test", () -> false);
+		fences.fence(ofTenants);
+		fences.prepare();
+		started.set(true);
+		return () -> new TransactionTemplate(ofTenants)
+			.executeWithoutResult((status) -> new JdbcTemplate(tenants).execute("SELECT 1"));
 	}
 
 	@Test

@@ -16,6 +16,11 @@
 
 package io.github.atomixspring.spring.fencing;
 
+import java.util.ArrayList;
+import java.util.List;
+
+import javax.sql.DataSource;
+
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import org.junit.jupiter.api.AfterAll;
@@ -34,25 +39,28 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
 @Tag("slow")
 class JpaFenceTableTests extends FenceTableTests {
 
-	private final LocalContainerEntityManagerFactoryBean factory = new LocalContainerEntityManagerFactoryBean();
+	private final List<LocalContainerEntityManagerFactoryBean> factories = new ArrayList<>();
 
 	@Override
-	AbstractPlatformTransactionManager createManager() {
-		this.factory.setDataSource(this.pool);
-		this.factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
-		this.factory.setManagedTypes(PersistenceManagedTypes.of(Tally.class.getName()));
-		this.factory.afterPropertiesSet();
-		return new JpaTransactionManager(this.factory.getObject());
+	AbstractPlatformTransactionManager createManager(DataSource dataSource) {
+		LocalContainerEntityManagerFactoryBean factory = new LocalContainerEntityManagerFactoryBean();
+		this.factories.add(factory);
+		factory.setDataSource(dataSource);
+		factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+		factory.setManagedTypes(PersistenceManagedTypes.of(Tally.class.getName()));
+		factory.afterPropertiesSet();
+		return new JpaTransactionManager(factory.getObject());
 	}
 
 	@Override
 	void increment() {
-		SharedEntityManagerCreator.createSharedEntityManager(this.factory.getObject()).find(Tally.class, 1).amount++;
+		SharedEntityManagerCreator.createSharedEntityManager(this.factories.get(0).getObject())
+			.find(Tally.class, 1).amount++;
 	}
 
 	@AfterAll
-	void closeFactory() {
-		this.factory.destroy();
+	void closeFactories() {
+		this.factories.forEach(LocalContainerEntityManagerFactoryBean::destroy);
 	}
 
 	@Entity(name = "tally")
