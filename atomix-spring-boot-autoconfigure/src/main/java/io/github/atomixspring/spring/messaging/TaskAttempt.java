@@ -17,7 +17,6 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 import io.github.atomixspring.internal.spring.TaskAttemptObserver;
@@ -44,8 +43,6 @@ final class TaskAttempt<T> implements CallScope {
 
 	private static final Log logger = LogFactory.getLog(TaskAttempt.class);
 
-	private final AtomicBoolean begun = new AtomicBoolean();
-
 	private final AttemptSetup setup;
 
 	private final SettledTask<T> task;
@@ -60,6 +57,8 @@ final class TaskAttempt<T> implements CallScope {
 
 	private long startedAt;
 
+	private volatile boolean begun;
+
 	private volatile @Nullable Throwable failure;
 
 	TaskAttempt(AttemptSetup setup, SettledTask<T> task, Settler<T> settler) {
@@ -73,16 +72,12 @@ final class TaskAttempt<T> implements CallScope {
 	void execute(Function<CallScope, CompletableFuture<CallOutcome>> method) {
 		try {
 			this.setup.context().run(() -> {
-				if (this.begun.compareAndSet(false, true)) {
-					call(method);
-				}
+				this.begun = true;
+				call(method);
 			});
-			if (!this.begun.get()) {
-				throw new IllegalStateException("The application's TaskDecorator has not called the method");
-			}
 		}
 		catch (Throwable ex) {
-			if (this.begun.compareAndSet(false, true)) {
+			if (!this.begun) {
 				this.settler.settle(this.task, new Skipped(ex), false);
 			}
 			else {

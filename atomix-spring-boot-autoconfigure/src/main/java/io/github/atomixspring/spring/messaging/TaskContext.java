@@ -20,19 +20,18 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.ForeignTokens;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.core.task.support.CompositeTaskDecorator;
 import org.springframework.util.ClassUtils;
@@ -40,31 +39,34 @@ import org.springframework.util.ClassUtils;
 /**
  * What the application has set up for the attempts of its task listeners.
  *
- * @param fenced whether fencing is enabled
+ * @param fenced whether the transactions of tasks are fenced
+ * @param adviceSettles whether an advice that does not call the method settles the task
  */
 record TaskContext(Scheduler scheduler, TaskObservation.@Nullable Factory observations,
 		@Nullable TaskDecorator decorator, @Nullable TaskAttemptObserver observer, @Nullable ProblemRegister problems,
-		boolean fenced) {
+		boolean fenced, boolean adviceSettles) {
 
-	static final TaskContext NONE = new TaskContext(Schedulers.fallback(), null, null, null, null, false);
+	static final TaskContext NONE = new TaskContext(Schedulers.fallback(), null, null, null, null, false, false);
 
 	private static final boolean OBSERVATIONS_PRESENT = ClassUtils
 		.isPresent("io.micrometer.observation.ObservationRegistry", TaskContext.class.getClassLoader());
 
-	private static final Log logger = LogFactory.getLog(TaskContext.class);
-
-	private static final LogThrottle warnings = LogThrottle.perMinute(Schedulers.fallback()::nanoTime);
-
 	static TaskContext of(BeanFactory beans) {
 		Atomix node = beans.getBeanProvider(Atomix.class).getIfUnique();
+		ProblemRegister problems = (node != null) ? ProblemRegister.of(node) : null;
+		Environment environment = beans.getBeanProvider(Environment.class).getIfUnique(StandardEnvironment::new);
 		// Spring Boot combines them in the same way for its executor and its scheduler.
-		List<TaskDecorator> decorators = beans.getBeanProvider(TaskDecorator.class).orderedStream().toList();
+		List<TaskDecorator> decorators = beans.getBeanProvider(TaskDecorator.class)
+			.orderedStream()
+			.<TaskDecorator>map((decorator) -> new LenientDecorator(decorator, problems))
+			.toList();
 		return new TaskContext((node != null) ? Schedulers.of(node) : Schedulers.fallback(),
 				OBSERVATIONS_PRESENT ? TaskObservation.factory(beans) : null,
 				decorators.isEmpty() ? null : new CompositeTaskDecorator(decorators),
-				beans.getBeanProvider(TaskAttemptObserver.class).getIfUnique(),
-				(node != null) ? ProblemRegister.of(node) : null,
-				beans.getBeanProvider(ForeignTokens.class).stream().findAny().isPresent());
+				beans.getBeanProvider(TaskAttemptObserver.class).getIfUnique(), problems,
+				beans.getBeanProvider(ForeignTokens.class).stream().findAny().isPresent()
+						&& environment.getProperty("atomix.fencing.task-listeners", Boolean.class, true),
+				environment.getProperty("atomix.listeners.advice-settles-tasks", Boolean.class, false));
 	}
 
 	/**
@@ -73,27 +75,13 @@ record TaskContext(Scheduler scheduler, TaskObservation.@Nullable Factory observ
 	void run(Runnable attempt) {
 		Map<String, String> before = MDC.getCopyOfContextMap();
 		try {
-			decorate(attempt).run();
+			((this.decorator != null) ? this.decorator.decorate(attempt) : attempt).run();
 		}
 		finally {
 			MDC.clear();
 			if (before != null) {
 				MDC.setContextMap(before);
 			}
-		}
-	}
-
-	private Runnable decorate(Runnable attempt) {
-		try {
-			return (this.decorator != null) ? this.decorator.decorate(attempt) : attempt;
-		}
-		catch (RuntimeException ex) {
-			// One that was written for @Async may insist on a web request to copy from.
-			if (warnings.isDue(ex.getClass().getName())) {
-				logger.warn("A task listener runs without the application's TaskDecorator, which has failed. "
-						+ "Make it work outside of a request too. This is logged at most once a minute", ex);
-			}
-			return attempt;
 		}
 	}
 

@@ -59,6 +59,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -249,6 +250,44 @@ class TaskAttemptTests {
 			assertThat(this.queue.async().submitAndAwait("mail")).succeedsWithin(Duration.ofSeconds(10));
 			assertThat(output).contains("TaskDecorator", "No request");
 		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "decorating", "before", "error", "never", "after" })
+	void taskRunsOnceAndWithTheOtherDecoratorsIfOneFails(String when) {
+		List<Runnable> kept = new CopyOnWriteArrayList<>();
+		TaskDecorator broken = (attempt) -> {
+			kept.add(attempt);
+			Assert.state(!when.equals("decorating"), "No request");
+			return () -> {
+				if (when.equals("error")) {
+					throw new NoClassDefFoundError("No request");
+				}
+				if (when.equals("after")) {
+					attempt.run();
+				}
+				Assert.state(when.equals("never"), "No request");
+			};
+		};
+		application(Limited.class, (task) -> {
+			this.seen.add(MDC.get("tenant") + task.deliveryCount());
+			return null;
+		}).withBean("tenant", TaskDecorator.class, () -> (attempt) -> () -> {
+			MDC.put("tenant", "acme");
+			attempt.run();
+		})
+			.withBean("broken", TaskDecorator.class,
+					() -> (attempt) -> this.gate.isDone() ? attempt : broken.decorate(attempt))
+			.run((context) -> {
+				ProblemRegister problems = ProblemRegister.of(context.getBean(Atomix.class));
+				await().until(this.queue.async().submitAndAwait("mail")::isDone);
+				kept.forEach(Runnable::run);
+				assertThat(this.seen).containsExactly("acme1");
+				assertThat(problems.list(ProblemRegister.Topic.WARNINGS)).hasSize(when.equals("after") ? 0 : 1);
+				this.gate.complete(null);
+				this.queue.submitAndAwait("mail");
+				assertThat(problems.list(ProblemRegister.Topic.WARNINGS)).isEmpty();
+			});
 	}
 
 	@Test

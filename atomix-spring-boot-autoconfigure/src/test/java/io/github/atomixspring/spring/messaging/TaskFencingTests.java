@@ -253,6 +253,19 @@ class TaskFencingTests {
 	}
 
 	@Test
+	void exemptListenerIsOnlyFencedByItsLockAndItsLeadership() {
+		application(Guarded.class, (task) -> transact("task")).withPropertyValues("atomix.fencing.task-listeners=false")
+			.run((context) -> {
+				assertThat(context).hasNotFailed();
+				this.queue.submit("mail");
+				awaitSeen("task committed");
+				assertThat(this.jdbc.queryForList("SELECT NAME FROM ATOMIX_FENCE", String.class))
+					.map((row) -> row.split(":")[0])
+					.containsExactlyInAnyOrder("lock", "election");
+			});
+	}
+
+	@Test
 	void rollbackWhileOutOfContactIsNoAttempt() {
 		Task<String> task = mock(withSettings().extraInterfaces(TaskDelivery.class));
 		deliverOutOfContact(task, (handed) -> new TransactionTemplate(this.manager).execute((status) -> "written"));

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -29,6 +30,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.limit.AtomixLimitsAutoConfiguration;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.Task;
@@ -70,6 +72,8 @@ import static org.awaitility.Awaitility.await;
  */
 @Tag("full-length")
 class TaskOutcomeTests {
+
+	private static final String SETTLES = "atomix.listeners.advice-settles-tasks=true";
 
 	@AutoClose
 	private static final ListenerCluster cluster = new ListenerCluster();
@@ -161,6 +165,48 @@ class TaskOutcomeTests {
 		advised("invalid", (invocation) -> {
 			throw new IllegalArgumentException("no address");
 		}).run((context) -> assertThat(awaitDead("invalid").failure().exception()).contains("no address"));
+	}
+
+	@Test
+	void adviceThatKeepsSkippingIsAProblemUntilTheTaskRuns() {
+		AtomicBoolean open = new AtomicBoolean();
+		submit("filtered", "a", "b", "c");
+		advised("filtered", (invocation) -> open.get() ? invocation.proceed() : null).run((context) -> {
+			Atomix node = context.getBean(Atomix.class);
+			await().untilAsserted(() -> assertThat(ProblemRegister.all(node, null)).singleElement()
+				.asString()
+				.contains("'filtered'", SETTLES));
+			open.set(true);
+			await().until(() -> counts("filtered").completed() == 3);
+			assertThat(ProblemRegister.all(node, null)).isEmpty();
+		});
+	}
+
+	@Test
+	void adviceSettlesTasksOnRequest() {
+		submit("settled", "duplicate", "refused");
+		advised("settled", (invocation) -> {
+			Assert.state(((Task<?>) invocation.getArguments()[0]).value().equals("duplicate"), "The circuit is open");
+			return null;
+		}).withPropertyValues(SETTLES).run((context) -> {
+			assertThat(awaitDead("settled").failure().exception()).contains("The circuit is open");
+			await().until(() -> counts("settled").completed() == 1);
+		});
+	}
+
+	@Test
+	void limitThatSkipsSettlesTasksOnRequest() {
+		submit("alerts", "a", "b", "c");
+		application("alerts", Alerts.class).withPropertyValues(SETTLES)
+			.run((context) -> await().until(() -> counts("alerts").completed() == 3));
+		awaitCalls("a1");
+	}
+
+	@Test
+	void limitThatThrowsStillPostponesIfAdviceSettlesTasks() {
+		submit("paced", "a", "b", "c", "d");
+		application("paced", Throttled.class).withPropertyValues(SETTLES)
+			.run((context) -> awaitCalls("a1", "b1", "c1", "d1"));
 	}
 
 	private ApplicationContextRunner advised(String queue, MethodInterceptor advice) {
@@ -341,6 +387,16 @@ class TaskOutcomeTests {
 	static class Throttled extends Recording {
 
 		@RateLimited(name = "provider", limit = 2, period = "200ms")
+		@TaskListener(queue = "${queue}", maxAttempts = "1")
+		void send(Task<String> task) {
+			this.calls.add(task);
+		}
+
+	}
+
+	static class Alerts extends Recording {
+
+		@RateLimited(name = "alerts", limit = 1, period = "1h", otherwise = Otherwise.SKIP)
 		@TaskListener(queue = "${queue}", maxAttempts = "1")
 		void send(Task<String> task) {
 			this.calls.add(task);

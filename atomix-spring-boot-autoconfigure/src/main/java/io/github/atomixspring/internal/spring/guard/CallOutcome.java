@@ -42,8 +42,9 @@ public sealed interface CallOutcome {
 	 *
 	 * @param reason what the annotation throws, or would throw if it did not skip
 	 * @param anyArguments whether a call with other arguments would be rejected too
+	 * @param returned whether the call has returned without an exception
 	 */
-	record Rejected(RuntimeException reason, boolean anyArguments) implements CallOutcome {
+	record Rejected(RuntimeException reason, boolean anyArguments, boolean returned) implements CallOutcome {
 	}
 
 	/**
