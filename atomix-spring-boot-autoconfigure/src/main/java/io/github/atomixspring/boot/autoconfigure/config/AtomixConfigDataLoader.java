@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure.config;
 import java.util.List;
 import java.util.Map;
 
+import io.github.atomixspring.internal.spring.node.TrainingRun;
 import org.apache.commons.logging.Log;
 
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
@@ -51,6 +52,9 @@ class AtomixConfigDataLoader implements ConfigDataLoader<AtomixConfigDataResourc
 		}
 		catch (ConfigImportException ex) {
 			this.logger.warn(ex.getMessage());
+			if (TrainingRun.isActive()) {
+				return ConfigData.EMPTY;
+			}
 			// An optional location may be missing.
 			throw new ConfigDataResourceNotFoundException(resource, ex);
 		}

@@ -31,6 +31,7 @@ import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.SingleNode;
 import io.github.atomixspring.internal.spring.jdbc.OwnLoginTimeout;
 import io.github.atomixspring.internal.spring.jdbc.RegistryPool;
+import io.github.atomixspring.internal.spring.node.TrainingRun;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -158,6 +159,9 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 
 	@Override
 	public boolean isInMemory() {
+		if (TrainingRun.isActive()) {
+			return false;
+		}
 		if (this.inMemory == null) {
 			try {
 				this.inMemory = withAutoCommit(EmbeddedDatabaseConnection::isEmbedded);

@@ -29,6 +29,7 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
+import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.registry.JdbcClusterArchive;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import org.apache.commons.logging.Log;
@@ -106,6 +107,9 @@ final class RegistrySchema {
 	 * @throws InvalidConfigurationException if it cannot be created
 	 */
 	void initialize() {
+		if (TrainingRun.isActive()) {
+			return;
+		}
 		boolean wanted = switch (this.properties.getInitializeSchema()) {
 			case ALWAYS -> true;
 			case EMBEDDED -> this.database.isInMemory();

@@ -34,6 +34,8 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -54,6 +56,15 @@ public final class TrainingRun {
 	private static final String HOST = "127.0.0.1";
 
 	private TrainingRun() {
+	}
+
+	/**
+	 * Returns whether the process exits when all beans are made. It usually runs where an
+	 * image is built, without a database or a cluster.
+	 */
+	public static boolean isActive() {
+		return DefaultLifecycleProcessor.ON_REFRESH_VALUE
+			.equalsIgnoreCase(SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME));
 	}
 
 	public static void runIfRecorded() {
