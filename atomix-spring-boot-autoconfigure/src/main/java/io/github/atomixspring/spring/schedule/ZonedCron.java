@@ -19,6 +19,8 @@ package io.github.atomixspring.spring.schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.Month;
+import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
@@ -98,7 +100,16 @@ final class ZonedCron {
 	}
 
 	private @Nullable LocalDateTime atOrAfter(LocalDateTime time) {
-		return this.expression.next(time.minusNanos(1));
+		// With a day such as L-28, Spring answers with a past time before a short month.
+		LocalDateTime from = time;
+		for (int month = 0; month <= Month.values().length; month++) {
+			LocalDateTime match = this.expression.next(from.minusNanos(1));
+			if (match == null || !match.isBefore(from)) {
+				return match;
+			}
+			from = YearMonth.from(from).plusMonths(1).atDay(1).atStartOfDay();
+		}
+		return null;
 	}
 
 }
