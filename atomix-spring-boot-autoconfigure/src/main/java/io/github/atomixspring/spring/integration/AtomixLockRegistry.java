@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.integration;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
@@ -49,8 +50,8 @@ import org.springframework.util.Assert;
  * The JPA entities of a thread are refreshed when it acquires a lock, as with
  * {@code @Locked}.
  * <p>
- * The registry keeps no state for a lock that no thread of this instance holds or waits
- * for. A lock object that was obtained earlier remains usable.
+ * The registry keeps no state for a lock that is unlocked, and for which no thread of
+ * this instance waits. A lock object that was obtained earlier remains usable.
  * <p>
  * {@code LockRegistryLeaderInitiator} works with this {@code LockRegistry}, but only
  * notices a lost lock at its next heartbeat. The roles of {@link LeaderEventBridge}
@@ -71,6 +72,8 @@ public class AtomixLockRegistry
 	 */
 	public static final int MAX_PREFIX_LENGTH = 128;
 
+	private static final int MAX_EXPIRED_HOLDS = 10_000;
+
 	private final Atomix atomix;
 
 	private final String prefix;
@@ -81,6 +84,8 @@ public class AtomixLockRegistry
 	private final Map<RegistryLock.Owner, LockHold> holds = new ConcurrentHashMap<>();
 
 	private final LockedEntities entities = new LockedEntities("The lock registry", true);
+
+	private volatile int cleanupSize = MAX_EXPIRED_HOLDS;
 
 	private volatile @Nullable TaskScheduler renewalTaskScheduler;
 
@@ -161,12 +166,22 @@ public class AtomixLockRegistry
 	}
 
 	/**
-	 * Does nothing, because this registry never keeps unused locks.
-	 * @param age the age in milliseconds
+	 * Forgets the locks whose time to live has expired, and that were never unlocked. The
+	 * registry also does that by itself when it knows more than 10,000 locks. A late
+	 * {@code unlock()} then throws {@link IllegalMonitorStateException}.
+	 * @param age how many milliseconds ago they must have expired
 	 */
 	@Override
 	public void expireUnusedOlderThan(long age) {
-		// There are none.
+		this.holds.values().removeIf((hold) -> hold.hasExpired(TimeUnit.MILLISECONDS.toNanos(age)));
+	}
+
+	void add(RegistryLock.Owner owner, LockHold hold) {
+		if (this.holds.size() > this.cleanupSize) {
+			expireUnusedOlderThan(0);
+			this.cleanupSize = this.holds.size() + MAX_EXPIRED_HOLDS;
+		}
+		this.holds.merge(owner, hold, (expired, next) -> next.replace(expired));
 	}
 
 	LockedEntities entities() {

@@ -54,7 +54,7 @@ final class LockHold {
 
 	private final Thread owner = Thread.currentThread();
 
-	private int entries = 1;
+	private long entries = 1;
 
 	private @Nullable Duration timeToLive;
 
@@ -67,6 +67,11 @@ final class LockHold {
 	private @Nullable Registration timer;
 
 	private @Nullable Future<?> renewal;
+
+	/**
+	 * The expired hold that this one has replaced, and which the thread may still unlock.
+	 */
+	private @Nullable LockHold replaced;
 
 	private LockHold(Scheduler scheduler, DistributedLock lock, LockHandle handle, @Nullable TaskScheduler renewals) {
 		this.scheduler = scheduler;
@@ -148,6 +153,30 @@ final class LockHold {
 			expire();
 		}
 		return !this.ended && this.handle.isHeld();
+	}
+
+	/**
+	 * Returns whether the time to live has expired at least the given time ago.
+	 */
+	synchronized boolean hasExpired(long nanosAgo) {
+		return this.expired && this.scheduler.nanoTime() - this.deadline >= nanosAgo;
+	}
+
+	/**
+	 * Takes the place of an expired hold of the same thread. All expired holds are merged
+	 * into one, since a thread that relies on the time to live never unlocks.
+	 */
+	LockHold replace(LockHold previous) {
+		if (previous.replaced != null) {
+			previous.entries += previous.replaced.entries;
+			previous.replaced = null;
+		}
+		this.replaced = previous;
+		return this;
+	}
+
+	@Nullable LockHold replaced() {
+		return this.replaced;
 	}
 
 	/**
