@@ -25,6 +25,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.spring.LeadershipListenerFailedEvent;
 import io.github.atomixspring.internal.spring.NonTransactionalEvents;
 import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
@@ -33,6 +34,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
@@ -149,12 +151,15 @@ class LeadershipEventPublisher implements Candidacy.TermListener {
 		}
 	}
 
-	private void publish(AbstractLeadershipEvent event) {
+	private void publish(ApplicationEvent event) {
 		try {
 			NonTransactionalEvents.publish(this.publisher, event);
 		}
 		catch (RuntimeException | Error ex) {
 			logger.error("Listener of " + event + " failed", ex);
+			if (event instanceof AbstractLeadershipEvent change) {
+				publish(new LeadershipListenerFailedEvent(change));
+			}
 		}
 	}
 

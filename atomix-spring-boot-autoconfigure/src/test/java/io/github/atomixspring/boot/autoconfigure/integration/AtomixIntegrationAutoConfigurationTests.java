@@ -26,19 +26,24 @@ import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.election.LeaderElections;
+import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
 import io.github.atomixspring.spring.integration.AtomixLockRegistry;
 import io.github.atomixspring.spring.integration.AtomixMetadataStore;
 import io.github.atomixspring.spring.integration.LeaderEventBridge;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.ArgumentCaptor;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.integration.autoconfigure.IntegrationAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.event.GenericApplicationListener;
 import org.springframework.integration.context.IntegrationContextUtils;
 import org.springframework.integration.dsl.IntegrationFlow;
 import org.springframework.integration.endpoint.EventDrivenConsumer;
@@ -197,6 +202,26 @@ class AtomixIntegrationAutoConfigurationTests {
 				await().until(() -> !endpoint.isRunning());
 				await().until(() -> events.contains("OnRevokedEvent billing false"));
 				assertThat(events).hasSize(2);
+			});
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { AbstractLeadershipEvent.class, AbstractLeaderEvent.class })
+	void endpointsFollowTheLeadershipAlthoughAnEarlierListenerFails(Class<? extends ApplicationEvent> type) {
+		this.contextRunner.withConfiguration(AutoConfigurations.of(IntegrationAutoConfiguration.class))
+			.withPropertyValues("atomix.leader.elections=billing")
+			.withInitializer((context) -> context
+				.addApplicationListener(GenericApplicationListener.forEventType(type, (event) -> {
+					throw new IllegalStateException("expected by the test");
+				})))
+			.withUserConfiguration(Flow.class)
+			.run((context) -> {
+				EventDrivenConsumer endpoint = context.getBean("invoices", EventDrivenConsumer.class);
+				this.atomix.election("billing").awaitCampaign();
+				this.atomix.election("billing").electOurs();
+				await().until(endpoint::isRunning);
+				this.atomix.election("billing").elect("another");
+				await().until(() -> !endpoint.isRunning());
 			});
 	}
 
