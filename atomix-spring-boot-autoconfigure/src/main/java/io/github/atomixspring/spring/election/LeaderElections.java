@@ -298,6 +298,10 @@ public class LeaderElections implements SmartLifecycle {
 			});
 	}
 
+	Atomix node() {
+		return this.atomix;
+	}
+
 	private Scheduler scheduler() {
 		return Schedulers.of(this.atomix);
 	}

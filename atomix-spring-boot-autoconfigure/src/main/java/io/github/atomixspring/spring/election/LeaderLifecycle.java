@@ -20,9 +20,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.atomixspring.primitive.Registration;
@@ -33,11 +36,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.Phased;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.ContextRestartedEvent;
 import org.springframework.context.event.ContextStartedEvent;
+import org.springframework.context.event.GenericApplicationListener;
 import org.springframework.util.Assert;
 
 /**
@@ -47,8 +57,9 @@ import org.springframework.util.Assert;
  * <p>
  * The lifecycles are started in the order of their phases when the leadership is granted,
  * and stopped in reverse order when it ends, with a timeout of ten seconds each. They
- * must not start automatically. If one fails to start, the failure is logged, the others
- * still run, and it is tried again in the next term.
+ * must not start automatically. If one fails to start, the others still run. The log and
+ * the health details show the failure, and the start is repeated after a pause that grows
+ * from one second to 30 seconds.
  * <p>
  * Except in a graceful shutdown, a leadership ends before its lifecycles have stopped.
  * Work that must never run on two instances at once should therefore check the
@@ -56,7 +67,8 @@ import org.springframework.util.Assert;
  *
  * @since 0.1.0
  */
-public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<ContextStartedEvent>, BeanFactoryAware {
+public class LeaderLifecycle
+		implements SmartLifecycle, ApplicationListener<ContextStartedEvent>, BeanFactoryAware, ApplicationContextAware {
 
 	private static final Log logger = LogFactory.getLog(LeaderLifecycle.class);
 
@@ -73,7 +85,13 @@ public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<Cont
 	 */
 	private final ReentrantLock lock = new ReentrantLock();
 
+	private final AtomicReference<@Nullable StartRetries> retries = new AtomicReference<>();
+
 	private volatile boolean leading;
+
+	private volatile boolean startDeferred;
+
+	private boolean inContext;
 
 	private volatile @Nullable Registration registration;
 
@@ -104,6 +122,55 @@ public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<Cont
 	@Override
 	public void setBeanFactory(BeanFactory beanFactory) {
 		this.beanFactory = (beanFactory instanceof ConfigurableListableBeanFactory listable) ? listable : null;
+	}
+
+	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		if (context instanceof ConfigurableApplicationContext configurable) {
+			this.inContext = true;
+			configurable.addApplicationListener(
+					GenericApplicationListener.forEventType(ApplicationContextEvent.class, (event) -> {
+						if (this.startDeferred && event.getApplicationContext() == context
+								&& (event instanceof ContextRefreshedEvent || event instanceof ContextRestartedEvent)) {
+							startAfterTheContext(configurable.getBeanFactory());
+						}
+					}));
+		}
+	}
+
+	/**
+	 * Returns false if one of the lifecycles is no {@link SmartLifecycle}. The context
+	 * would start that one on every instance, as a dependency of this bean. This bean
+	 * then starts itself when the context has started the others.
+	 */
+	@Override
+	public boolean isAutoStartup() {
+		// Noted here, so that a subclass can still turn the automatic start off.
+		this.startDeferred = this.inContext && !this.lifecycles.stream().allMatch(SmartLifecycle.class::isInstance);
+		return !this.startDeferred;
+	}
+
+	private void startAfterTheContext(ConfigurableListableBeanFactory beanFactory) {
+		Set<String> visited = new HashSet<>();
+		namesOf(this, beanFactory).forEach((own) -> startDependencies(own, beanFactory, visited));
+		// The context may have started them for another bean that depends on them.
+		stopUnlessLeading();
+		start();
+	}
+
+	/**
+	 * Starts what the context would have started for this bean, except the leader's
+	 * lifecycles.
+	 */
+	private void startDependencies(String name, ConfigurableListableBeanFactory beanFactory, Set<String> visited) {
+		for (String dependency : beanFactory.getDependenciesForBean(name)) {
+			if (visited.add(dependency) && beanFactory.getSingleton(dependency) instanceof Lifecycle bean) {
+				startDependencies(dependency, beanFactory, visited);
+				if (!(bean instanceof SmartLifecycle) && !this.lifecycles.contains(bean) && !bean.isRunning()) {
+					bean.start();
+				}
+			}
+		}
 	}
 
 	/**
@@ -179,6 +246,10 @@ public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<Cont
 	 */
 	@Override
 	public void onApplicationEvent(ContextStartedEvent event) {
+		stopUnlessLeading();
+	}
+
+	private void stopUnlessLeading() {
 		withLock(() -> {
 			if (!this.leading) {
 				stopAll();
@@ -187,20 +258,65 @@ public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<Cont
 	}
 
 	private void startAll() {
-		for (Lifecycle lifecycle : this.lifecycles) {
-			if (this.leading && !lifecycle.isRunning()) {
-				try {
+		start(this.lifecycles, null);
+	}
+
+	/**
+	 * Starts lifecycles, and has those that fail tried again.
+	 * @param retried the retries that this attempt belongs to, or null for the first
+	 * attempt of a term
+	 */
+	private void start(List<Lifecycle> stopped, @Nullable StartRetries retried) {
+		List<Lifecycle> failed = new ArrayList<>();
+		String problem = null;
+		for (Lifecycle lifecycle : stopped) {
+			try {
+				if (this.leading && !lifecycle.isRunning()) {
 					lifecycle.start();
 				}
-				catch (RuntimeException ex) {
-					logger.error("'" + lifecycle + "' could not be started on the leader of '" + this.election + "'",
-							ex);
-				}
 			}
+			catch (RuntimeException ex) {
+				String failure = "'" + lifecycle + "' could not be started on the leader of '" + this.election + "'";
+				if (retried == null) {
+					logger.error(failure, ex);
+				}
+				problem = failure + ", which keeps trying: " + ex;
+				failed.add(lifecycle);
+			}
+		}
+		if (!this.leading) {
+			// The stop does not wait long for a slow start.
+			stopAll();
+		}
+		else if (problem != null) {
+			retryLater(failed, problem, (retried != null) ? retried : new StartRetries(this.elections.node()));
+		}
+		else {
+			endRetries();
+		}
+	}
+
+	private void retryLater(List<Lifecycle> failed, String problem, StartRetries current) {
+		StartRetries previous = this.retries.getAndSet(current);
+		if (previous != null && previous != current) {
+			previous.end();
+		}
+		current.failed(problem, () -> withLock(() -> {
+			if (this.retries.get() == current) {
+				start(failed, current);
+			}
+		}));
+	}
+
+	private void endRetries() {
+		StartRetries ended = this.retries.getAndSet(null);
+		if (ended != null) {
+			ended.end();
 		}
 	}
 
 	private void stopAll() {
+		endRetries();
 		List<Lifecycle> reversed = new ArrayList<>(this.lifecycles);
 		Collections.reverse(reversed);
 		for (Lifecycle lifecycle : reversed) {

@@ -18,8 +18,10 @@ package io.github.atomixspring.spring.election;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +31,7 @@ import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -36,6 +39,7 @@ import static org.awaitility.Awaitility.await;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.mock;
 import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.never;
 
 /**
  * Tests for {@link LeaderLifecycle}.
@@ -43,6 +47,8 @@ import static org.mockito.BDDMockito.then;
 class LeaderLifecycleTests {
 
 	private final FakeElection election = new FakeElection("main");
+
+	private final Atomix atomix = mock(Atomix.class);
 
 	private final List<String> log = new CopyOnWriteArrayList<>();
 
@@ -149,6 +155,54 @@ class LeaderLifecycleTests {
 	}
 
 	@Test
+	void oneThatFailsToStartIsReportedAndTriedAgainInTheSameTerm() {
+		AtomicBoolean reachable = new AtomicBoolean();
+		Part feed = new Part("feed", 1) {
+
+			@Override
+			public void start() {
+				Assert.state(reachable.get(), "The supplier is away");
+				super.start();
+			}
+
+		};
+		start(feed);
+		this.election.electOurs();
+		await().untilAsserted(
+				() -> assertThat(warnings()).singleElement().asString().contains("'main'", "The supplier is away"));
+		reachable.set(true);
+		await().until(() -> feed.isRunning() && warnings().isEmpty());
+	}
+
+	@Test
+	void plainLifecycleThatIsInjectedIsNotStartedOnAFollowerButItsDependenciesAre() {
+		Lifecycle connection = mock(Lifecycle.class);
+		Lifecycle poller = mock(Lifecycle.class);
+		this.context.getBeanFactory().registerSingleton("connection", connection);
+		this.context.getBeanFactory().registerDependentBean("connection", "part0");
+		this.context.getBeanFactory().registerDependentBean("part0", LeaderLifecycle.class.getName());
+		start(poller);
+		then(connection).should().start();
+		this.context.restart();
+		then(poller).should(never()).start();
+		await().until(() -> this.election.candidates().size() == 2);
+		this.election.electOurs();
+		await().untilAsserted(() -> then(poller).should().start());
+	}
+
+	@Test
+	void plainLifecycleThatAnotherBeanHasStartedIsStoppedOnAFollower() {
+		Lifecycle poller = mock(Lifecycle.class);
+		given(poller.isRunning()).willReturn(true);
+		start(poller);
+		then(poller).should().stop();
+	}
+
+	private List<String> warnings() {
+		return ProblemRegister.of(this.atomix).list(ProblemRegister.Topic.WARNINGS);
+	}
+
+	@Test
 	void oneThatStartsByItselfIsRefused() {
 		SmartLifecycle own = mock(SmartLifecycle.class);
 		given(own.isAutoStartup()).willReturn(true);
@@ -173,10 +227,9 @@ class LeaderLifecycleTests {
 		Session session = mock(Session.class);
 		given(session.node()).willReturn("n1");
 		given(session.state()).willReturn(SessionState.CONNECTED);
-		Atomix atomix = mock(Atomix.class);
-		given(atomix.session()).willReturn(session);
-		given(atomix.election("main")).willReturn(this.election);
-		return new LeaderElections(atomix, (event) -> {
+		given(this.atomix.session()).willReturn(session);
+		given(this.atomix.election("main")).willReturn(this.election);
+		return new LeaderElections(this.atomix, (event) -> {
 		}, Thread::new, true);
 	}
 
