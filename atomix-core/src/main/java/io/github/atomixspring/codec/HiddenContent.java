@@ -86,7 +86,7 @@ final class HiddenContent {
 		}
 		for (Field field : hidden.stream().map(Hidden::field).distinct().toList()) {
 			Set<String> more = new HashSet<>(kept);
-			more.add(StateFields.normalize(field.getName()));
+			more.add(field.getName());
 			JsonAlias alias = field.getAnnotation(JsonAlias.class);
 			if (!Collections.disjoint(erased, findSurplus(countProperties(value, more), written))
 					|| (alias != null && !Collections.disjoint(erased, List.of(alias.value())))) {
