@@ -2,7 +2,8 @@
 # Builds and starts the applications in verification/consumer, outside of the project, with what
 # 'mvn deploy' has put into target/repository. The smallest one is built with Maven, and with Gradle
 # if there is one, and has to be refused under Spring Boot 3 and with another Ratis. The shop, which
-# has a database, runs twice under the oldest and the newest supported version of Spring Boot.
+# has a database, runs twice under the oldest and the newest supported version of Spring Boot. The web
+# application has to give the same answers with and without the starter.
 # Usage: scripts/consumer.sh
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
@@ -65,6 +66,18 @@ expect_refusal() {
 expect() {
 	grep -qF "$1" output || { echo "The application has not printed: $1" >&2; exit 1; }
 }
+
+echo "A web application without and with the starter, which has to give the same answers:"
+build -Pweb -Dother-boot.version="$boot" -Dwithout-starter
+start
+expect "Atomix is configured: false"
+mv answers answers-without-starter
+build -Pweb -Dother-boot.version="$boot"
+start --atomix.node.address="$address"
+expect "Atomix is configured: true"
+diff answers-without-starter answers || { echo "The starter has changed these answers" >&2; exit 1; }
+mv answers output
+expect 'GET /user as application/json: 200 {"name":"anna"}'
 
 echo "An application that Maven builds with the starter $version:"
 build

@@ -62,9 +62,9 @@ class SampleApplicationTests {
 	}
 
 	@Test
-	void starterBringsTheLibraryForCbor() {
-		assertThat(this.mvc.get().uri("/leader").accept(MediaType.APPLICATION_CBOR)).hasStatusOk()
-			.hasContentType(MediaType.APPLICATION_CBOR);
+	void starterAddsNoFormatToTheWebApi() {
+		assertThat(this.mvc.get().uri("/leader").accept(MediaType.APPLICATION_CBOR))
+			.hasStatus(HttpStatus.NOT_ACCEPTABLE);
 	}
 
 	@Test
