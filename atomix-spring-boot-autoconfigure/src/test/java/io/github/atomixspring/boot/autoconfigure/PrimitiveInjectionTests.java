@@ -21,6 +21,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.election.DistributedLeaderElection;
@@ -37,8 +38,13 @@ import org.mockito.ArgumentCaptor;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.CustomAutowireConfigurer;
+import org.springframework.beans.factory.config.DependencyDescriptor;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ContextAnnotationAutowireCandidateResolver;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.ResolvableType;
 
@@ -69,6 +75,65 @@ class PrimitiveInjectionTests {
 				.map("prices", MapOptions.of(Codecs.forType(String.class), Codecs.forType(Price.class)));
 			then(this.node.atomix()).should().value("setting", ValueOptions.of(Codecs.forType(Price.class)));
 		});
+	}
+
+	// Spring Data installs such a resolver for lazy and deferred repositories.
+	@Test
+	void resolverOfTheApplicationStillMakesInjectionPointsLazy() {
+		ContextAnnotationAutowireCandidateResolver resolver = new ContextAnnotationAutowireCandidateResolver() {
+
+			@Override
+			protected boolean isLazy(DependencyDescriptor descriptor) {
+				return descriptor.getDependencyType() == CharSequence.class;
+			}
+
+		};
+		runnerWith(resolver).withBean("north", String.class, () -> "n", (definition) -> definition.setLazyInit(true))
+			.run((context) -> {
+				assertThat(context.getBeanFactory().containsSingleton("north")).isFalse();
+				assertThat(context.getBean(Branch.class).region()).hasToString("n");
+				assertThat(context.getBean(Branch.class).lock().name()).isEqualTo("jobs");
+			});
+	}
+
+	@Test
+	void resolverOfTheApplicationKeepsItsQualifiers() {
+		ContextAnnotationAutowireCandidateResolver resolver = new ContextAnnotationAutowireCandidateResolver();
+		resolver.addQualifierType(Region.class);
+		assertThatRegionQualifies(runnerWith(resolver));
+	}
+
+	@Test
+	void qualifiersCanBeAddedLater() {
+		CustomAutowireConfigurer configurer = new CustomAutowireConfigurer();
+		configurer.setCustomQualifierTypes(Set.of(Region.class));
+		assertThatRegionQualifies(this.node.contextRunner()
+			.withBean(Branch.class)
+			.withBean(CustomAutowireConfigurer.class, () -> configurer));
+	}
+
+	@Test
+	void copyOfTheBeanFactoryHasAResolverOfItsOwn() {
+		this.node.contextRunner().withBean(String.class, () -> "original").run((context) -> {
+			DefaultListableBeanFactory copy = new DefaultListableBeanFactory();
+			copy.copyConfigurationFrom(context.getBeanFactory());
+			copy.registerSingleton("text", "copy");
+			assertThat(copy.createBean(LazyText.class).text()).hasToString("copy");
+			assertThat(context.getBeanFactory().createBean(LazyText.class).text()).hasToString("original");
+		});
+	}
+
+	private ApplicationContextRunner runnerWith(ContextAnnotationAutowireCandidateResolver resolver) {
+		return this.node.contextRunner()
+			.withBean(Branch.class)
+			.withInitializer((context) -> ((DefaultListableBeanFactory) context.getBeanFactory())
+				.setAutowireCandidateResolver(resolver));
+	}
+
+	private static void assertThatRegionQualifies(ApplicationContextRunner runner) {
+		runner.withBean("north", String.class, () -> "n")
+			.withBean("south", String.class, () -> "s", (definition) -> definition.setPrimary(true))
+			.run((context) -> assertThat(context.getBean(Branch.class).region()).isEqualTo("n"));
 	}
 
 	@Test
@@ -329,6 +394,19 @@ class PrimitiveInjectionTests {
 
 	static class PriceLists extends Lists<Price> {
 
+	}
+
+	@Retention(RetentionPolicy.RUNTIME)
+	@interface Region {
+
+		String value();
+
+	}
+
+	record Branch(@Region("north") CharSequence region, @Primitive("jobs") DistributedLock lock) {
+	}
+
+	record LazyText(@Lazy CharSequence text) {
 	}
 
 }

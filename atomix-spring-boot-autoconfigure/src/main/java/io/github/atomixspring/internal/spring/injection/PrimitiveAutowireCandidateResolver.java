@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.spring.injection;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.List;
@@ -25,16 +26,21 @@ import io.github.atomixspring.spring.annotation.Primitive;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.SimpleTypeConverter;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.annotation.QualifierAnnotationAutowireCandidateResolver;
 import org.springframework.beans.factory.config.BeanDefinitionHolder;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.support.AutowireCandidateQualifier;
+import org.springframework.beans.factory.support.AutowireCandidateResolver;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.annotation.ContextAnnotationAutowireCandidateResolver;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 
 /**
@@ -45,21 +51,29 @@ import org.springframework.util.StringUtils;
  * <p>
  * A suggested value would be the obvious way for the latter, but is converted to the type
  * of the injection point, which for a map means to read all of its entries.
+ * <p>
+ * A bean factory has only one resolver, so everything else is left to the one that it had
+ * before, such as Spring Data's for lazy repositories. The superclass is needed because
+ * Spring replaces a resolver of any other type.
  */
 class PrimitiveAutowireCandidateResolver extends ContextAnnotationAutowireCandidateResolver {
+
+	private final AutowireCandidateResolver delegate;
 
 	private final InjectablePrimitives primitives;
 
 	private final PrimitiveInjection injection;
 
-	PrimitiveAutowireCandidateResolver(InjectablePrimitives primitives, PrimitiveInjection injection) {
+	PrimitiveAutowireCandidateResolver(AutowireCandidateResolver delegate, InjectablePrimitives primitives,
+			PrimitiveInjection injection) {
+		this.delegate = delegate;
 		this.primitives = primitives;
 		this.injection = injection;
 	}
 
 	@Override
 	public boolean isAutowireCandidate(BeanDefinitionHolder holder, DependencyDescriptor descriptor) {
-		if (!super.isAutowireCandidate(holder, descriptor)) {
+		if (!this.delegate.isAutowireCandidate(holder, descriptor)) {
 			return false;
 		}
 		PrimitiveInjectionPoint point = PrimitiveInjectionPoint.find(descriptor);
@@ -99,7 +113,7 @@ class PrimitiveAutowireCandidateResolver extends ContextAnnotationAutowireCandid
 	public @Nullable String getSuggestedName(DependencyDescriptor descriptor) {
 		PrimitiveInjectionPoint point = PrimitiveInjectionPoint.find(descriptor);
 		if (point == null || !(getBeanFactory() instanceof ConfigurableListableBeanFactory beanFactory)) {
-			return super.getSuggestedName(descriptor);
+			return this.delegate.getSuggestedName(descriptor);
 		}
 		List<String> names = Arrays
 			.stream(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beanFactory, point.type(), true,
@@ -112,14 +126,59 @@ class PrimitiveAutowireCandidateResolver extends ContextAnnotationAutowireCandid
 	@Override
 	public @Nullable Object getSuggestedValue(DependencyDescriptor descriptor) {
 		checkType(descriptor);
-		return super.getSuggestedValue(descriptor);
+		return this.delegate.getSuggestedValue(descriptor);
 	}
 
 	@Override
 	public @Nullable Object getLazyResolutionProxyIfNecessary(DependencyDescriptor descriptor,
 			@Nullable String beanName) {
 		checkType(descriptor);
-		return super.getLazyResolutionProxyIfNecessary(descriptor, beanName);
+		return this.delegate.getLazyResolutionProxyIfNecessary(descriptor, beanName);
+	}
+
+	@Override
+	public @Nullable Class<?> getLazyResolutionProxyClass(DependencyDescriptor descriptor, @Nullable String beanName) {
+		return this.delegate.getLazyResolutionProxyClass(descriptor, beanName);
+	}
+
+	@Override
+	public boolean isRequired(DependencyDescriptor descriptor) {
+		return this.delegate.isRequired(descriptor);
+	}
+
+	@Override
+	public boolean hasQualifier(DependencyDescriptor descriptor) {
+		return this.delegate.hasQualifier(descriptor);
+	}
+
+	@Override
+	public void addQualifierType(Class<? extends Annotation> type) {
+		qualifyingDelegate().addQualifierType(type);
+	}
+
+	@Override
+	public void setValueAnnotationType(Class<? extends Annotation> type) {
+		qualifyingDelegate().setValueAnnotationType(type);
+	}
+
+	private QualifierAnnotationAutowireCandidateResolver qualifyingDelegate() {
+		Assert.isInstanceOf(QualifierAnnotationAutowireCandidateResolver.class, this.delegate,
+				"The application's AutowireCandidateResolver does not support custom annotations");
+		return (QualifierAnnotationAutowireCandidateResolver) this.delegate;
+	}
+
+	@Override
+	public void setBeanFactory(BeanFactory beanFactory) {
+		super.setBeanFactory(beanFactory);
+		if (this.delegate instanceof BeanFactoryAware aware) {
+			aware.setBeanFactory(beanFactory);
+		}
+	}
+
+	@Override
+	public AutowireCandidateResolver cloneIfNecessary() {
+		return new PrimitiveAutowireCandidateResolver(this.delegate.cloneIfNecessary(), this.primitives,
+				this.injection);
 	}
 
 	// Before any search of candidates, which could find none and tell less.

@@ -60,7 +60,8 @@ public final class PrimitiveInjection implements ObjectFactory<Object> {
 	public static void register(DefaultListableBeanFactory beanFactory, Collection<InjectablePrimitive> types) {
 		InjectablePrimitives primitives = new InjectablePrimitives(types);
 		PrimitiveInjection injection = new PrimitiveInjection(primitives, beanFactory);
-		beanFactory.setAutowireCandidateResolver(new PrimitiveAutowireCandidateResolver(primitives, injection));
+		beanFactory.setAutowireCandidateResolver(new PrimitiveAutowireCandidateResolver(
+				beanFactory.getAutowireCandidateResolver(), primitives, injection));
 		beanFactory.registerResolvableDependency(DistributedPrimitive.class, injection);
 	}
 
