@@ -45,12 +45,12 @@ import static org.awaitility.Awaitility.await;
  * Tests for the typical uses of groups.
  */
 @ExtendWith(SingleMember.class)
-class GroupsSnippetsTests {
+class GroupsUsageTests {
 
 	private final Atomix atomix = SingleMember.atomix();
 
 	@Test
-	void basic() {
+	void listenerSeesAMemberJoin() {
 		Atomix atomix = this.atomix;
 		List<String> seen = new CopyOnWriteArrayList<>();
 		DistributedGroup workers = atomix.group("workers");
@@ -69,7 +69,7 @@ class GroupsSnippetsTests {
 	}
 
 	@Test
-	void persistent() {
+	void persistentMemberIsFoundByItsId() {
 		Atomix atomix = this.atomix;
 		DistributedGroup shards = atomix.group("shards",
 				GroupOptions.defaults().withMemberExpiration(Duration.ofMinutes(10)));
@@ -80,22 +80,19 @@ class GroupsSnippetsTests {
 	}
 
 	@Test
-	void leader() {
+	void firstMemberLeads() {
 		DistributedGroup workers = this.atomix.group("leader");
 		List<Long> terms = new CopyOnWriteArrayList<>();
-		GuaranteesSnippetsTests.Ledger ledger = new GuaranteesSnippetsTests.Ledger();
 		workers.addLeaderListener((leadership) -> terms.add(leadership.term()));
 		LocalGroupMember me = workers.join();
-		if (me.isLeader()) {
-			ledger.write("report", me.leaderTerm().orElseThrow());
-		}
 		await().until(() -> terms.contains(workers.leadership().term()));
 		assertThat(me.isLeader()).isTrue();
+		assertThat(me.leaderTerm()).hasValue(workers.leadership().term());
 		workers.close();
 	}
 
 	@Test
-	void partitions() {
+	void partitionsChangeWhenAMemberJoins() {
 		DistributedGroup workers = this.atomix.group("partitions");
 		LocalGroupMember me = workers.join();
 		List<Integer> moved = new CopyOnWriteArrayList<>();
@@ -112,7 +109,7 @@ class GroupsSnippetsTests {
 	}
 
 	@Test
-	void messages() {
+	void memberRepliesToARequest() {
 		DistributedGroup workers = this.atomix.group("messages");
 		LocalGroupMember me = workers.join();
 		GroupChannel<String, Integer> lengths = GroupChannel.of("lengths", String.class, Integer.class);

@@ -33,13 +33,13 @@ import org.springframework.scheduling.annotation.Scheduled;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The setup of ShedLock in {@code docs/integrations/spring-integration.md}.
+ * Tests that Spring's scheduler runs a method with ShedLock's annotation.
  */
 @ExtendWith(SingleMember.class)
-class ShedLockSnippetsTests {
+class ShedLockUsageTests {
 
 	@Test
-	void job() {
+	void scheduledMethodRuns() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixShedLockAutoConfiguration.class))
 			.withBean(Atomix.class, SingleMember::atomix, (definition) -> definition.setDestroyMethodName(""))
 			.withUserConfiguration(Scheduling.class)

@@ -41,12 +41,12 @@ import static org.awaitility.Awaitility.await;
  * Tests for the typical uses of sets, queues and multimaps.
  */
 @ExtendWith(SingleMember.class)
-class CollectionsSnippetsTests {
+class CollectionsUsageTests {
 
 	private final Atomix atomix = SingleMember.atomix();
 
 	@Test
-	void set() {
+	void setContainsWhatWasAdded() {
 		Atomix atomix = this.atomix;
 		List<String> greeted = new ArrayList<>();
 		DistributedSet<String> online = atomix.set("online", String.class);
@@ -59,7 +59,7 @@ class CollectionsSnippetsTests {
 	}
 
 	@Test
-	void setOptions() {
+	void setAcceptsATimeToLive() {
 		Atomix atomix = this.atomix;
 		DistributedSet<String> recent = atomix.set("recent",
 				SetOptions.of(Codecs.strings()).withTimeToLive(Duration.ofMinutes(5)));
@@ -69,7 +69,7 @@ class CollectionsSnippetsTests {
 	}
 
 	@Test
-	void queue() throws InterruptedException {
+	void queueReturnsWhatWasPut() throws InterruptedException {
 		Atomix atomix = this.atomix;
 		DistributedQueue<String> jobs = atomix.queue("jobs", String.class);
 		jobs.put("invoice 7");
@@ -78,7 +78,7 @@ class CollectionsSnippetsTests {
 	}
 
 	@Test
-	void queueOptions() throws InterruptedException {
+	void queueHasItsCapacity() throws InterruptedException {
 		Atomix atomix = this.atomix;
 		DistributedQueue<String> uploads = atomix.queue("uploads", QueueOptions.of(Codecs.strings()).withCapacity(100));
 		boolean accepted = uploads.offer("photo.jpg", Duration.ofSeconds(5));
@@ -87,7 +87,7 @@ class CollectionsSnippetsTests {
 	}
 
 	@Test
-	void multimap() {
+	void multimapKeepsTheOrderOfInsertion() {
 		Atomix atomix = this.atomix;
 		DistributedMultimap<String, String> subscribers = atomix.multimap("subscribers", String.class, String.class);
 		subscribers.put("news", "alice");
@@ -97,7 +97,7 @@ class CollectionsSnippetsTests {
 	}
 
 	@Test
-	void multimapOptions() {
+	void multimapCanSortItsValues() {
 		Atomix atomix = this.atomix;
 		DistributedMultimap<String, String> ranking = atomix.multimap("ranking",
 				MultimapOptions.of(Codecs.strings(), Codecs.strings()).withValueOrder(ValueOrder.NATURAL));
@@ -107,7 +107,7 @@ class CollectionsSnippetsTests {
 	}
 
 	@Test
-	void listener() {
+	void listenerSeesTheChangesOfASet() {
 		DistributedSet<String> online = this.atomix.set("watched", String.class);
 		List<String> seen = new CopyOnWriteArrayList<>();
 		Registration registration = online.addListener((event) -> {

@@ -41,12 +41,12 @@ import static org.awaitility.Awaitility.await;
  * Tests for the typical uses of navigable maps, counter maps and trees.
  */
 @ExtendWith(SingleMember.class)
-class MapFamilySnippetsTests {
+class MapFamilyUsageTests {
 
 	private final Atomix atomix = SingleMember.atomix();
 
 	@Test
-	void navigable() {
+	void navigableMapFindsEntriesByOrder() {
 		Atomix atomix = this.atomix;
 		Instant noon = Instant.parse("2026-11-25T12:00:00Z");
 		DistributedNavigableMap<Instant, String> reminders = atomix.navigableMap("reminders", Instant.class,
@@ -61,7 +61,7 @@ class MapFamilySnippetsTests {
 	}
 
 	@Test
-	void order() {
+	void codecDefinesTheOrderOfKeys() {
 		Atomix atomix = this.atomix;
 		OrderedCodec<Version> codec = OrderedCodecs.longs().mapped(Version::toLong, Version::ofLong);
 		DistributedNavigableMap<Version, String> notes = atomix.navigableMap("notes",
@@ -72,7 +72,7 @@ class MapFamilySnippetsTests {
 	}
 
 	@Test
-	void counter() {
+	void counterMapAddsAndReplaces() {
 		Atomix atomix = this.atomix;
 		DistributedCounterMap<String> visits = atomix.counterMap("visits", String.class);
 		long number = visits.incrementAndGet("/start");
@@ -84,7 +84,7 @@ class MapFamilySnippetsTests {
 	}
 
 	@Test
-	void tree() {
+	void treeCreatesMissingParents() {
 		Atomix atomix = this.atomix;
 		DistributedTree<String> settings = atomix.tree("settings", String.class);
 		settings.createRecursive("/servers/a/port", "8080");
@@ -96,7 +96,7 @@ class MapFamilySnippetsTests {
 	}
 
 	@Test
-	void treeListener() {
+	void listenerSeesTheChangesOfASubtree() {
 		DistributedTree<String> settings = this.atomix.tree("listener", String.class);
 		List<String> seen = new CopyOnWriteArrayList<>();
 		Registration registration = settings.addListener("/servers", (event) -> {
