@@ -132,7 +132,9 @@ public final class ReleasedKeys {
 		List<String> lines = new ArrayList<>();
 		for (Key key : keys) {
 			try {
-				lines.add(key + " " + new String(codecs.apply(key).encode(key.value()), StandardCharsets.UTF_8));
+				String text = new String(codecs.apply(key).encode(key.value()), StandardCharsets.UTF_8);
+				// The digest of a hidden property consists of whitespace.
+				lines.add(key + " " + text.replace("\n", "<LF>").replace("\r", "<CR>"));
 			}
 			catch (CodecException ex) {
 				lines.add(key + " " + REFUSED);
@@ -148,7 +150,12 @@ public final class ReleasedKeys {
 	static String read(String file, Key key) {
 		String prefix = key.name() + " ";
 		try (Stream<String> lines = Files.lines(Path.of("src/test/resources/released", file))) {
-			return lines.filter((line) -> line.startsWith(prefix)).findFirst().orElseThrow().substring(prefix.length());
+			return lines.filter((line) -> line.startsWith(prefix))
+				.findFirst()
+				.orElseThrow()
+				.substring(prefix.length())
+				.replace("<LF>", "\n")
+				.replace("<CR>", "\r");
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

@@ -24,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.codec.ReleasedKeys;
+import io.github.atomixspring.codec.ReleasedValues;
 import io.github.atomixspring.testing.ClassPaths;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -62,6 +64,13 @@ class KeepReleasedDataTests {
 	void theReleaseWritesRecordsToARegistry() throws Exception {
 		Path release = Files.createDirectories(ReleasedData.ROOT.resolve(System.getProperty("keep.as")));
 		run(ReleasedRecords.class, this.directory.toString(), release.resolve(ReleasedRecords.FILE).toString());
+	}
+
+	@Test
+	void theReleaseWritesKeysAndValues() throws Exception {
+		Path release = Files.createDirectories(ReleasedData.ROOT.resolve(System.getProperty("keep.as")));
+		run(ReleasedKeys.class, release.resolve("keys.txt").toString());
+		run(ReleasedValues.class, release.resolve("values.txt").toString());
 	}
 
 	@ParameterizedTest

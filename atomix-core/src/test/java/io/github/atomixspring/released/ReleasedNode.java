@@ -51,7 +51,7 @@ public final class ReleasedNode implements AutoCloseable {
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final List<Stored> CONTENT = List.of(new StoredValues(), new StoredMaps(), new StoredCollections(),
-			new StoredClaims(), new StoredMessages(), new StoredTasks());
+			new StoredClaims(), new StoredMessages(), new StoredTasks(), new StoredOrderedTasks());
 
 	private final AtomixReplica replica;
 

@@ -24,27 +24,28 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.spring.testing.ChildJvm;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Keeps the jobs of another release under the name {@code keep.as}. The system properties
- * {@code keep.from} and {@code keep.spring} name its core and its Spring library. Run by
- * {@code scripts/keep-data.sh}.
+ * Keeps the jobs, the outbox and an export of another release under the name
+ * {@code keep.as}. The system properties {@code keep.from} and {@code keep.spring} name
+ * its core and its Spring library. Run by {@code scripts/keep-data.sh}.
  */
 @EnabledIfSystemProperty(named = "keep.spring", matches = ".+")
 class KeepReleasedJobsTests {
 
-	@Test
-	void theReleaseWritesThemAndAnswers() throws IOException {
+	@ParameterizedTest
+	@ValueSource(classes = { ReleasedJobs.class, ReleasedWork.class })
+	void theReleaseWritesThemAndAnswers(Class<?> application) throws IOException {
 		Stream<String> release = Stream.of(System.getProperty("keep.from"), System.getProperty("keep.spring"));
 		String classPath = Stream.concat(release, ChildJvm.classPathWithoutAtomix())
 			.collect(Collectors.joining(File.pathSeparator));
 		Path kept = ReleasedJobs.ROOT.resolve(System.getProperty("keep.as"));
-		try (ChildJvm writer = new ChildJvm(List.of("-Xmx256m", "-cp", classPath), ReleasedJobs.class,
-				kept.toString())) {
+		try (ChildJvm writer = new ChildJvm(List.of("-Xmx256m", "-cp", classPath), application, kept.toString())) {
 			assertThat(writer.awaitExit()).isZero();
 		}
 	}
