@@ -219,6 +219,20 @@ class WorkTransferTests {
 		assertThat(export(this.transfer)).isEqualTo(before);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "'dueAt':'2100-01-01T00:00:00Z'",
+			"'dead':true,'failure':'Oops','failedAt':'2020-01-02T00:00:00Z'" })
+	void delayedAndDeadTasksCountTowardTheCapacity(String state) throws IOException {
+		String queue = "small" + state.hashCode();
+		String task = "{'type':'task','queue':'" + queue + "','content':1";
+		this.atomix.taskQueue(queue, TaskQueueOptions.of(Codecs.strings()).withCapacity(3)).submit("first");
+		load(task + "," + state + "}\n" + END);
+		String before = export(this.transfer);
+		assertThatIllegalArgumentException().isThrownBy(() -> load((task + "}\n").repeat(2) + END))
+			.withMessageContainingAll("Line 2 ", "capacity of 3");
+		assertThat(export(this.transfer)).isEqualTo(before);
+	}
+
 	@Test
 	void failuresOfTheClusterLeaveNoDoubtHowFarItGot() {
 		TaskQueueAdmin admin = mock(TaskQueueAdmin.class, withSettings().extraInterfaces(TaskTransfer.class)
