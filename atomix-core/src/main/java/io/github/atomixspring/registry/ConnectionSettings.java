@@ -31,8 +31,6 @@ final class ConnectionSettings implements AutoCloseable {
 
 	private final boolean autoCommit;
 
-	private boolean readUncommitted;
-
 	ConnectionSettings(Connection connection) throws SQLException {
 		this.connection = connection;
 		this.networkTimeout = connection.getNetworkTimeout();
@@ -47,18 +45,8 @@ final class ConnectionSettings implements AutoCloseable {
 		}
 	}
 
-	void preventDirtyReads() throws SQLException {
-		this.readUncommitted = this.connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED;
-		if (this.readUncommitted) {
-			this.connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-		}
-	}
-
 	@Override
 	public void close() throws SQLException {
-		if (this.readUncommitted) {
-			this.connection.setTransactionIsolation(Connection.TRANSACTION_READ_UNCOMMITTED);
-		}
 		if (!this.autoCommit) {
 			this.connection.setAutoCommit(false);
 		}

@@ -31,9 +31,10 @@ import org.jspecify.annotations.Nullable;
  * it.
  * <p>
  * Each call borrows a connection for one statement, which auto-commits and times out
- * after five seconds, with a network timeout of ten seconds. The data source must connect
- * to the primary, limit the wait for a connection, and not hand out a connection that is
- * part of a transaction of the application.
+ * after five seconds, with a network timeout of ten seconds. On H2, its lock timeout
+ * applies instead. The data source must connect to the primary, limit the wait for a
+ * connection, and not hand out a connection that is part of a transaction of the
+ * application.
  * <p>
  * A read fails on a standby, whose data may be stale. A write fails if the database
  * confirms it only after the timeout, or if PostgreSQL confirms it with a warning,

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.StatementIsolation;
 
 /**
  * Runs statements on a borrowed connection, and accepts only results that a failover
@@ -48,11 +49,14 @@ final class JdbcStatements {
 
 	private final SqlDialect dialect;
 
+	private final StatementIsolation isolation;
+
 	private final String table;
 
-	JdbcStatements(Connection connection, SqlDialect dialect, String table) {
+	JdbcStatements(Connection connection, SqlDialect dialect, StatementIsolation isolation, String table) {
 		this.connection = connection;
 		this.dialect = dialect;
+		this.isolation = isolation;
 		this.table = table;
 	}
 
@@ -70,7 +74,7 @@ final class JdbcStatements {
 			throws SQLException {
 		// The join tells of a standby even if that has no such row yet.
 		String sql = "SELECT " + columns + ", S.IS_STANDBY FROM (" + this.dialect.selectStandby()
-				+ ") S LEFT JOIN {table} T ON " + condition;
+				+ ") S LEFT JOIN {table} T" + this.isolation.tableHint() + " ON " + condition;
 		return execute(sql, values, timeoutSeconds, (select) -> {
 			try (ResultSet rows = select.executeQuery()) {
 				List<T> result = new ArrayList<>();
@@ -134,23 +138,19 @@ final class JdbcStatements {
 	}
 
 	private <T> T execute(String sql, List<?> values, int timeoutSeconds, Execution<T> execution) throws SQLException {
-		try (PreparedStatement statement = this.connection
-			.prepareStatement(sql.replace("{table}", this.table).replace("{now}", this.dialect.now()))) {
-			for (int i = 0; i < values.size(); i++) {
-				bind(statement, i + 1, values.get(i));
-			}
-			int timeout = statement.getQueryTimeout();
-			statement.setQueryTimeout(timeoutSeconds);
-			try {
+		String resolved = sql.replace("{table}", this.table).replace("{now}", this.dialect.now());
+		return this.isolation.run(this.connection, resolved, (text) -> {
+			try (PreparedStatement statement = this.connection.prepareStatement(text)) {
+				for (int i = 0; i < values.size(); i++) {
+					bind(statement, i + 1, values.get(i));
+				}
+				// H2 would set it for the session, and has a lock timeout of its own.
+				if (this.dialect != SqlDialect.H2) {
+					statement.setQueryTimeout(timeoutSeconds);
+				}
 				return execution.run(statement);
 			}
-			finally {
-				// H2 keeps the timeout for all later statements of the connection.
-				if (!this.connection.isClosed()) {
-					statement.setQueryTimeout(timeout);
-				}
-			}
-		}
+		});
 	}
 
 	private static void bind(PreparedStatement statement, int index, Object value) throws SQLException {

@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.StatementIsolation;
 import io.github.atomixspring.internal.runtime.Texts;
 import org.jspecify.annotations.Nullable;
 
@@ -84,10 +85,12 @@ final class JdbcTable {
 			try (ConnectionSettings settings = new ConnectionSettings(connection)) {
 				SqlDialect dialect = SqlDialect.of(connection.getMetaData().getDatabaseProductName());
 				settings.apply(NETWORK_TIMEOUT_MILLIS);
-				if (reads && dialect.canReadUncommitted()) {
-					settings.preventDirtyReads();
-				}
-				return retryConflicts(problem, new JdbcStatements(connection, dialect, this.name), work);
+				// For single statements on these tables, all higher levels are as good.
+				boolean dirty = reads && dialect.canReadUncommitted()
+						&& connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED;
+				StatementIsolation isolation = new StatementIsolation(dialect.platform(),
+						(dirty) ? Connection.TRANSACTION_READ_UNCOMMITTED : Connection.TRANSACTION_READ_COMMITTED);
+				return retryConflicts(problem, new JdbcStatements(connection, dialect, isolation, this.name), work);
 			}
 			catch (SQLException ex) {
 				// Databases and their proxies have many errors for a former primary.

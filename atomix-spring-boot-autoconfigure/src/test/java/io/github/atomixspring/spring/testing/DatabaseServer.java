@@ -38,7 +38,8 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * A database on loopback with its own data, from Debian's packages. Where they are
- * missing, the test is skipped.
+ * missing, the test is skipped, or fails if the environment variable
+ * {@code REQUIRE_TEST_DATABASES} is set.
  */
 public final class DatabaseServer implements AutoCloseable {
 
@@ -86,8 +87,34 @@ public final class DatabaseServer implements AutoCloseable {
 	private static String postgresTool(String name) {
 		File[] versions = new File("/usr/lib/postgresql")
 			.listFiles((version) -> new File(version, "bin/initdb").exists());
-		Assumptions.assumeTrue(versions != null && versions.length > 0, "PostgreSQL is not installed");
+		requireInstalled(versions != null && versions.length > 0, "postgresql");
 		return versions[0] + "/bin/" + name;
+	}
+
+	/**
+	 * Starts PgBouncer in transaction mode. All of its clients share one server
+	 * connection.
+	 * @param postgres the server behind it
+	 * @return the URL of the pooler
+	 * @throws IOException if it cannot be started
+	 */
+	public String pgBouncer(DatabaseServer postgres) throws IOException {
+		requireInstalled(new File("/usr/sbin/pgbouncer").exists(), "pgbouncer");
+		Path settings = Files.writeString(Path.of(directory("nobody"), "pgbouncer.ini"), """
+				[databases]
+				postgres = host=127.0.0.1 port=%s user=postgres
+				[pgbouncer]
+				listen_addr = 127.0.0.1
+				listen_port = %s
+				unix_socket_dir =
+				auth_type = any
+				pool_mode = transaction
+				default_pool_size = 1
+				ignore_startup_parameters = extra_float_digits
+				""".formatted(postgres.port, this.port));
+		start("nobody", "/usr/sbin/pgbouncer", settings.toString());
+		return awaitConnection(
+				"jdbc:postgresql://127.0.0.1:" + this.port + "/postgres?user=postgres&prepareThreshold=0");
 	}
 
 	public String mariaDb() throws Exception {
@@ -108,7 +135,7 @@ public final class DatabaseServer implements AutoCloseable {
 	}
 
 	private String mariaDbDirectory() throws IOException {
-		Assumptions.assumeTrue(new File("/usr/sbin/mariadbd").exists(), "MariaDB is not installed");
+		requireInstalled(new File("/usr/sbin/mariadbd").exists(), "mariadb-server");
 		return directory("nobody");
 	}
 
@@ -116,6 +143,15 @@ public final class DatabaseServer implements AutoCloseable {
 		start("nobody", "/usr/sbin/mariadbd", "--no-defaults", option, "--datadir=" + data,
 				"--socket=" + data + "/socket", "--bind-address=127.0.0.1", "--port=" + this.port);
 		return awaitConnection("jdbc:mariadb://127.0.0.1:" + this.port + "/test?createDatabaseIfNotExist=true" + login);
+	}
+
+	private static void requireInstalled(boolean installed, String debianPackage) {
+		String message = "The package " + debianPackage
+				+ " is not installed. Run scripts/install-test-packages.sh as root";
+		if (System.getenv("REQUIRE_TEST_DATABASES") != null) {
+			assertThat(installed).withFailMessage(message).isTrue();
+		}
+		Assumptions.assumeTrue(installed, message);
 	}
 
 	private String directory(String user) throws IOException {

@@ -230,6 +230,8 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 			pool.setMaximumPoolSize(CONNECTIONS);
 			pool.setMinimumIdle(0);
 			pool.setAutoCommit(true);
+			// HikariCP would set it for the session, and no statement of Atomix needs it.
+			pool.setTransactionIsolation(null);
 			if (user != null) {
 				Credentials credentials = Credentials.of(user, password);
 				pool.setCredentials(credentials);

@@ -20,16 +20,16 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.StatementIsolation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * The connections with which an instance forwards rows, outside of any transaction of the
@@ -47,7 +47,7 @@ final class OutboxDatabase {
 
 	private final @Nullable String schema;
 
-	private final int isolation;
+	private final StatementIsolation isolation;
 
 	/**
 	 * Connects to a database.
@@ -61,7 +61,7 @@ final class OutboxDatabase {
 			String name = isMySql() ? connection.getCatalog() : connection.getSchema();
 			String quote = metaData.getIdentifierQuoteString();
 			this.schema = (name != null) ? quote + name.replace(quote, quote + quote) + quote : null;
-			this.isolation = connection.getTransactionIsolation();
+			this.isolation = new StatementIsolation(this.platform, connection.getTransactionIsolation());
 		}
 	}
 
@@ -71,6 +71,10 @@ final class OutboxDatabase {
 
 	String platform() {
 		return this.platform;
+	}
+
+	String tableHint() {
+		return this.isolation.tableHint();
 	}
 
 	boolean isMySql() {
@@ -90,17 +94,27 @@ final class OutboxDatabase {
 	 * Runs statements that commit by themselves. They must see no uncommitted row, and
 	 * must not make serializable transactions of the application fail.
 	 */
-	<T> T run(Function<JdbcTemplate, T> work) {
+	void run(Consumer<OutboxStatements> work) {
+		call((statements) -> {
+			work.accept(statements);
+			return true;
+		});
+	}
+
+	/**
+	 * Like {@link #run}, with a result.
+	 */
+	<T> T call(Function<OutboxStatements, T> work) {
 		try (Connection connection = this.dataSource.getConnection()) {
 			boolean autoCommit = connection.getAutoCommit();
 			int timeout = connection.getNetworkTimeout();
-			configure(connection, true, NETWORK_TIMEOUT_MILLIS, Connection.TRANSACTION_READ_COMMITTED);
+			configure(connection, true, NETWORK_TIMEOUT_MILLIS);
 			try {
-				return work.apply(new JdbcTemplate(new SingleConnectionDataSource(connection, true)));
+				return work.apply(new OutboxStatements(connection, this.isolation));
 			}
 			finally {
 				if (!connection.isClosed()) {
-					configure(connection, autoCommit, timeout, this.isolation);
+					configure(connection, autoCommit, timeout);
 				}
 			}
 		}
@@ -109,12 +123,8 @@ final class OutboxDatabase {
 		}
 	}
 
-	private void configure(Connection connection, boolean autoCommit, int timeout, int level) throws SQLException {
+	private static void configure(Connection connection, boolean autoCommit, int timeout) throws SQLException {
 		connection.setNetworkTimeout(Runnable::run, timeout);
-		connection.setAutoCommit(true);
-		if (this.isolation != Connection.TRANSACTION_READ_COMMITTED) {
-			connection.setTransactionIsolation(level);
-		}
 		connection.setAutoCommit(autoCommit);
 	}
 
