@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# As root on Debian, installs a browser and a database for the tests, and iproute2 for the network
-# namespaces of the fault suite. Elsewhere it only says what is missing.
+# As root on Debian or Ubuntu, installs a browser, databases and PgBouncer for the tests, and iproute2
+# for the network namespaces of the fault suite. Elsewhere it only says what is missing.
 # Usage: scripts/install-test-packages.sh
 set -euo pipefail
 
@@ -8,6 +8,8 @@ missing=()
 command -v chromium > /dev/null || missing+=(chromium)
 command -v chromedriver > /dev/null || missing+=(chromium-driver)
 compgen -G '/usr/lib/postgresql/*/bin/postgres' > /dev/null || missing+=(postgresql)
+[ -x /usr/sbin/mariadbd ] || missing+=(mariadb-server)
+[ -x /usr/sbin/pgbouncer ] || missing+=(pgbouncer)
 command -v ip > /dev/null || missing+=(iproute2)
 [ ${#missing[@]} -gt 0 ] || exit 0
 if [ "$(id -u)" -eq 0 ] && command -v apt-get > /dev/null; then

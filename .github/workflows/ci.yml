@@ -30,7 +30,18 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - run: sudo scripts/install-test-packages.sh
       - run: .ci/run
+        env:
+          REQUIRE_TEST_DATABASES: true
+      - uses: actions/upload-artifact@v4
+        if: failure() || cancelled()
+        with:
+          name: test-logs-java-${{ matrix.java }}
+          path: |
+            **/target/surefire-reports/
+            **/target/failsafe-reports/
+            **/target/**/*.log
       - uses: actions/upload-artifact@v4
         if: always()
         with:
