@@ -21,7 +21,9 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import reactor.core.Fuseable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -64,9 +66,14 @@ final class OperatorChains {
 	/**
 	 * Returns the length of the longest chain that ends with an operator, as far as it
 	 * matters.
+	 * @param parent its input, if {@code Scannable} names one
 	 */
-	static int length(Object operator) {
-		return length(operator, LONG);
+	static int lengthOf(Object operator, @Nullable Object parent) {
+		// Operators may be assembled for each element, so the usual cases are kept cheap.
+		if (parent instanceof Fuseable.ScalarCallable) {
+			return 2;
+		}
+		return (parent instanceof Wrapper wrapper) ? wrapper.length() + 1 : length(operator, LONG);
 	}
 
 	private static int length(Object operator, int limit) {

@@ -57,7 +57,7 @@ final class ScopedOperators {
 			return operator;
 		}
 		Scannable parts = Scannable.from(operator);
-		int length = OperatorChains.length(operator);
+		int length = OperatorChains.lengthOf(operator, parts.scanUnsafe(Attr.PARENT));
 		if (OperatorChains.isAppendedByLoop(operator, length)
 				&& parts.scanUnsafe(Attr.RUN_STYLE) == Attr.RunStyle.SYNC) {
 			return operator;
