@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.runtime.TaskDelivery;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver.Outcome;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -168,6 +169,9 @@ final class SettledTask<T> implements Task<T> {
 	 * @return completes when it is committed
 	 */
 	CompletableFuture<Void> copyTo(DistributedTaskQueue<T> queue) {
+		if (this.task instanceof KeptProperties.Movable movable) {
+			movable.prepareMoveTo(queue);
+		}
 		return (this.task instanceof UnreadableTask<T> unreadable) ? unreadable.copyTo(queue)
 				: queue.async().submit(value());
 	}
