@@ -53,6 +53,9 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class NodeInCallbacksTests {
 
+	/** Tells its threads from those of the node that other test classes share. */
+	private static final String ID = "callbacks";
+
 	private final List<String> calls = new ArrayList<>();
 
 	@TempDir
@@ -67,7 +70,7 @@ class NodeInCallbacksTests {
 
 	private ApplicationContextRunner configured(ApplicationContextRunner runner) {
 		return runner.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
-			.withPropertyValues("atomix.storage.directory=" + this.directory,
+			.withPropertyValues("atomix.node.id=" + ID, "atomix.storage.directory=" + this.directory,
 					"atomix.node.address=127.0.0.1:" + FreePort.find())
 			.withBean(Calls.class, () -> new Calls(this.calls));
 	}
@@ -137,9 +140,9 @@ class NodeInCallbacksTests {
 		this.contextRunner
 			.withBean("own", Atomix.class,
 					() -> AtomixReplica.builder()
-						.nodeId("n1")
+						.nodeId(ID)
 						.storageDirectory(this.directory.resolve("own"))
-						.members(List.of(new Member("n1", "127.0.0.1", FreePort.find())))
+						.members(List.of(new Member(ID, "127.0.0.1", FreePort.find())))
 						.build())
 			.withBean(Counts.class)
 			.run((context) -> assertThat(context.getBean(Counts.class).numbers.get("calls")).isEqualTo(2));
@@ -167,7 +170,7 @@ class NodeInCallbacksTests {
 	}
 
 	private static void assertNodeHasEnded() {
-		await().atMost(Everything.TIMEOUT).untilAsserted(() -> assertThat(NodeThreads.of("n1")).isEmpty());
+		await().atMost(Everything.TIMEOUT).untilAsserted(() -> assertThat(NodeThreads.of(ID)).isEmpty());
 	}
 
 	static class Counts implements InitializingBean, SmartInitializingSingleton, DisposableBean {
