@@ -176,21 +176,22 @@ class AtomixAutoConfigurationTests {
 
 	@Test
 	void waitingForOthersIsToldAndCanBeEnded(CapturedOutput output) {
+		// The id tells its threads from those of the node that other test classes share.
 		int port = FreePort.find();
 		this.contextRunner
-			.withPropertyValues("atomix.node.address=", "atomix.node.id=n1",
-					"atomix.cluster.members=n1=127.0.0.1:" + port + ",n2=no-such-host.invalid:5679")
+			.withPropertyValues("atomix.node.address=", "atomix.node.id=w1",
+					"atomix.cluster.members=w1=127.0.0.1:" + port + ",n2=no-such-host.invalid:5679")
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
 				AtomixReplica replica = context.getBean(AtomixReplica.class);
 				await().atMost(TIMEOUT)
 					.untilAsserted(() -> assertThat(replica.status().problem()).contains("for members",
-							"reachable [n1]", "missing [n2]"));
+							"reachable [w1]", "missing [n2]"));
 				await().atMost(TIMEOUT)
 					.untilAsserted(
-							() -> assertThat(output).contains("'n1' is waiting").contains("2 members", "failure of 0"));
+							() -> assertThat(output).contains("'w1' is waiting").contains("2 members", "failure of 0"));
 			});
-		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NodeThreads.of("n1")).isEmpty());
+		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NodeThreads.of("w1")).isEmpty());
 	}
 
 	@Test
