@@ -81,7 +81,7 @@ class AdvisedMethodTests {
 		Worker worker = proxy(new Worker(),
 				advice((call) -> (calls.getAndIncrement() == 0) ? call.proceed() : reject(call)));
 		assertThat(call(worker, () -> worker.run(this::succeed))).isCompletedWithValue(new Failed(FAILURE));
-		assertThat(call(worker, this::succeed)).isCompletedWithValue(new Rejected(FAILURE, true));
+		assertThat(call(worker, this::succeed)).isCompletedWithValue(new Rejected(FAILURE, true, false));
 	}
 
 	@Test
