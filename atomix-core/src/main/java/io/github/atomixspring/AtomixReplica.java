@@ -129,13 +129,15 @@ public final class AtomixReplica extends AbstractNode {
 
 	/**
 	 * Announces that the application has begun to shut down, and will stop this node when
-	 * its own work has ended. The node keeps working. But if it is the only one of its
-	 * cluster, and its registry has not answered for a second, operations that would wait
-	 * for the registry or the archive fail at once. Has no effect if the node is not
+	 * its own work has ended. The node keeps working, but all further calls together wait
+	 * for an archive that is down only as long as one call may. If it is the only one of
+	 * its cluster, and its registry has not answered for a second, operations that would
+	 * wait for the registry or the archive fail at once. Has no effect if the node is not
 	 * running, or has no registry. In a Spring application, this is called when the
 	 * context is closed.
 	 */
 	public void prepareToStop() {
+		expectStop();
 		this.member.expectStop(this::setObstacle);
 	}
 

@@ -69,7 +69,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 		options.configuredCapacity().ifPresent(this::chooseCapacity);
 		this.encoding = new Encoding<>(options.codec(), "an element of the queue '" + name + "'", session);
 		this.waits = new QueueWaitLists(session, id(), mailbox(), operations(), QueueCalls.settings(options));
-		this.calls = new QueueCalls<>(operations(), this.feed, this.waits, this.encoding, options);
+		this.calls = new QueueCalls<>(operations().blocking(), this.feed, this.waits, this.encoding, options);
 		this.async = new QueueCalls<>(operations().forUsers(), this.feed, this.waits, this.encoding, options);
 	}
 

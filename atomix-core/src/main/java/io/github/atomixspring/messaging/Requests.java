@@ -119,7 +119,7 @@ final class Requests<E> {
 	 */
 	<R> CompletableFuture<R> start(LongFunction<Command> command, @Nullable Duration timeout,
 			Function<Optional<E>, R> result) {
-		Question question = new Question(command);
+		Question question = new Question(command, this.operations);
 		Wait<E> wait = begin(question, timeout);
 		CompletableFuture<R> exposed = this.session
 			.expose(outcome(wait, question).thenApplyAsync(result, this.session.callbackExecutor()));
@@ -139,11 +139,19 @@ final class Requests<E> {
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	Optional<E> await(LongFunction<Command> command, @Nullable Duration timeout) throws InterruptedException {
+		return await(command, timeout, this.operations);
+	}
+
+	/**
+	 * Does the same with another way to submit the command.
+	 */
+	Optional<E> await(LongFunction<Command> command, @Nullable Duration timeout,
+			Function<Command, CompletableFuture<Result>> sender) throws InterruptedException {
 		Durations.checkPositive(timeout, "timeout");
 		if (Thread.interrupted()) {
 			throw new InterruptedException();
 		}
-		Question question = new Question(command);
+		Question question = new Question(command, sender);
 		Wait<E> wait = begin(question, timeout);
 		try {
 			return this.session.awaitInterruptibly(outcome(wait, question));
@@ -184,12 +192,12 @@ final class Requests<E> {
 	 */
 	private final class Question implements LongFunction<CompletableFuture<Result>> {
 
-		private final LongFunction<Command> command;
+		private final LongFunction<CompletableFuture<Result>> submission;
 
 		private volatile @Nullable CompletableFuture<Result> asked;
 
-		Question(LongFunction<Command> command) {
-			this.command = command;
+		Question(LongFunction<Command> command, Function<Command, CompletableFuture<Result>> sender) {
+			this.submission = (number) -> sender.apply(command.apply(number));
 		}
 
 		/**
@@ -206,7 +214,7 @@ final class Requests<E> {
 			Requests<E> requests = Requests.this;
 			CompletableFuture<Result> first = this.asked;
 			if (first == null) {
-				first = requests.operations.apply(this.command.apply(number));
+				first = this.submission.apply(number);
 				this.asked = first;
 				return first;
 			}

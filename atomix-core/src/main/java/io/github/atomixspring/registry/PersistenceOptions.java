@@ -86,7 +86,7 @@ public record PersistenceOptions(@Nullable Boolean enabled, List<String> async, 
 	 * the writes of the last 100 ms, plus the time of one write to the archive. If the
 	 * archive is unreachable at that time, they lose at most the writes made during the
 	 * length of one lease. Once it has been unreachable for that long, asynchronous
-	 * writes fail too, except those of rate limits.
+	 * writes wait for it too, except those of rate limits.
 	 * <p>
 	 * What survives is always the complete data of some earlier moment. You never get a
 	 * later write without an earlier one.

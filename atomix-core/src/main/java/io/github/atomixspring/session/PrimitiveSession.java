@@ -86,6 +86,38 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	}
 
 	/**
+	 * Submits a command whose caller blocks, but may withdraw it with a later command.
+	 * @return the result, as for {@link #submit(Command)}
+	 */
+	default CompletableFuture<Result> submitWithdrawable(Command command) {
+		return submit(command);
+	}
+
+	/**
+	 * Asks a query whose caller blocks until the future completes.
+	 * @return the result, as for {@link #query}
+	 */
+	default CompletableFuture<Result> queryAwaited(Query query, ReadConsistency consistency) {
+		return query(query, consistency);
+	}
+
+	/**
+	 * Announces that the caller blocks for an operation that waits behind others of its
+	 * primitive.
+	 * @param start completes when the operation starts. The session fails it if the
+	 * caller must not wait for the archive
+	 */
+	default void addTurn(PrimitiveId primitive, CompletableFuture<?> start) {
+	}
+
+	/**
+	 * Returns whether the leader has reported that it cannot write to the archive.
+	 */
+	default boolean isArchiveDown() {
+		return false;
+	}
+
+	/**
 	 * Returns since when the cluster takes keys and values as the present codecs write
 	 * them. This node may hear of it a moment later.
 	 * @return the first version that was given at

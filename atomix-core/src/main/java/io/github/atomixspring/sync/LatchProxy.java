@@ -53,7 +53,7 @@ final class LatchProxy extends AbstractPrimitive implements DistributedCountDown
 		super(session, PrimitiveType.COUNT_DOWN_LATCH, name, List.of(new Setting(Setting.COUNT, Long.toString(count))),
 				onClose);
 		this.waits = new WaitList<>(session, id(), mailbox(), this);
-		this.calls = new LatchCalls(operations(), this.waits);
+		this.calls = new LatchCalls(operations().blocking(), this.waits);
 		this.async = new LatchCalls(operations().forUsers(), this.waits);
 	}
 

@@ -142,7 +142,7 @@ final class CellBuffer<K, V> {
 	private List<KeyForm> readPart(List<KeyForm> missing) {
 		PrimitiveSession session = this.cells.participant().session();
 		Result.Entries answer = (Result.Entries) session
-			.await(session.query(this.cells.read().apply(missing), ReadConsistency.LINEARIZABLE));
+			.await(session.queryAwaited(this.cells.read().apply(missing), ReadConsistency.LINEARIZABLE));
 		Map<ByteBuffer, KeyValue> found = new HashMap<>();
 		int end = missing.size();
 		int bytes = 0;

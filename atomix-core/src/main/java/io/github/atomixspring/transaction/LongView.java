@@ -72,7 +72,7 @@ final class LongView implements TransactionalLong {
 		this.buffer.asking(1);
 		PrimitiveSession session = this.number.session();
 		LongMessages.Versioned read = (LongMessages.Versioned) session
-			.await(session.query(new LongMessages.GetVersioned(this.number.id()), ReadConsistency.LINEARIZABLE));
+			.await(session.queryAwaited(new LongMessages.GetVersioned(this.number.id()), ReadConsistency.LINEARIZABLE));
 		this.buffer.read(this.number.id(), KeyForm.exact(KEY), read.version());
 		return read.value();
 	}

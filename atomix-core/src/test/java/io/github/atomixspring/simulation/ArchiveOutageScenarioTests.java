@@ -23,9 +23,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 
+import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.Locks;
+import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -57,7 +60,7 @@ class ArchiveOutageScenarioTests extends AbstractScenarioTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "AWAY", "READ_ONLY", "HANGING" })
-	void onlyWhatNeedsTheArchiveFails(RegistryModel.Mode mode) {
+	void onlyWhatNeedsTheArchiveWaits(RegistryModel.Mode mode) {
 		formIdle(3);
 		ServerInstance node = this.nodes.get(1);
 		join(number(node, "unchanged").set(7));
@@ -69,20 +72,23 @@ class ArchiveOutageScenarioTests extends AbstractScenarioTests {
 		assertUnaffected();
 		assertThat(early).isNotDone();
 		this.world.time.runFor(Duration.ofMillis(2500));
-		assertFailed(early, UnknownOutcomeException.class);
+		CompletableFuture<?> unapplied = blockingIncrement(node, "later");
+		CompletableFuture<Long> read = number(node, "changed").get();
 		for (int second = 0; second < 15; second++) {
 			assertUnaffected();
-			for (ServerInstance caller : this.nodes) {
-				assertFailsAtOnce(number(caller, "refused").incrementAndGet(), UnavailableException.class);
-				assertFailsAtOnce(number(caller, "changed").get(), UnavailableException.class);
-			}
+
 			assertThat(held.isHeld()).isTrue();
 			this.world.time.runFor(Duration.ofSeconds(1));
 		}
 		assertThat(events).isEmpty();
+		assertFailed(early, UnknownOutcomeException.class);
+		assertFailsSoon(unapplied);
+		assertFailsSoon(read);
+		CompletableFuture<?> late = blockingIncrement(node, "later");
 		await(() -> !events.isEmpty());
 		assertThat(events).containsExactly(1L);
-		assertThat(join(number(node, "refused").incrementAndGet())).isOne();
+		join(late);
+		assertThat(join(number(node, "later").get())).isOne();
 		assertThat(held.isHeld()).isTrue();
 		assertThat(this.world.trace.lines()).noneMatch((line) -> line.matches(".*(suspended|gets no answers).*"));
 	}
@@ -90,7 +96,7 @@ class ArchiveOutageScenarioTests extends AbstractScenarioTests {
 	@Test
 	void writeOutlastsAShortOutage() {
 		formIdle(1);
-		this.cluster.archive.fail(this.nodes::contains, Duration.ofMillis(1400));
+		this.cluster.archive.fail(this.nodes::contains, Duration.ofSeconds(13));
 		assertThat(join(number(this.nodes.get(0), "changed").incrementAndGet())).isOne();
 	}
 
@@ -115,8 +121,26 @@ class ArchiveOutageScenarioTests extends AbstractScenarioTests {
 		await(() -> this.nodes.stream().anyMatch((node) -> node != first && node.isLeader()));
 		this.world.time.runFor(Duration.ofMillis(500));
 		assertUnaffected();
-		assertFailsAtOnce(number(first, "changed").get(), UnavailableException.class);
-		assertFailsAtOnce(number(first, "refused").incrementAndGet(), UnavailableException.class);
+		CompletableFuture<?> read = number(first, "changed").get();
+		CompletableFuture<?> write = blockingIncrement(first, "refused");
+		this.world.time.runFor(Duration.ofSeconds(15));
+		assertFailsSoon(read);
+		assertFailsSoon(write);
+	}
+
+	@Test
+	void callsOutlastAStallInWhichTheLeaderIsKilled() {
+		formIdle(3);
+		ServerInstance node = this.nodes.get(1);
+		this.cluster.registry.fail(RegistryModel.Mode.AWAY, this.nodes::contains, Duration.ofSeconds(10));
+		CompletableFuture<?> early = blockingIncrement(node, "changed");
+		this.world.time.runFor(Duration.ofSeconds(3));
+		CompletableFuture<?> all = CompletableFuture.allOf(early, blockingIncrement(node, "changed"),
+				number(node, "changed").incrementAndGet(), number(node, "changed").get());
+		this.world.time.runFor(Duration.ofSeconds(1));
+		this.nodes.get(0).kill(false);
+		join(all);
+		assertThat(join(number(node, "changed").get())).isEqualTo(3);
 	}
 
 	// A full disk, and a statement that has waited too long for a lock.
@@ -236,6 +260,15 @@ class ArchiveOutageScenarioTests extends AbstractScenarioTests {
 			this.world.time.join(lock(node, "free").lock().thenCompose(LockHandle::unlock), AT_ONCE);
 			assertThat(this.world.time.join(number(node, "unchanged").get(), AT_ONCE)).isEqualTo(7);
 		}
+	}
+
+	private static CompletableFuture<?> blockingIncrement(Instance node, String name) {
+		return node.session.submitAwaited(new LongMessages.Add(PrimitiveId.of(PrimitiveType.LONG, name), 1), null);
+	}
+
+	private void assertFailsSoon(CompletableFuture<?> call) {
+		this.world.time.runUntil(call::isDone, Duration.ofMillis(200));
+		assertFailed(call, UnavailableException.class);
 	}
 
 	private void assertFailsAtOnce(CompletableFuture<?> call, Class<? extends Throwable> type) {

@@ -22,9 +22,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the archive has failed for so long that calls should no longer wait for
- * it. It counts checks instead of reading a clock, so that a pause of this process is not
- * taken for an outage. Used by one thread.
+ * Decides when the archive has failed for so long that the sessions are told of an
+ * outage. It counts checks instead of reading a clock, so that a pause of this process is
+ * not taken for an outage. Used by one thread.
  */
 final class OutageDetector {
 

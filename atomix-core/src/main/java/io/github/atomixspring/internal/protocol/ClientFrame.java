@@ -94,11 +94,20 @@ public sealed interface ClientFrame {
 	 * @param acknowledged the sequence number up to which the session has all answers
 	 * @param eventsSeen the number up to which the session has all events
 	 * @param commands the commands, with consecutive numbers
+	 * @param patient the numbers of the commands that are applied even in an outage of
+	 * the archive, or null for none
 	 */
 	@Kind(4)
-	record Submit(long session, long acknowledged, long eventsSeen, List<Sequenced> commands) implements ClientFrame {
+	record Submit(long session, long acknowledged, long eventsSeen, List<Sequenced> commands,
+			@OmitIfNull @Nullable List<Long> patient) implements ClientFrame {
+
+		public Submit(long session, long acknowledged, long eventsSeen, List<Sequenced> commands) {
+			this(session, acknowledged, eventsSeen, commands, null);
+		}
+
 		public Submit {
 			commands = List.copyOf(commands);
+			patient = (patient != null) ? List.copyOf(patient) : null;
 		}
 
 	}

@@ -63,7 +63,7 @@ final class OperationOrder {
 		return result;
 	}
 
-	private boolean isFree() {
+	boolean isFree() {
 		return this.idle || this.starter == Thread.currentThread();
 	}
 

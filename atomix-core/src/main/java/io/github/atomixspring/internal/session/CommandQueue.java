@@ -22,6 +22,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.Sequenced;
@@ -80,12 +81,8 @@ final class CommandQueue {
 		this.maxBatches = maxBatches;
 	}
 
-	/**
-	 * Adds a command.
-	 * @param awaited whether its caller blocks until it is settled
-	 */
-	void add(PendingCommand command, boolean awaited) {
-		if (!awaited) {
+	void add(PendingCommand command) {
+		if (!command.awaited) {
 			this.lastUnawaited = command;
 		}
 		this.queued.add(command);
@@ -94,9 +91,10 @@ final class CommandQueue {
 
 	/**
 	 * Returns the next batch to send on the current link.
+	 * @param patient takes the numbers of its patient commands
 	 * @return the commands, with consecutive numbers, or null if nothing may leave now
 	 */
-	@Nullable List<Sequenced> nextBatch() {
+	@Nullable List<Sequenced> nextBatch(LongConsumer patient) {
 		if (this.batches.size() >= this.maxBatches) {
 			return null;
 		}
@@ -125,6 +123,9 @@ final class CommandQueue {
 				this.sent.add(command);
 			}
 			batch.add(new Sequenced(command.sequence, command.bytes, command.migrated));
+			if (command.patient) {
+				patient.accept(command.sequence);
+			}
 		}
 		this.batches.add(batch.get(batch.size() - 1).sequence());
 		return batch;

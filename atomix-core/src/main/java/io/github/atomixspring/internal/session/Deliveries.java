@@ -22,8 +22,6 @@ import java.util.Objects;
 
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.primitive.UnavailableException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Hands the answers and events of a session to the application, as soon as the archive
@@ -48,8 +46,6 @@ final class Deliveries {
 	 */
 	private long overtaken;
 
-	private @Nullable String outage;
-
 	Deliveries(CriticalSection section, LocalReads localReads, EventDispatcher dispatcher, EventNumbers events,
 			QueryQueue queries, HeldAnswers held) {
 		this.section = section;
@@ -66,7 +62,7 @@ final class Deliveries {
 	 * @param answered the commands that it has settled
 	 * @return how many results are handed out
 	 */
-	int applied(long session, ServerFrame.Applied frame, List<NumberedEvent> fresh, List<PendingCommand> answered) {
+	int applied(ServerFrame.Applied frame, List<NumberedEvent> fresh, List<PendingCommand> answered) {
 		ServerFrame.Barriers barriers = Objects.requireNonNullElse(frame.barriers(), ServerFrame.Barriers.NONE);
 		List<NumberedEvent> shownEvents = new ArrayList<>(fresh.size());
 		int position = frame.events().size() - fresh.size();
@@ -90,18 +86,14 @@ final class Deliveries {
 			this.localReads.progress().revealed(this.events.seen());
 		}
 		deliver(frame.index(), shownEvents, shownResults);
-		failDuringOutage(session);
 		return shownResults.size();
 	}
 
 	/**
 	 * Takes the answer to a query.
 	 */
-	void answered(long session, PendingQuery query, ServerFrame.Answer answer) {
-		if (this.held.hold(query, answer)) {
-			failDuringOutage(session);
-		}
-		else {
+	void answered(PendingQuery query, ServerFrame.Answer answer) {
+		if (!this.held.hold(query, answer)) {
 			complete(query, answer);
 		}
 	}
@@ -110,7 +102,7 @@ final class Deliveries {
 	 * Takes news of the archive.
 	 * @return how many results are handed out
 	 */
-	int archived(long session, ServerFrame.Archived report) {
+	int archived(ServerFrame.Archived report) {
 		HeldAnswers.Released released = this.held.release(report.index());
 		if (this.overtaken <= this.held.archived()) {
 			this.localReads.setSuspended(false);
@@ -125,8 +117,6 @@ final class Deliveries {
 				this.queries.ask(read.query());
 			}
 		}
-		this.outage = report.outage();
-		failDuringOutage(session);
 		return released.commands().size();
 	}
 
@@ -156,37 +146,12 @@ final class Deliveries {
 		}
 	}
 
-	// Events stay, since nobody waits for them.
-	private void failDuringOutage(long session) {
-		String reason = this.outage;
-		if (reason == null) {
-			return;
-		}
-		for (PendingCommand command : this.held.removeCommands()) {
-			this.section.deliver(() -> command.completeInOutage(session, reason));
-		}
-		for (PendingQuery query : this.held.removeQueries()) {
-			if (this.queries.remove(query)) {
-				this.section.deliver(() -> query.future.completeExceptionally(new UnavailableException(
-						reason + ". The data has a change that is not stored yet, so it cannot be read", null)));
-			}
-		}
-	}
-
-	/**
-	 * The session is on a new link, whose leader reports an outage again if there is one.
-	 */
-	void reconnected() {
-		this.outage = null;
-	}
-
 	/**
 	 * The session has ended, and its events with it.
 	 * @return the commands whose results were held
 	 */
 	List<PendingCommand> end() {
 		this.overtaken = 0;
-		this.outage = null;
 		this.localReads.setSuspended(false);
 		return this.held.clear();
 	}

@@ -145,19 +145,22 @@ final class HeldAnswers {
 	}
 
 	/**
-	 * Removes the commands that have timed out.
-	 * @param now the monotonic time
+	 * Returns whether the next answer of a primitive would be held.
 	 */
-	List<PendingCommand> timedOut(long now) {
-		return items(this.commands.remove((held) -> now - held.item().deadline >= 0));
+	boolean holds(PrimitiveId primitive) {
+		return this.barriers.containsKey(primitive);
 	}
 
-	List<PendingCommand> removeCommands() {
-		return items(this.commands.remove((held) -> true));
+	boolean hasCalls() {
+		return !this.commands.items.isEmpty() || !this.reads.items.isEmpty();
 	}
 
-	List<PendingQuery> removeQueries() {
-		return items(this.reads.remove((held) -> true)).stream().map(Read::query).toList();
+	List<PendingCommand> removeCommands(Predicate<PendingCommand> condition) {
+		return items(this.commands.remove((held) -> condition.test(held.item())));
+	}
+
+	void removeQueries(Predicate<PendingQuery> condition) {
+		this.reads.remove((held) -> condition.test(held.item().query()));
 	}
 
 	/**
@@ -180,10 +183,10 @@ final class HeldAnswers {
 	 */
 	List<PendingCommand> clear() {
 		this.events.remove((held) -> true);
-		removeQueries();
+		removeQueries((query) -> true);
 		this.barriers.clear();
 		this.archived = 0;
-		return removeCommands();
+		return removeCommands((command) -> true);
 	}
 
 	private static <T> List<T> items(List<Held<T>> held) {

@@ -82,6 +82,13 @@ public final class NodeSessions implements Sessions, AutoCloseable {
 	}
 
 	/**
+	 * Tells all that the application has begun to shut down.
+	 */
+	public void expectStop() {
+		this.sessions.forEach(SessionClient::expectStop);
+	}
+
+	/**
 	 * Stops all.
 	 * @see SessionClient#stop()
 	 */

@@ -68,6 +68,27 @@ final class PendingCommand {
 	 */
 	boolean settled;
 
+	/**
+	 * Whether its caller blocks until it is settled, so that no other command follows it.
+	 */
+	boolean awaited;
+
+	/**
+	 * Whether its caller is one of the {@link WaitingThreads} while it waits for the
+	 * archive.
+	 */
+	boolean counted;
+
+	/**
+	 * Whether the leader is to apply it even in an outage of the archive.
+	 */
+	boolean patient;
+
+	/**
+	 * Whether it repeats a command that was refused in an outage of the archive.
+	 */
+	boolean refused;
+
 	PendingCommand(PrimitiveId primitive, byte[] bytes, byte @Nullable [] migrated, long deadline,
 			CompletableFuture<Result> future) {
 		this.primitive = primitive;
@@ -75,6 +96,17 @@ final class PendingCommand {
 		this.migrated = migrated;
 		this.deadline = deadline;
 		this.future = future;
+	}
+
+	/**
+	 * Returns a command without a number that takes the place of this one.
+	 */
+	PendingCommand afterRefusal() {
+		PendingCommand next = new PendingCommand(this.primitive, this.bytes, this.migrated, this.deadline, this.future);
+		next.awaited = this.awaited;
+		next.counted = this.counted;
+		next.refused = true;
+		return next;
 	}
 
 	/**

@@ -62,6 +62,12 @@ final class PendingQuery {
 	 */
 	boolean onLink;
 
+	/**
+	 * Whether its caller is one of the {@link WaitingThreads} while it waits for the
+	 * archive.
+	 */
+	boolean counted;
+
 	PendingQuery(long id, @Nullable PrimitiveId primitive, byte[] bytes, boolean linearizable,
 			@Nullable PendingCommand after, long deadline, CompletableFuture<Result> future) {
 		this.id = id;

@@ -133,6 +133,10 @@ final class QueryQueue {
 		return query;
 	}
 
+	boolean contains(PendingQuery query) {
+		return this.pending.containsKey(query.id);
+	}
+
 	/**
 	 * Takes a query out.
 	 * @return whether it waited

@@ -39,10 +39,11 @@ import org.jspecify.annotations.Nullable;
  * @param callbackExecutor runs the callbacks of the user, or null for threads of our own
  * @param partitions the number of partitions of the cluster, each with a session
  * @param scheduler the scheduler of the node
+ * @param archiveLimits the limits on waiting for the archive
  */
 public record SessionConfig(String cluster, String node, Duration timeout, Duration operationTimeout,
 		Duration closeTimeout, int maxBatchesInFlight, int maxBytesInFlight, int maxCommandBytes,
-		@Nullable Executor callbackExecutor, int partitions, Scheduler scheduler) {
+		@Nullable Executor callbackExecutor, int partitions, Scheduler scheduler, ArchiveLimits archiveLimits) {
 
 	/**
 	 * The shortest timeout of a session: below it the margin of the lease eats it up.
@@ -95,7 +96,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	 */
 	public static SessionConfig of(String cluster, String node, Scheduler scheduler) {
 		return new SessionConfig(cluster, node, DEFAULT_TIMEOUT, DEFAULT_OPERATION_TIMEOUT, DEFAULT_CLOSE_TIMEOUT, 2,
-				DEFAULT_MAX_BYTES_IN_FLIGHT, DEFAULT_MAX_COMMAND_BYTES, null, 1, scheduler);
+				DEFAULT_MAX_BYTES_IN_FLIGHT, DEFAULT_MAX_COMMAND_BYTES, null, 1, scheduler, ArchiveLimits.DEFAULTS);
 	}
 
 	/**
@@ -104,7 +105,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withTimeout(Duration timeout) {
 		return new SessionConfig(this.cluster, this.node, timeout, this.operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
-				this.partitions, this.scheduler);
+				this.partitions, this.scheduler, this.archiveLimits);
 	}
 
 	/**
@@ -113,7 +114,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withOperationTimeout(Duration operationTimeout) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
-				this.partitions, this.scheduler);
+				this.partitions, this.scheduler, this.archiveLimits);
 	}
 
 	/**
@@ -123,7 +124,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withCallbackExecutor(@Nullable Executor callbackExecutor) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, callbackExecutor, this.partitions,
-				this.scheduler);
+				this.scheduler, this.archiveLimits);
 	}
 
 	/**
@@ -133,7 +134,16 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withPartitions(int partitions) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor, partitions,
-				this.scheduler);
+				this.scheduler, this.archiveLimits);
+	}
+
+	/**
+	 * Returns settings with other limits on waiting for the archive.
+	 */
+	public SessionConfig withArchiveLimits(ArchiveLimits limits) {
+		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, this.closeTimeout,
+				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
+				this.partitions, this.scheduler, limits);
 	}
 
 	/**

@@ -50,6 +50,7 @@ class CachePersistenceIntegrationTests {
 	CachePersistenceIntegrationTests(@TempDir Path directory) {
 		MemoryArchive pieces = new MemoryArchive();
 		this.fleet = new Fleet(directory);
+		this.fleet.maxArchiveWait = Duration.ZERO;
 		this.fleet.options = this.fleet.options.withLease(Duration.ofSeconds(3));
 		this.fleet.archive = mock(ClusterArchive.class, (call) -> {
 			if (this.archiveFails && call.getMethod().getName().equals("put")) {

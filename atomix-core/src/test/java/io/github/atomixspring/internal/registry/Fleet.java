@@ -67,6 +67,8 @@ final class Fleet implements AutoCloseable {
 
 	ClusterArchive archive;
 
+	Duration maxArchiveWait;
+
 	private final Path directory;
 
 	private final List<AtomixReplica> replicas = new ArrayList<>();
@@ -86,6 +88,7 @@ final class Fleet implements AutoCloseable {
 			.registry(this.registry.seenBy(id), this.options)
 			.announcedPort(this.announcedPort)
 			.leaveTimeout(this.leaveTimeout)
+			.maxArchiveWait(this.maxArchiveWait)
 			.backupDirectory(this.backupDirectory)
 			.storageDirectory(this.directory)
 			.electionTimeout(this.electionTimeout)

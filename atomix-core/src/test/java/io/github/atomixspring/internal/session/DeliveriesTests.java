@@ -178,18 +178,6 @@ class DeliveriesTests {
 	}
 
 	@Test
-	void refusalBehindAHeldEventKeepsItsKnownOutcome() {
-		submit(INCREMENT);
-		this.archive.gate().setOutage("The database is down");
-		assertFailed(submit(INCREMENT), UnavailableException.class);
-		assertFailed(read(), UnavailableException.class);
-		this.archive.gate().setOutage(null);
-		CompletableFuture<Result> read = read();
-		store();
-		assertThat(read).isCompletedWithValue(new Result.Number(1));
-	}
-
-	@Test
 	void eventWithoutABarrierStaysBehindAHeldOneOfItsPrimitive() {
 		inject(1, changed(1), 1000);
 		inject(2, changed(2), 0);

@@ -29,7 +29,6 @@ import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.VirtualTime;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,8 +38,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * about what is held and what was shown.
  */
 class HeldAnswersTests {
-
-	private static final long SESSION = 1;
 
 	private static final PrimitiveId X = PrimitiveId.of(PrimitiveType.LONG, "x");
 
@@ -66,7 +63,7 @@ class HeldAnswersTests {
 		assertThat(applied(5, 0, command(X, 5, 5), command(Y, 5, 0))).isOne();
 		assertThat(applied(6, 0, command(X, 6, 6))).isZero();
 		assertThat(this.localReads.seenIndex()).isEqualTo(5);
-		assertThat(archived(6, null)).isEqualTo(2);
+		assertThat(archived(6)).isEqualTo(2);
 		assertThat(this.localReads.seenIndex()).isEqualTo(6);
 		assertThat(answered(X, 7, 6)).isCompleted();
 		assertThat(this.localReads.seenIndex()).isEqualTo(7);
@@ -75,9 +72,9 @@ class HeldAnswersTests {
 	@Test
 	void localStateIsNotReadWhileAGrantIsAheadOfTheArchive() {
 		applied(6, 5);
-		archived(4, null);
+		archived(4);
 		assertThat(readsLocally()).isFalse();
-		archived(5, null);
+		archived(5);
 		applied(7, 5);
 		assertThat(readsLocally()).isTrue();
 	}
@@ -93,7 +90,7 @@ class HeldAnswersTests {
 		progress.revealed(2);
 		assertThat(progress.isCaughtUp()).isFalse();
 		progress.revealed(3);
-		archived(5, null);
+		archived(5);
 		assertThat(progress.isCaughtUp()).isTrue();
 	}
 
@@ -126,22 +123,8 @@ class HeldAnswersTests {
 	}
 
 	@Test
-	void outageFailsWhatIsHeldUntilTheSessionHasAnotherLink() {
-		PendingCommand before = command(X, 5, 5);
-		applied(5, 0, before);
-		archived(0, "down");
-		assertThat(before.future).isCompletedExceptionally();
-		PendingCommand during = command(X, 6, 6);
-		applied(6, 0, during);
-		assertThat(during.future).isCompletedExceptionally();
-		assertThat(answered(X, 6, 6)).isCompletedExceptionally();
-		this.deliveries.reconnected();
-		assertThat(answered(X, 6, 6)).isNotDone();
-	}
-
-	@Test
 	void nextSessionInheritsNoBarrierAndNoProgress() {
-		archived(4, null);
+		archived(4);
 		PendingCommand write = command(X, 5, 5);
 		applied(5, 5, write);
 		changed(X, 5);
@@ -156,7 +139,7 @@ class HeldAnswersTests {
 	void heldCommandsCountAsPendingUntilTheyAreShown() {
 		applied(5, 0, command(X, 5, 5));
 		assertThat(this.held.bytes()).isGreaterThan(1000);
-		archived(5, null);
+		archived(5);
 		assertThat(this.held.bytes()).isZero();
 	}
 
@@ -164,7 +147,7 @@ class HeldAnswersTests {
 	void answerOnlyStaysBehindHeldAnswersOfItsPrimitive() {
 		assertThat(answered(X, 5, 5)).isNotDone();
 		assertThat(answered(Y, 6, 6)).isNotDone();
-		archived(5, null);
+		archived(5);
 		assertThat(answered(X, 6, 0)).isCompleted();
 		assertThat(answered(Y, 6, 0)).isNotDone();
 	}
@@ -172,7 +155,7 @@ class HeldAnswersTests {
 	private int applied(long index, long overtaken, PendingCommand... answered) {
 		ServerFrame.Applied frame = new ServerFrame.Applied(index, List.of(), List.of(),
 				new ServerFrame.Barriers(List.of(), List.of(), overtaken));
-		return flushed(this.deliveries.applied(SESSION, frame, List.of(), List.of(answered)));
+		return flushed(this.deliveries.applied(frame, List.of(), List.of(answered)));
 	}
 
 	private void changed(PrimitiveId primitive, long barrier) {
@@ -182,17 +165,17 @@ class HeldAnswersTests {
 	private void changed(List<NumberedEvent> sent, List<Long> barriers) {
 		ServerFrame.Applied frame = new ServerFrame.Applied(5, sent, List.of(),
 				new ServerFrame.Barriers(barriers, List.of(), 0));
-		flushed(this.deliveries.applied(SESSION, frame, this.events.take(sent), List.of()));
+		flushed(this.deliveries.applied(frame, this.events.take(sent), List.of()));
 	}
 
 	private CompletableFuture<Result> answered(PrimitiveId primitive, long index, long barrier) {
 		PendingQuery query = this.queries.add(primitive, new byte[0], true, null, 0, new CompletableFuture<>());
-		this.deliveries.answered(SESSION, query, new ServerFrame.Answer(query.id, index, new Result.Done(), barrier));
+		this.deliveries.answered(query, new ServerFrame.Answer(query.id, index, new Result.Done(), barrier));
 		return flushed(query.future);
 	}
 
-	private int archived(long index, @Nullable String outage) {
-		return flushed(this.deliveries.archived(SESSION, new ServerFrame.Archived(index, outage)));
+	private int archived(long index) {
+		return flushed(this.deliveries.archived(new ServerFrame.Archived(index, null)));
 	}
 
 	private <T> T flushed(T outcome) {

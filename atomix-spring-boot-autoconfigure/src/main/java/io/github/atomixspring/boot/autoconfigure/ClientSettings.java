@@ -98,6 +98,7 @@ public final class ClientSettings {
 			.partitions(properties.getPartitions())
 			.sessionTimeout(properties.getSession().getTimeout())
 			.operationTimeout(properties.getSession().getOperationTimeout());
+		PersistenceSettings.applyLimits(properties.getPersistence(), builder);
 		return (registry != null) ? builder.registry(registry) : builder.members(settings.members());
 	}
 

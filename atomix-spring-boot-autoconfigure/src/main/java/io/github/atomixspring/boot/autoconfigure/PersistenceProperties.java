@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -50,6 +51,20 @@ public class PersistenceProperties {
 	 */
 	private @Nullable Long acceptLoss;
 
+	/**
+	 * Time for which a call waits for the archive. By default, and at most,
+	 * atomix.session.operation-timeout. With 0, calls fail as soon as the cluster has
+	 * noticed an outage, which takes two seconds.
+	 */
+	private @Nullable Duration maxWait;
+
+	/**
+	 * Number of threads of this instance that may wait for an archive that is down.
+	 * Further blocking calls that need it fail without an effect. Keep it below the
+	 * number of threads of the web server.
+	 */
+	private int maxWaitingThreads = 100;
+
 	private final Jdbc jdbc = new Jdbc();
 
 	public @Nullable Boolean getEnabled() {
@@ -74,6 +89,22 @@ public class PersistenceProperties {
 
 	public void setAcceptLoss(@Nullable Long acceptLoss) {
 		this.acceptLoss = acceptLoss;
+	}
+
+	public @Nullable Duration getMaxWait() {
+		return this.maxWait;
+	}
+
+	public void setMaxWait(@Nullable Duration maxWait) {
+		this.maxWait = maxWait;
+	}
+
+	public int getMaxWaitingThreads() {
+		return this.maxWaitingThreads;
+	}
+
+	public void setMaxWaitingThreads(int maxWaitingThreads) {
+		this.maxWaitingThreads = maxWaitingThreads;
 	}
 
 	public Jdbc getJdbc() {

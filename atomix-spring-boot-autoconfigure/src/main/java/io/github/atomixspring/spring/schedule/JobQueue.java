@@ -34,6 +34,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.runtime.BackgroundWork;
 import io.github.atomixspring.internal.spring.Mutex;
 import org.jspecify.annotations.Nullable;
 
@@ -218,7 +219,7 @@ final class JobQueue {
 
 	private void startWorker(Object group) {
 		Worker worker = new Worker();
-		Thread thread = this.threads.newThread(worker);
+		Thread thread = this.threads.newThread(BackgroundWork.of(worker));
 		thread.setName("atomix-jobs-worker");
 		// The thread waits for the lock. If it cannot be started, the step stays ready.
 		thread.start();

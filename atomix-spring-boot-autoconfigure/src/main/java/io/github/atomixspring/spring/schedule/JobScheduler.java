@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.BackgroundWork;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.spring.KeepAliveThread;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
@@ -117,7 +118,7 @@ final class JobScheduler extends AbstractLoop {
 	}
 
 	private static void start(ThreadFactory threads, AbstractLoop loop, String name) {
-		Thread thread = threads.newThread(loop);
+		Thread thread = threads.newThread(BackgroundWork.of(loop));
 		thread.setName(name);
 		thread.start();
 	}

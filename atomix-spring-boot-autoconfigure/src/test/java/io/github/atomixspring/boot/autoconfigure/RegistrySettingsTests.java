@@ -67,7 +67,8 @@ class RegistrySettingsTests {
 			"node.address, 127.0.0.1:1, atomix.registry.port", "node.id, '', blank", "registry.host, '', blank",
 			"registry.port, 70000, 65535", "registry.voters, 4, 3 or 5", "registry.lease, 30ms, 2 seconds",
 			"registry.leave-timeout, 50ms, 1 second", "registry.startup-timeout, -1s, negative",
-			"registry.subnet, eth0, prefix length", "registry.announced-port, 70000, 65535" })
+			"registry.subnet, eth0, prefix length", "registry.announced-port, 70000, 65535",
+			"persistence.max-wait, -1s, negative", "persistence.max-waiting-threads, 0, maxWaitingThreads" })
 	void wrongPropertyIsNamed(String property, String value, String reason) {
 		this.withBean.withPropertyValues("atomix." + property + "=" + value)
 			.run((context) -> assertThat(context).getFailure()

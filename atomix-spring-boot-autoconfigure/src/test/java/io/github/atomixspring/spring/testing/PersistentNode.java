@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
@@ -47,11 +48,19 @@ public final class PersistentNode implements AutoCloseable {
 
 	private final Archive archive = new Archive();
 
-	private final AtomixReplica node = this.registry.replica(Duration.ofSeconds(3), OutagePolicy.PAUSE)
-		.archive(this.archive, PersistenceOptions.defaults().withEnabled(true))
-		.build();
+	private final AtomixReplica node;
 
+	/**
+	 * Starts a node whose calls do not wait through an outage.
+	 */
 	public PersistentNode() {
+		this((builder) -> builder.maxArchiveWait(Duration.ZERO), Duration.ofSeconds(3));
+	}
+
+	public PersistentNode(UnaryOperator<AtomixReplica.Builder> settings, Duration lease) {
+		this.node = settings.apply(this.registry.replica(lease, OutagePolicy.PAUSE))
+			.archive(this.archive, PersistenceOptions.defaults().withEnabled(true))
+			.build();
 		this.node.start();
 		recover();
 	}

@@ -58,9 +58,15 @@ record StoreOutages(Duration lease, Play play, Cluster cluster, Pods pods, Figur
 
 	private static final Duration REFUSAL = Duration.ofSeconds(1);
 
-	private static final Duration DRAINED = Duration.ofSeconds(5);
+	/**
+	 * The default operation timeout.
+	 */
+	private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
-	private static final int MAX_WAITING = 20;
+	/**
+	 * The default limit on waiting threads, and some requests that are being served.
+	 */
+	private static final int MAX_WAITING = 100 + 20;
 
 	/**
 	 * The pool waits up to five seconds between attempts to connect.
@@ -98,9 +104,9 @@ record StoreOutages(Duration lease, Play play, Cluster cluster, Pods pods, Figur
 		}
 		else {
 			for (Visits visits : ofInstances) {
-				judgeRefusals(strike, visits.sentAfter(begin + NOTICED.toNanos()));
-				this.figures.count("requests that waited at once on an instance, after the fifth second",
-						visits.mostAtOnce(begin + DRAINED.toNanos()), MAX_WAITING);
+				judgeWrites(strike, visits.sentAfter(begin), begin);
+				this.figures.count("requests that waited at once on an instance", visits.mostAtOnce(begin),
+						MAX_WAITING);
 			}
 		}
 		none(strike, during.of(Page.READINESS), Visit::failed, "found an instance not ready");
@@ -145,12 +151,17 @@ record StoreOutages(Duration lease, Play play, Cluster cluster, Pods pods, Figur
 		}
 	}
 
-	private void judgeRefusals(Strike strike, Visits noticed) {
-		Visits writes = noticed.where((visit) -> visit.page().needsArchive());
-		this.figures.time("slowest refusal of a write", writes.percentile(100), REFUSAL);
-		Visits answered = writes.where((visit) -> visit.status() != Visit.OPEN);
+	private void judgeWrites(Strike strike, Visits during, long begin) {
+		Visits writes = during.where((visit) -> visit.page().needsArchive());
+		this.figures.time("longest wait of a write", writes.percentile(100), MAX_WAIT.plus(REFUSAL));
+		Predicate<Visit> overLimit = (visit) -> visit.text().contains("max-waiting-threads");
+		none(strike, writes.where(overLimit), (visit) -> !visit.refused() || visit.time().compareTo(REFUSAL) > 0,
+				"were not refused at once although too many waited");
+		none(strike, writes.where(overLimit.negate()), (visit) -> visit.failed() && visit.time().compareTo(MAX_WAIT) < 0
+				&& !visit.text().contains("is paused"), "failed before their time was up");
+		Visits answered = writes.sentAfter(begin + NOTICED.toNanos()).where((visit) -> visit.status() != Visit.OPEN);
 		// The outcome of a write that is in flight when the lease ends cannot be known.
-		Optional<Long> paused = noticed.where((visit) -> visit.text().contains("is paused")).firstAnswer();
+		Optional<Long> paused = during.where((visit) -> visit.text().contains("is paused")).firstAnswer();
 		Predicate<Visit> inFlight = (visit) -> paused.filter((time) -> visit.begin() <= time && time <= visit.end())
 			.isPresent();
 		none(strike, answered.where(inFlight.negate()), (visit) -> !visit.refused(),

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.BackgroundWork;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.NodeProblem;
@@ -142,7 +143,7 @@ final class Forwarder {
 	private Backlog backlog(String destination) {
 		return this.backlogs.computeIfAbsent(destination, (name) -> {
 			Backlog backlog = new Backlog(name);
-			this.loop.execute(() -> takeTurn(backlog));
+			this.loop.execute(BackgroundWork.of(() -> takeTurn(backlog)));
 			return backlog;
 		});
 	}
@@ -228,7 +229,7 @@ final class Forwarder {
 			this.backlogs.remove(backlog.name);
 		}
 		else {
-			this.loop.schedule(backlog.pause, () -> takeTurn(backlog));
+			this.loop.schedule(backlog.pause, BackgroundWork.of(() -> takeTurn(backlog)));
 		}
 		notifyAll();
 		return (done || failure != null) ? backlog.takeRequests() : List.of();

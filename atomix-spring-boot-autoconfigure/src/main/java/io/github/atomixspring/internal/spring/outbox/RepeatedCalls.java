@@ -36,9 +36,9 @@ import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends calls whose failures nobody can catch. In an outage the cluster refuses calls at
- * once and without effect, so they wait here until the operation timeout. The first call
- * for each destination is repeated, and the others follow it in their order. Nothing
+ * Sends calls whose failures nobody can catch. In an outage the cluster may refuse calls
+ * at once and without effect, so they wait here until the operation timeout. The first
+ * call for each destination is repeated, and the others follow it in their order. Nothing
  * blocks, and no call is sent or completed under the lock.
  */
 public final class RepeatedCalls {
