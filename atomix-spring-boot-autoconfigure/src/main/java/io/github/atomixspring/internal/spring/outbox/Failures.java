@@ -23,6 +23,10 @@ import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.dao.RecoverableDataAccessException;
+import org.springframework.dao.TransientDataAccessException;
+
 /**
  * Describes why the outbox cannot work.
  */
@@ -50,6 +54,19 @@ final class Failures {
 	static UnavailableException behindRows(String destination, String reason, @Nullable Throwable cause) {
 		return new UnavailableException("The call was not made, because earlier calls for '" + destination
 				+ "' may still be in the outbox: " + reason, cause);
+	}
+
+	/**
+	 * Returns whether a call is {@linkplain #behindRows behind rows} because the database
+	 * has not answered, and not because it has refused a statement.
+	 */
+	static boolean isStall(Throwable failure) {
+		if (!(AtomixException.unwrap(failure) instanceof UnavailableException behind)) {
+			return false;
+		}
+		Throwable cause = behind.getCause();
+		return cause == null || cause instanceof DataAccessResourceFailureException
+				|| cause instanceof TransientDataAccessException || cause instanceof RecoverableDataAccessException;
 	}
 
 }
