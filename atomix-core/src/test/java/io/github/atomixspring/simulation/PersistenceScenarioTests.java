@@ -101,7 +101,7 @@ class PersistenceScenarioTests extends AbstractScenarioTests {
 		this.world.time.runFor(Duration.ofSeconds(2));
 		long since = this.world.now();
 		this.world.time.runFor(Duration.ofSeconds(8));
-		assertThat(write).isCompletedExceptionally();
+		assertThat(write).isNotDone();
 		assertThat(nodes.get(1).workload.lockedAt).isGreaterThan(since);
 		assertThat(nodes).allSatisfy((node) -> {
 			assertThat(status(node).problem()).contains("The archive has failed");
@@ -139,14 +139,15 @@ class PersistenceScenarioTests extends AbstractScenarioTests {
 	}
 
 	@Test
-	void asynchronousWritesOnlyFailOnceTheArchiveIsALeaseBehind() {
+	void asynchronousWritesOnlyWaitOnceTheArchiveIsALeaseBehind() {
 		ServerInstance node = formAsync();
 		this.cluster.archive.fail(node::equals, Duration.ofSeconds(14));
 		assertThat(this.world.time.join(node.workload.counter.addAndGet(0), Duration.ofMillis(50))).isPositive();
 		this.world.time.runFor(Duration.ofSeconds(9));
 		CompletableFuture<Long> late = node.workload.counter.addAndGet(0);
-		await(late::isDone);
-		assertThat(late).isCompletedExceptionally();
+		this.world.time.runFor(Duration.ofSeconds(4));
+		assertThat(late).isNotDone();
+		assertThat(this.world.time.join(late, TIMEOUT)).isPositive();
 	}
 
 	@Test
