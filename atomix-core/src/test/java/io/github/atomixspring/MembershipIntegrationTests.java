@@ -177,6 +177,12 @@ class MembershipIntegrationTests {
 				start(young, "n1", "n2", "n3", young);
 				leader().addMember(member(young), TIMEOUT).join();
 				awaitMember(young);
+				// With one leader throughout, no new connection tells the client of the
+				// members.
+				await().atMost(TIMEOUT).ignoreExceptions().until(() -> {
+					leader().transferLeadership("n4", TIMEOUT).join();
+					return leader().status().node().equals("n4");
+				});
 				assertThat(counter.incrementAndGet()).isEqualTo(++count);
 				leader().removeMember(old, TIMEOUT).join();
 				stop(old);

@@ -21,7 +21,8 @@ import io.github.atomixspring.internal.statemachine.ReplicatedState;
 
 /**
  * Notifies the gateway of the applied entries and the role of a Raft division. Called
- * under the lock of the state, except {@link #notLeading()}; must not block.
+ * under the lock of the state, except {@link #notLeading()} and
+ * {@link #membersChanged()}; must not block.
  */
 public interface DivisionListener {
 
@@ -43,5 +44,11 @@ public interface DivisionListener {
 	 * leader.
 	 */
 	void notLeading();
+
+	/**
+	 * Called when the configuration of the Raft group has changed.
+	 */
+	default void membersChanged() {
+	}
 
 }
