@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * Tests fences with a server of this machine.
  */
-@Tag("long")
+@Tag("slow")
 class MariaDbFenceTableTests extends FenceTableTests {
 
 	private final DatabaseServer server = new DatabaseServer();
