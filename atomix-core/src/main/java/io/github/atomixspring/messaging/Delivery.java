@@ -40,6 +40,8 @@ final class Delivery {
 
 	private final long session;
 
+	private final int localRuns;
+
 	private final AtomicBoolean settling = new AtomicBoolean();
 
 	/**
@@ -57,11 +59,12 @@ final class Delivery {
 
 	private volatile @Nullable UnknownOutcomeException markOutcomeUnknown;
 
-	Delivery(LocalConsumer localConsumer, Assignment assignment, byte[] content, long session) {
+	Delivery(LocalConsumer localConsumer, Assignment assignment, byte[] content, long session, int localRuns) {
 		this.localConsumer = localConsumer;
 		this.assignment = assignment;
 		this.content = content;
 		this.session = session;
+		this.localRuns = localRuns;
 	}
 
 	Assignment assignment() {
@@ -70,6 +73,14 @@ final class Delivery {
 
 	byte[] content() {
 		return this.content;
+	}
+
+	/**
+	 * Returns how often this consumer has run and excused it before, in a cluster whose
+	 * feature level is too low to count that.
+	 */
+	int localRuns() {
+		return this.localRuns;
 	}
 
 	/**
@@ -86,7 +97,7 @@ final class Delivery {
 	 */
 	boolean withhold() {
 		this.begun.compareAndSet(null, false);
-		return Boolean.FALSE.equals(this.begun.get());
+		return Boolean.FALSE.equals(this.begun.get()) && this.localRuns == 0;
 	}
 
 	/**
@@ -126,10 +137,28 @@ final class Delivery {
 			return;
 		}
 		this.begun.set(false);
+		// The cluster must go on counting an assignment under which the task has run.
+		giveBack(
+				(this.localRuns == 0) ? command
+						: new TaskMessages.Excuse(command.target(), command.token(), command.delay(), command.dueAt()),
+				command.delay(), consumerPause, this.localRuns);
+	}
+
+	/**
+	 * Gives a task back that the receiver has run, at no cost of an attempt.
+	 * @param consumerPause for how long the consumer takes no further task, or zero
+	 */
+	void excuse(TaskMessages.Excuse command, Duration consumerPause) {
+		if (!isSettling()) {
+			giveBack(command, command.delay(), consumerPause, this.localRuns + 1);
+		}
+	}
+
+	private void giveBack(Command command, long delay, Duration consumerPause, int runs) {
 		if (!consumerPause.isZero()) {
 			this.localConsumer.pause(consumerPause);
 		}
-		settle(command, () -> this.localConsumer.deliverAgain(this, Duration.ofMillis(command.delay())));
+		settle(command, () -> this.localConsumer.deliverAgain(this, Duration.ofMillis(delay), runs));
 	}
 
 	/**

@@ -210,8 +210,12 @@ final class LocalConsumer {
 	 * receiver is the private overload of {@code TaskQueueProxy.handle}.
 	 */
 	void deliver(Assignment assignment, byte[] content) {
+		deliver(assignment, content, 0);
+	}
+
+	private void deliver(Assignment assignment, byte[] content, int localRuns) {
 		if (!this.deliveries.containsKey(assignment.token())) {
-			Delivery delivery = new Delivery(this, assignment, content, this.sessionId);
+			Delivery delivery = new Delivery(this, assignment, content, this.sessionId, localRuns);
 			this.deliveries.put(assignment.token(), delivery);
 			this.executor.execute(() -> this.receiver.accept(delivery));
 		}
@@ -219,15 +223,17 @@ final class LocalConsumer {
 
 	/**
 	 * Keeps a task for a while, and then hands it to the receiver again. Where the
-	 * cluster cannot postpone a task, only that leaves its count of deliveries as it is.
+	 * cluster cannot postpone or excuse a task, only that leaves its attempts as they
+	 * are.
+	 * @param localRuns how often the receiver has run it under this assignment
 	 */
-	void deliverAgain(Delivery delivery, Duration delay) {
+	void deliverAgain(Delivery delivery, Duration delay, int localRuns) {
 		this.mailbox.schedule((delay.compareTo(SHORTEST_HOLD) > 0) ? delay : SHORTEST_HOLD, () -> {
 			if (this.pauses > 0 && isCurrent(delivery)) {
-				deliverAgain(delivery, Duration.ZERO);
+				deliverAgain(delivery, Duration.ZERO, localRuns);
 			}
 			else if (this.deliveries.remove(delivery.assignment().token(), delivery)) {
-				deliver(delivery.assignment(), delivery.content());
+				deliver(delivery.assignment(), delivery.content(), localRuns);
 			}
 		});
 	}

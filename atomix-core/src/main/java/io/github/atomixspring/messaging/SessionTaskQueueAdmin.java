@@ -260,6 +260,13 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin, TaskTransfer {
 		return this.sessions.of(queue).await(readCounts(id)).capacity();
 	}
 
+	@Override
+	public long oldestId(String queue) {
+		PrimitiveSession session = this.sessions.of(queue);
+		return ((Result.Number) session
+			.await(session.query(new TaskControlMessages.Oldest(idOf(queue)), ReadConsistency.LINEARIZABLE))).value();
+	}
+
 	private <T> CompletableFuture<T> submit(Command command, Function<Long, T> outcome) {
 		String queue = command.target().name();
 		PrimitiveSession session = this.sessions.of(queue);

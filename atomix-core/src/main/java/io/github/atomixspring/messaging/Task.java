@@ -62,7 +62,8 @@ public interface Task<T> {
 	T value();
 
 	/**
-	 * Returns how often the task has been delivered, including this time.
+	 * Returns how often the task has been delivered, including this time. A run that an
+	 * outage of the cluster has failed counts too, although it uses up no attempt.
 	 * @return the number, at least 1
 	 */
 	int deliveryCount();

@@ -42,8 +42,8 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 		MultimapMessages.Remove, MultimapMessages.Replace, MultimapMessages.Clear, KeyMigrationMessages.Migrate,
 		OutboxMessages.Forward, TaskMessages.Schedule, TaskMessages.Withdraw, TaskMessages.Fail, TaskMessages.Retry,
 		TaskMessages.Delete, TaskMessages.CatchUp, TaskMessages.Begin, TaskMessages.Postpone, TaskMessages.Resize,
-		TaskMessages.Leave, TaskControlMessages.Add, TaskControlMessages.ConsumeLimited, TaskControlMessages.Pause,
-		TaskControlMessages.Import, MapMessages.MarkAsCache, Command.MarkAsBestEffort {
+		TaskMessages.Leave, TaskMessages.Excuse, TaskControlMessages.Add, TaskControlMessages.ConsumeLimited,
+		TaskControlMessages.Pause, TaskControlMessages.Import, MapMessages.MarkAsCache, Command.MarkAsBestEffort {
 
 	/**
 	 * Returns the primitive the command is for.

@@ -145,14 +145,31 @@ public final class DeliveryMessages {
 	 * @param cancelable whether it has a key and has waited, so that its cancellation may
 	 * be on the way
 	 * @param dueAt when this attempt was due by the wall clock, or zero
+	 * @param excused its earlier deliveries that were no attempts, or null for none
 	 */
 	public record Remarks(@Nullable Suspicion suspicion, boolean cancelable, long dueAt, @Nullable String key,
-			@Nullable String orderingKey, @Nullable String headers) {
+			@Nullable String orderingKey, @Nullable String headers, @OmitIfNull @Nullable Excused excused) {
 
 		/**
 		 * Stands for remarks that were left out.
 		 */
-		public static final Remarks NONE = new Remarks(null, false, 0, null, null, null);
+		public static final Remarks NONE = new Remarks(null, false, 0, null, null, null, null);
+
+	}
+
+	/**
+	 * How many deliveries of a task have run it without using up an attempt. Unlike a
+	 * number, it can be left out for earlier releases.
+	 */
+	public record Excused(int deliveries) {
+
+		public static @Nullable Excused of(int deliveries) {
+			return (deliveries > 0) ? new Excused(deliveries) : null;
+		}
+
+		public static int count(@Nullable Excused excused) {
+			return (excused != null) ? excused.deliveries : 0;
+		}
 
 	}
 

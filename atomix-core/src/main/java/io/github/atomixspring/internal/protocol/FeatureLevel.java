@@ -153,9 +153,14 @@ public final class FeatureLevel {
 	public static final int TASK_CONTROL = 5;
 
 	/**
+	 * A delivery of a task can count as a run without using up an attempt.
+	 */
+	public static final int EXCUSED_ATTEMPTS = 6;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
-	public static final int LATEST = OUTBOX;
+	public static final int LATEST = EXCUSED_ATTEMPTS;
 
 	private FeatureLevel() {
 	}

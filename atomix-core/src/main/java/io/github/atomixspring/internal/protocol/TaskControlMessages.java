@@ -143,6 +143,19 @@ public final class TaskControlMessages {
 	}
 
 	/**
+	 * Finds the smallest id among the tasks in any state. Answers {@link Result.Number},
+	 * with the greatest long if there is no task.
+	 */
+	@Kind(225)
+	public record Oldest(PrimitiveId target) implements Query {
+
+		public Oldest {
+			RequiredFields.check(target);
+		}
+
+	}
+
+	/**
 	 * A page of whole tasks.
 	 *
 	 * @param next its end, or null if it is the last one

@@ -228,6 +228,28 @@ public final class TaskMessages {
 	}
 
 	/**
+	 * Ends an assignment that counts as a delivery, but not as an attempt. Answers
+	 * {@link Result.Flag}: whether it was in force.
+	 *
+	 * @param token the token of the assignment
+	 * @param delay as in {@link Postpone}
+	 * @param dueAt as in {@link Postpone}
+	 */
+	@Kind(227)
+	public record Excuse(PrimitiveId target, long token, long delay, long dueAt) implements Command, Releasing {
+
+		public Excuse {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.EXCUSED_ATTEMPTS;
+		}
+
+	}
+
+	/**
 	 * Changes how many tasks a consumer takes at a time. It keeps those that it has.
 	 * Answers {@link Result.Flag}: whether the consumer was there.
 	 *

@@ -60,6 +60,17 @@ public interface TaskDelivery {
 	void postpone(Duration delay, Duration consumerPause);
 
 	/**
+	 * Like {@link #postpone}, for a task that has run. This delivery counts, but it uses
+	 * up no attempt.
+	 */
+	void excuse(Duration delay, Duration consumerPause);
+
+	/**
+	 * Returns how many earlier deliveries were {@linkplain #excuse excused}.
+	 */
+	int excusedDeliveries();
+
+	/**
 	 * Fails the task with the default pause, and keeps the reason for operators.
 	 * @return whether the cluster accepted the call from this consumer
 	 */

@@ -55,6 +55,12 @@ public interface TaskTransfer {
 	long capacity(String queue);
 
 	/**
+	 * Returns the smallest id among the tasks of a queue in any state, or the greatest
+	 * long if it has none.
+	 */
+	long oldestId(String queue);
+
+	/**
 	 * A whole task.
 	 *
 	 * @param content its bytes, without the mark of their format

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param position its place in the line while it is pending
  * @param deliveries how often it was assigned
+ * @param excused how many of those deliveries were no attempts
  * @param request the request of the one who awaits it, or null
  * @param content the task itself
  * @param key the key by which it can be withdrawn, or null
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param headers what its submitter has attached, or null
  * @param place its ordering key and its place in that key's line, or null
  */
-record QueuedTask(long id, long position, int deliveries, @Nullable Request request, byte[] content,
+record QueuedTask(long id, long position, int deliveries, int excused, @Nullable Request request, byte[] content,
 		@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
 		@Nullable Suspicion suspicion, long dueAt, @Nullable String headers, @Nullable Place place) {
 
@@ -59,8 +60,16 @@ record QueuedTask(long id, long position, int deliveries, @Nullable Request requ
 	}
 
 	QueuedTask withDeliveries(int count) {
-		return new QueuedTask(this.id, this.position, count, this.request, this.content, this.key, this.delay,
-				this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place);
+		return withCounts(count, Math.min(this.excused, count));
+	}
+
+	QueuedTask withLastDeliveryExcused() {
+		return withCounts(this.deliveries, (this.excused < this.deliveries) ? this.excused + 1 : this.excused);
+	}
+
+	private QueuedTask withCounts(int newDeliveries, int newExcused) {
+		return new QueuedTask(this.id, this.position, newDeliveries, newExcused, this.request, this.content, this.key,
+				this.delay, this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place);
 	}
 
 	QueuedTask undelivered() {
@@ -68,24 +77,24 @@ record QueuedTask(long id, long position, int deliveries, @Nullable Request requ
 	}
 
 	QueuedTask withSuspicion(@Nullable Suspicion newSuspicion) {
-		return new QueuedTask(this.id, this.position, this.deliveries, this.request, this.content, this.key, this.delay,
-				this.failure, this.dead, newSuspicion, this.dueAt, this.headers, this.place);
+		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
+				this.key, this.delay, this.failure, this.dead, newSuspicion, this.dueAt, this.headers, this.place);
 	}
 
 	QueuedTask pendingAt(long newPosition, long newDueAt) {
-		return new QueuedTask(this.id, newPosition, this.deliveries, this.request, this.content, this.key, null,
-				(this.failure != null) ? this.failure.withoutStackTrace() : null, false, this.suspicion, newDueAt,
+		return new QueuedTask(this.id, newPosition, this.deliveries, this.excused, this.request, this.content, this.key,
+				null, (this.failure != null) ? this.failure.withoutStackTrace() : null, false, this.suspicion, newDueAt,
 				this.headers, (this.place != null) ? this.place.joined(newPosition) : null);
 	}
 
 	QueuedTask delayed(Delay newDelay) {
-		return new QueuedTask(this.id, this.position, this.deliveries, this.request, this.content, this.key, newDelay,
-				this.failure, false, this.suspicion, this.dueAt, this.headers, this.place);
+		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
+				this.key, newDelay, this.failure, false, this.suspicion, this.dueAt, this.headers, this.place);
 	}
 
 	QueuedTask failed(Failure newFailure, boolean nowDead) {
-		return new QueuedTask(this.id, this.position, this.deliveries, this.request, this.content, this.key, null,
-				newFailure, nowDead, null, this.dueAt, this.headers, this.place);
+		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
+				this.key, null, newFailure, nowDead, null, this.dueAt, this.headers, this.place);
 	}
 
 	/**

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.Command;
@@ -162,7 +163,12 @@ final class TaskService extends Service {
 			return new Result.Flag(begin(begin.token(), session));
 		}
 		if (command instanceof TaskMessages.Postpone postpone) {
-			return new Result.Flag(postpone(postpone, session, context));
+			return giveBack(postpone.token(), QueuedTask::undelivered, postpone.delay(), postpone.dueAt(), session,
+					context);
+		}
+		if (command instanceof TaskMessages.Excuse excuse) {
+			return giveBack(excuse.token(), QueuedTask::withLastDeliveryExcused, excuse.delay(), excuse.dueAt(),
+					session, context);
 		}
 		if (command instanceof TaskMessages.Resize resize) {
 			return resize(new Request(session, resize.consumer()), resize.parallelism());
@@ -307,7 +313,7 @@ final class TaskService extends Service {
 		this.firstFresh = Math.min(this.firstFresh, id);
 		boolean keepsOrigin = context.level() >= FeatureLevel.TASK_CONTROL;
 		Place place = (call.orderingKey() != null) ? new Place(call.orderingKey(), joins ? id : 0, call.dueAt()) : null;
-		return new QueuedTask(id, id, 0, request, Objects.requireNonNull(call.task()), call.key(), null, null, false,
+		return new QueuedTask(id, id, 0, 0, request, Objects.requireNonNull(call.task()), call.key(), null, null, false,
 				null, keepsOrigin ? call.dueAt() : 0, keepsOrigin ? call.headers() : null, place);
 	}
 
@@ -407,8 +413,10 @@ final class TaskService extends Service {
 	private Assignment assignment(long token, QueuedTask task, Context context) {
 		boolean cancelable = task.key() != null && task.id() < this.firstFresh;
 		return new Assignment(token, task.id(), task.deliveries(),
-				(context.level() >= FeatureLevel.TASK_CONTROL) ? new DeliveryMessages.Remarks(task.suspicion(),
-						cancelable, task.dueAt(), task.key(), task.orderingKey(), task.headers()) : null);
+				(context.level() >= FeatureLevel.TASK_CONTROL)
+						? new DeliveryMessages.Remarks(task.suspicion(), cancelable, task.dueAt(), task.key(),
+								task.orderingKey(), task.headers(), DeliveryMessages.Excused.of(task.excused()))
+						: null);
 	}
 
 	private Running running(long token) {
@@ -472,16 +480,16 @@ final class TaskService extends Service {
 		return true;
 	}
 
-	private boolean postpone(TaskMessages.Postpone postpone, long session, Context context) {
-		if (!isAssigned(postpone.token(), session)) {
-			return false;
+	private Result giveBack(long token, UnaryOperator<QueuedTask> count, long delay, long dueAt, long session,
+			Context context) {
+		if (!isAssigned(token, session)) {
+			return new Result.Flag(false);
 		}
-		QueuedTask task = running(postpone.token()).task().undelivered();
-		if (unassign(postpone.token())) {
-			this.backlog.add((postpone.delay() > 0)
-					? task.delayed(delay(postpone.delay(), postpone.dueAt(), session, context)) : task, context);
+		QueuedTask task = count.apply(running(token).task());
+		if (unassign(token)) {
+			this.backlog.add((delay > 0) ? task.delayed(delay(delay, dueAt, session, context)) : task, context);
 		}
-		return true;
+		return new Result.Flag(true);
 	}
 
 	private Result resize(Request request, int parallelism) {
@@ -696,6 +704,13 @@ final class TaskService extends Service {
 		}
 		if (query instanceof TaskControlMessages.Export export) {
 			return TaskExportPage.after(export.after(), this::wantedTasks);
+		}
+		if (query instanceof TaskControlMessages.Oldest) {
+			return new Result.Number(
+					Stream.concat(this.running.values().stream().map(Running::task), this.backlog.all())
+						.mapToLong(QueuedTask::id)
+						.min()
+						.orElse(Long.MAX_VALUE));
 		}
 		if (query instanceof DeliveryMessages.Content content) {
 			Running assigned = this.running.get(content.token());

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.statemachine;
 import java.util.List;
 import java.util.Objects;
 
+import io.github.atomixspring.internal.protocol.DeliveryMessages.Excused;
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Suspicion;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.Kind;
@@ -93,9 +94,9 @@ final class TaskSnapshot {
 		QueuedTask toTask() {
 			Details known = detailsOrNone();
 			Attempt attempt = known.attemptOrNone();
-			return new QueuedTask(this.id, this.position, this.deliveries, this.request, this.content, known.key(),
-					known.delay(), known.failure(), known.dead(), attempt.suspicion(), attempt.dueAt(),
-					attempt.headers(), attempt.place());
+			return new QueuedTask(this.id, this.position, this.deliveries, Excused.count(attempt.excused()),
+					this.request, this.content, known.key(), known.delay(), known.failure(), known.dead(),
+					attempt.suspicion(), attempt.dueAt(), attempt.headers(), attempt.place());
 		}
 
 		int size() {
@@ -124,12 +125,13 @@ final class TaskSnapshot {
 	 * What a task can have from {@link FeatureLevel#SUSPECT_TASKS} on.
 	 */
 	record Attempt(@Nullable Suspicion suspicion, boolean announced, long dueAt, @Nullable String headers,
-			@Nullable Place place) {
+			@Nullable Place place, @OmitIfNull @Nullable Excused excused) {
 
-		static final Attempt NONE = new Attempt(null, false, 0, null, null);
+		static final Attempt NONE = new Attempt(null, false, 0, null, null, null);
 
 		static @Nullable Attempt of(QueuedTask task, boolean announced) {
-			Attempt attempt = new Attempt(task.suspicion(), announced, task.dueAt(), task.headers(), task.place());
+			Attempt attempt = new Attempt(task.suspicion(), announced, task.dueAt(), task.headers(), task.place(),
+					Excused.of(task.excused()));
 			return attempt.equals(NONE) ? null : attempt;
 		}
 
