@@ -47,7 +47,8 @@ class ChecklistPageTests {
 
 	// The dialects of the fencing table are package-private.
 	private static String fenceTable(String dialect) {
-		Class<?> dialects = ClassUtils.resolveClassName("io.github.atomixspring.spring.fencing.FenceDialect", null);
+		Class<?> dialects = ClassUtils.resolveClassName("io.github.atomixspring.internal.spring.fencing.FenceDialect",
+				null);
 		Object constant = Stream.of(dialects.getEnumConstants())
 			.filter((value) -> value.toString().equals(dialect))
 			.findFirst()

@@ -18,12 +18,14 @@ package io.github.atomixspring.boot.autoconfigure;
 
 import io.github.atomixspring.internal.spring.NonTransactionalEvents;
 import io.github.atomixspring.internal.spring.VirtualThreads;
+import io.github.atomixspring.internal.spring.work.StatementCancellation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.boot.context.properties.bind.BindableRuntimeHintsRegistrar;
+import org.springframework.util.ClassUtils;
 
 /**
  * Makes known what is bound to properties before there are beans, how the empty text
@@ -36,6 +38,9 @@ class AtomixRuntimeHints implements RuntimeHintsRegistrar {
 		BindableRuntimeHintsRegistrar.forTypes(PrimitivesProperties.class).registerHints(hints, classLoader);
 		VirtualThreads.registerHints(hints.reflection());
 		NonTransactionalEvents.registerHints(hints.reflection(), classLoader);
+		if (ClassUtils.isPresent("org.springframework.jdbc.datasource.ConnectionHolder", classLoader)) {
+			StatementCancellation.registerHints(hints.reflection(), classLoader);
+		}
 		for (Class<?> type : DeclaredPrimitive.class.getDeclaredClasses()) {
 			hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);
 		}

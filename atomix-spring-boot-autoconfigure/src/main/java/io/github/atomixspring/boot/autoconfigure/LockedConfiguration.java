@@ -20,7 +20,7 @@ import java.util.List;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.jpa.ManualLockWarning;
-import io.github.atomixspring.internal.spring.jpa.TransactionsUnderLocks;
+import io.github.atomixspring.internal.spring.work.WorkTransactionsRegistrar;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimitBeanPostProcessor;
 import io.github.atomixspring.spring.annotation.LockedBeanPostProcessor;
 import io.github.atomixspring.spring.annotation.RateLimitedBeanPostProcessor;
@@ -39,6 +39,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -100,17 +101,26 @@ class LockedConfiguration {
 	}
 
 	/**
+	 * What all exclusive work needs with transactions.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(AbstractPlatformTransactionManager.class)
+	static class TransactionConfiguration {
+
+		@Bean
+		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+		static WorkTransactionsRegistrar atomixWorkTransactionsRegistrar() {
+			return new WorkTransactionsRegistrar();
+		}
+
+	}
+
+	/**
 	 * What locks need with JPA.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass({ EntityManagerFactory.class, EntityManagerHolder.class })
 	static class JpaConfiguration {
-
-		@Bean
-		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-		static TransactionsUnderLocks atomixTransactionsUnderLocks() {
-			return new TransactionsUnderLocks();
-		}
 
 		@Bean
 		@Lazy(false)

@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.GuardedMethods;
 import io.github.atomixspring.internal.spring.guard.LockedTransaction;
 import io.github.atomixspring.internal.spring.guard.NestedInvocation;
+import io.github.atomixspring.internal.spring.guard.OuterGrants;
 import io.github.atomixspring.internal.spring.guard.ResultKind;
 import io.github.atomixspring.internal.spring.guard.Warnings;
 import io.github.atomixspring.spring.fencing.Fence;
@@ -44,8 +45,10 @@ import org.springframework.aop.Advisor;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -83,6 +86,9 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 
 	private final Advisor guard = new GuardAdvisor(new GuardPointcut(), this::intercept,
 			(method, type) -> find(method, type).chain);
+
+	private final Advisor lastCheck = new DefaultPointcutAdvisor(new GuardPointcut(),
+			(MethodInterceptor) OuterGrants::proceedIfHeld);
 
 	private volatile boolean initialized;
 
@@ -139,10 +145,16 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 			}
 			if (bean instanceof Advised advised && !advised.isFrozen() && isEligible(type)) {
 				advised.addAdvisor(AdvisorOrder.position(advised.getAdvisors()), this.guard);
+				advised.addAdvisor(this.lastCheck);
 				return bean;
 			}
 		}
 		return super.postProcessAfterInitialization(bean, beanName);
+	}
+
+	@Override
+	protected void customizeProxyFactory(ProxyFactory factory) {
+		factory.addAdvisor(this.lastCheck);
 	}
 
 	private void checkProxy(Object bean, Class<?> type) {

@@ -18,6 +18,8 @@ package io.github.atomixspring.spring.election;
 
 import java.util.Optional;
 
+import io.github.atomixspring.internal.spring.work.Grant;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
 import org.jspecify.annotations.Nullable;
@@ -139,17 +141,18 @@ public final class Leadership {
 	/**
 	 * Makes this the {@linkplain #current() current} leadership of the calling thread,
 	 * for example of a worker thread to which the work was handed. It also becomes the
-	 * {@link Fence} of the transactions that the thread begins afterwards.
+	 * {@link Fence} of the transactions that the thread begins afterwards, and those
+	 * bypass the second-level cache of JPA.
 	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	public Registration bind() {
 		Leadership previous = current.get();
 		current.set(this);
-		Registration fence = new Fence("election", election(), this.term,
-				() -> this.candidacy.excludesOthers(this.term))
+		Registration scope = new WorkScope(new Grant("election", election(), this.term,
+				() -> this.candidacy.excludesOthers(this.term), true, true))
 			.bind();
 		return () -> {
-			fence.close();
+			scope.close();
 			if (previous != null) {
 				current.set(previous);
 			}

@@ -17,13 +17,12 @@
 package io.github.atomixspring.spring.fencing;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.ReleasableHold;
+import io.github.atomixspring.internal.spring.work.Grant;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.primitive.Registration;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
@@ -72,23 +71,12 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	 */
 	public static final String TASK = "task";
 
-	private static final ThreadLocal<@Nullable List<Fence>> bound = new ThreadLocal<>();
-
 	/**
 	 * Fences the transactions that the calling thread begins from now on.
 	 * @return a handle that the same thread must close to unbind the fence
 	 */
 	public Registration bind() {
-		List<Fence> outer = current();
-		bound.set(Stream.concat(outer.stream(), Stream.of(this)).toList());
-		return () -> {
-			if (outer.isEmpty()) {
-				bound.remove();
-			}
-			else {
-				bound.set(outer);
-			}
-		};
+		return new WorkScope(new Grant(this.kind, this.name, this.token, this.held, true, false)).bind();
 	}
 
 	/**
@@ -103,7 +91,11 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	}
 
 	static List<Fence> current() {
-		return Objects.requireNonNullElse(bound.get(), List.of());
+		return WorkScope.currentGrants()
+			.stream()
+			.filter(Grant::fenced)
+			.map((grant) -> new Fence(grant.kind(), grant.name(), grant.token(), grant.held()))
+			.toList();
 	}
 
 	boolean isReleased() {

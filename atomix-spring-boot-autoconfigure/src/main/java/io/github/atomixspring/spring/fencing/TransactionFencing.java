@@ -16,13 +16,12 @@
 
 package io.github.atomixspring.spring.fencing;
 
+import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
+import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -34,14 +33,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * @param routing reports statements if the first one chooses the database, or null
  * @param foreignTokens recognizes the tokens of other clusters, or null
  */
-record FencingListener(PlatformTransactionManager manager, FenceTable table, @Nullable LazyRouting routing,
-		@Nullable ForeignTokens foreignTokens) implements TransactionExecutionListener {
-
-	/** For the row, in transactions without a timeout. */
-	private static final int MAX_WAIT_SECONDS = 60;
+record TransactionFencing(FenceTable table, @Nullable LazyRouting routing,
+		@Nullable ForeignTokens foreignTokens) implements WorkTransactions.Fencing {
 
 	@Override
-	public void beforeBegin(TransactionExecution execution) {
+	public void beforeBegin() {
 		// Before the transaction takes what may be the last connection of the pool.
 		if (!Fence.current().isEmpty()) {
 			this.table.prepare();
@@ -49,39 +45,15 @@ record FencingListener(PlatformTransactionManager manager, FenceTable table, @Nu
 	}
 
 	@Override
-	public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
-		if (failure != null || !execution.isNewTransaction() || execution.isReadOnly()) {
+	public void afterBegin(DefaultTransactionStatus status) {
+		if (status.isReadOnly()) {
 			return;
 		}
-		DefaultTransactionStatus status = (DefaultTransactionStatus) execution;
-		try {
-			FencedTransaction transaction = new FencedTransaction(
-					new JdbcRows(this.table, this.routing, this.foreignTokens, status,
-							TransactionSynchronizationManager.getResource(this.table.dataSource())));
-			TransactionSynchronizationManager.registerSynchronization(new Completion(transaction));
-			transaction.begin();
-			LockedEntities.refreshAfterFencing();
-		}
-		catch (RuntimeException | Error ex) {
-			rollBack(status, ex);
-			throw ex;
-		}
-	}
-
-	// If a listener throws, the manager leaves the new transaction open, but resumes the
-	// suspended one. The rollback must not resume that as well.
-	private void rollBack(DefaultTransactionStatus status, Throwable reason) {
-		try {
-			this.manager
-				.rollback(
-						(status.getSuspendedResources() != null)
-								? new DefaultTransactionStatus(status.getTransactionName(), status.getTransaction(),
-										true, status.isNewSynchronization(), false, false, status.isDebug(), null)
-								: status);
-		}
-		catch (RuntimeException ex) {
-			reason.addSuppressed(ex);
-		}
+		FencedTransaction transaction = new FencedTransaction(new JdbcRows(this.table, this.routing, this.foreignTokens,
+				status, TransactionSynchronizationManager.getResource(this.table.dataSource())));
+		TransactionSynchronizationManager.registerSynchronization(new Completion(transaction));
+		transaction.begin();
+		LockedEntities.refreshAfterFencing();
 	}
 
 	private record JdbcRows(FenceTable table, @Nullable LazyRouting routing, @Nullable ForeignTokens foreignTokens,
@@ -106,7 +78,8 @@ record FencingListener(PlatformTransactionManager manager, FenceTable table, @Nu
 		public long take(Fence fence) {
 			ConnectionHolder holder = holder();
 			// A suspended transaction keeps its row beyond its timeout.
-			int timeout = (holder.hasTimeout() && !isSuspended()) ? holder.getTimeToLiveInSeconds() : MAX_WAIT_SECONDS;
+			int timeout = (holder.hasTimeout() && !isSuspended()) ? holder.getTimeToLiveInSeconds()
+					: FenceDatabase.MAX_WAIT_SECONDS;
 			long greatest = this.table.take(holder.getConnection(), timeout, fence);
 			if (this.foreignTokens != null && greatest <= fence.token()) {
 				this.foreignTokens.accepted(this.table, fence);

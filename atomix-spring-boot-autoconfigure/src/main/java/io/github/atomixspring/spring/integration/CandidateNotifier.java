@@ -19,6 +19,9 @@ package io.github.atomixspring.spring.integration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 
+import io.github.atomixspring.internal.spring.work.Grant;
+import io.github.atomixspring.internal.spring.work.Reason;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +43,7 @@ final class CandidateNotifier {
 
 	private final ThreadFactory threadFactory;
 
-	private @Nullable Grant current;
+	private @Nullable Term current;
 
 	CandidateNotifier(Candidate candidate, ElectionContext context, ThreadFactory threadFactory) {
 		this.candidate = candidate;
@@ -53,9 +56,9 @@ final class CandidateNotifier {
 	 * @param event publishes the event
 	 */
 	void granted(Runnable event) {
-		Grant grant = new Grant(event);
-		this.current = grant;
-		this.threadFactory.newThread(grant).start();
+		Term term = new Term(event);
+		this.current = term;
+		this.threadFactory.newThread(term).start();
 	}
 
 	/**
@@ -63,16 +66,16 @@ final class CandidateNotifier {
 	 * @param event publishes the event
 	 */
 	void revoked(Runnable event) {
-		Grant grant = this.current;
+		Term term = this.current;
 		this.current = null;
-		if (grant == null) {
+		if (term == null) {
 			return;
 		}
-		grant.end();
-		if (grant.called) {
+		term.end();
+		if (term.called) {
 			perform(() -> this.candidate.onRevoked(this.context), "Candidate " + this.candidate);
 		}
-		if (grant.announced) {
+		if (term.announced) {
 			perform(event, "Listener of the revocation of " + this.context);
 		}
 	}
@@ -89,13 +92,15 @@ final class CandidateNotifier {
 	/**
 	 * The calls for one leadership.
 	 */
-	private final class Grant implements Runnable {
+	private final class Term implements Runnable {
 
 		private final Runnable event;
 
 		private final CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
 
-		private @Nullable Thread working;
+		// Spring Integration's candidates have no token, and so no fence.
+		private final WorkScope scope = new WorkScope(new Grant("role", CandidateNotifier.this.context.role(), 0,
+				CandidateNotifier.this.context::isLeader, false, true));
 
 		private boolean ended;
 
@@ -103,14 +108,14 @@ final class CandidateNotifier {
 
 		private volatile boolean announced;
 
-		Grant(Runnable event) {
+		Term(Runnable event) {
 			this.event = event;
 		}
 
 		@Override
 		public void run() {
 			try {
-				if (beginWork() && work() && beginAnnouncement()) {
+				if (work() && beginAnnouncement()) {
 					perform(this.event, "Listener of the grant of " + CandidateNotifier.this.context);
 				}
 			}
@@ -122,35 +127,31 @@ final class CandidateNotifier {
 		private boolean work() {
 			boolean accepted = false;
 			try {
-				CandidateNotifier.this.candidate.onGranted(CandidateNotifier.this.context);
+				this.scope.run(() -> {
+					this.called = true;
+					CandidateNotifier.this.candidate.onGranted(CandidateNotifier.this.context);
+					return null;
+				});
 				accepted = true;
 			}
 			catch (InterruptedException ex) {
 				logger.debug("Candidate " + CandidateNotifier.this.candidate + " was interrupted");
 			}
-			catch (RuntimeException | Error ex) {
-				logger.error("Candidate " + CandidateNotifier.this.candidate + " failed and gives the leadership up",
-						ex);
-			}
-			finally {
-				endWork();
+			catch (Throwable ex) {
+				if (this.called) {
+					logger.error(
+							"Candidate " + CandidateNotifier.this.candidate + " failed and gives the leadership up",
+							ex);
+				}
+				else {
+					logger.debug("The leadership of " + CandidateNotifier.this.candidate + " has ended before its call",
+							ex);
+				}
 			}
 			if (!accepted && !isEnded()) {
 				CandidateNotifier.this.context.yield();
 			}
 			return accepted;
-		}
-
-		private synchronized boolean beginWork() {
-			if (!this.ended) {
-				this.working = Thread.currentThread();
-				this.called = true;
-			}
-			return this.called;
-		}
-
-		private synchronized void endWork() {
-			this.working = null;
 		}
 
 		private synchronized boolean isEnded() {
@@ -169,10 +170,8 @@ final class CandidateNotifier {
 		void end() {
 			synchronized (this) {
 				this.ended = true;
-				if (this.working != null) {
-					this.working.interrupt();
-				}
 			}
+			this.scope.giveUp(Reason.REVOCATION);
 			WaitStrategy.UNINTERRUPTIBLE.on(this.done);
 		}
 

@@ -38,6 +38,9 @@ final class ActiveListener implements ListenerRun {
 
 	private static final Log logger = LogFactory.getLog(ActiveListener.class);
 
+	/** How much longer a stop waits for a task whose commit has begun. */
+	private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(5);
+
 	// The public constructor of MessageListeners takes no node.
 	private final Scheduler scheduler = Schedulers.fallback();
 
@@ -87,13 +90,19 @@ final class ActiveListener implements ListenerRun {
 
 	@Override
 	public CompletableFuture<Void> stop(Duration timeout) {
-		CompletableFuture<Boolean> idle = this.calls.close().thenApply((ended) -> true);
-		return DelayedTasks.completeOnTimeout(this.scheduler, idle, false, timeout).thenAccept((inTime) -> {
-			if (!inTime) {
-				logger.warn(this.registration + " is still running; shutdown continues without waiting for it");
-			}
-			this.registration.close();
-		});
+		CompletableFuture<Void> idle = this.calls.close();
+		return within(timeout, idle).thenCompose((inTime) -> (!inTime && this.calls.abandon())
+				? within(COMMIT_TIMEOUT, idle) : CompletableFuture.completedFuture(inTime))
+			.thenAccept((inTime) -> {
+				if (!inTime) {
+					logger.warn(this.registration + " is still running; shutdown continues without waiting for it");
+				}
+				this.registration.close();
+			});
+	}
+
+	private CompletableFuture<Boolean> within(Duration timeout, CompletableFuture<Void> idle) {
+		return DelayedTasks.completeOnTimeout(this.scheduler, idle.thenApply((ended) -> true), false, timeout);
 	}
 
 }

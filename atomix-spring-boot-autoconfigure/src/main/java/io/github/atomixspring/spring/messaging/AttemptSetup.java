@@ -16,14 +16,11 @@
 
 package io.github.atomixspring.spring.messaging;
 
-import java.time.Duration;
-
 /**
  * What all attempts of a listener have in common.
  *
  * @param listener the id of the listener
  * @param automatic whether a task is done when its method is
- * @param timeout how long an attempt may take, or zero for any time
  */
-record AttemptSetup(String listener, String queue, boolean automatic, Duration timeout, TaskContext context) {
+record AttemptSetup(String listener, String queue, boolean automatic, TaskLimits limits, TaskContext context) {
 }

@@ -25,16 +25,19 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.spring.SuspendingFunctions;
+import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
+import io.github.atomixspring.internal.spring.fencing.ExactlyOnceSupport;
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
-import io.github.atomixspring.internal.spring.guard.AdvisedMethod.Invoker;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
-import io.github.atomixspring.internal.spring.guard.CallScope;
 import io.github.atomixspring.internal.spring.guard.GuardAdvisor;
 import io.github.atomixspring.internal.spring.guard.LeaderGuard;
+import io.github.atomixspring.internal.spring.work.Invoker;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
@@ -150,6 +153,13 @@ final class ListenerMethod {
 		return new ListenerMethod(this.place + ", by '" + attribute + "',", this.bean, this.beanName, this.type, found);
 	}
 
+	ExactlyOnce exactlyOnce(BeanFactory beans) {
+		if (AopUtils.isCglibProxy(this.bean) && Modifier.isFinal(this.method.getModifiers())) {
+			throw invalid("has exactlyOnce, but is final, and its bean has a proxy", "Make the method overridable");
+		}
+		return ExactlyOnceSupport.of(beans).prepare(this.method, this.type, this::invalid);
+	}
+
 	InvalidAnnotationException invalid(String problem, String action) {
 		return new InvalidAnnotationException(this.place + " " + problem, action);
 	}
@@ -157,10 +167,10 @@ final class ListenerMethod {
 	/**
 	 * Follows a call through the advice of the method.
 	 * @param patience as for
-	 * {@link AdvisedMethod#call(Object, Duration, CallScope, Invoker)}
+	 * {@link AdvisedMethod#call(Object, Duration, WorkScope, Invoker)}
 	 * @param invoker calls {@link #invoke}
 	 */
-	CompletableFuture<CallOutcome> follow(@Nullable Duration patience, CallScope scope, Invoker invoker) {
+	CompletableFuture<CallOutcome> follow(@Nullable Duration patience, @Nullable WorkScope scope, Invoker invoker) {
 		return this.advised.call(this.bean, patience, scope, invoker);
 	}
 

@@ -16,10 +16,14 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.spring.Mutex;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,13 +31,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunningCalls {
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private final CompletableFuture<Void> idle = new CompletableFuture<>();
 
 	private final ThreadLocal<@Nullable Call> current = new ThreadLocal<>();
 
-	private int running;
+	private final Set<Call> running = new HashSet<>();
 
 	private boolean closed;
 
@@ -47,8 +51,9 @@ final class RunningCalls {
 			if (this.closed) {
 				return null;
 			}
-			this.running++;
-			return new Call();
+			Call call = new Call();
+			this.running.add(call);
+			return call;
 		}
 		finally {
 			this.lock.unlock();
@@ -66,7 +71,7 @@ final class RunningCalls {
 		this.lock.lock();
 		try {
 			this.closed = true;
-			empty = this.running == 0;
+			empty = this.running.isEmpty();
 		}
 		finally {
 			this.lock.unlock();
@@ -81,11 +86,32 @@ final class RunningCalls {
 	}
 
 	/**
+	 * Tells the calls that are still running that the stop goes on without them.
+	 * @return whether one is about to end, and is worth a short wait
+	 */
+	boolean abandon() {
+		boolean ending = false;
+		for (Call call : this.lock.get(() -> List.copyOf(this.running))) {
+			ending |= call.abandonment.getAsBoolean();
+		}
+		return ending;
+	}
+
+	/**
 	 * A call that is running.
 	 */
 	final class Call {
 
 		private final AtomicBoolean ended = new AtomicBoolean();
+
+		private volatile BooleanSupplier abandonment = () -> false;
+
+		/**
+		 * Sets the part of this call in {@link RunningCalls#abandon()}.
+		 */
+		void whenAbandoned(BooleanSupplier action) {
+			this.abandonment = action;
+		}
 
 		/**
 		 * Runs a part of the call on this thread.
@@ -116,8 +142,8 @@ final class RunningCalls {
 			boolean last;
 			RunningCalls.this.lock.lock();
 			try {
-				RunningCalls.this.running--;
-				last = RunningCalls.this.closed && RunningCalls.this.running == 0;
+				RunningCalls.this.running.remove(this);
+				last = RunningCalls.this.closed && RunningCalls.this.running.isEmpty();
 			}
 			finally {
 				RunningCalls.this.lock.unlock();

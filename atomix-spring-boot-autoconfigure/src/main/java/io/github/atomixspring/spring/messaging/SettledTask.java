@@ -19,12 +19,13 @@ package io.github.atomixspring.spring.messaging;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.runtime.TaskDelivery;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver.Outcome;
+import io.github.atomixspring.internal.spring.work.Reason;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.UnreadableTask;
@@ -32,6 +33,8 @@ import io.github.atomixspring.spring.messaging.Postponements.Pauses;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
 
 /**
  * A task that tells when it was settled.
@@ -51,12 +54,14 @@ final class SettledTask<T> implements Task<T> {
 
 	private final CompletableFuture<Settlement> settlement;
 
-	/**
-	 * Whether the timeout came before the result. Null until one of them has come.
-	 */
-	private final AtomicReference<@Nullable Boolean> expired = new AtomicReference<>();
+	/** The work of the attempt, once that has begun. */
+	private volatile @Nullable WorkScope scope;
+
+	private volatile boolean completedByCommit;
 
 	private final @Nullable TaskRetries retries;
+
+	private final boolean reclaimed;
 
 	private volatile boolean settledWhileHeld;
 
@@ -66,15 +71,16 @@ final class SettledTask<T> implements Task<T> {
 	 * @param retries what follows a failure, or null for the default pauses
 	 */
 	SettledTask(ListenerContainer listener, Task<T> task, @Nullable TaskRetries retries) {
-		this(listener, task, retries, new CompletableFuture<>());
+		this(listener, task, retries, new CompletableFuture<>(), false);
 	}
 
 	private SettledTask(ListenerContainer listener, Task<T> task, @Nullable TaskRetries retries,
-			CompletableFuture<Settlement> settlement) {
+			CompletableFuture<Settlement> settlement, boolean reclaimed) {
 		this.listener = listener;
 		this.task = task;
 		this.retries = retries;
 		this.settlement = settlement;
+		this.reclaimed = reclaimed;
 	}
 
 	CompletableFuture<Settlement> settlement() {
@@ -90,31 +96,38 @@ final class SettledTask<T> implements Task<T> {
 	}
 
 	/**
-	 * Takes the task from its method, whose later calls are ignored.
-	 * @return false if the result came first
+	 * Hands the task to the method of a scope. After a timeout, its calls are ignored.
+	 * @param exactlyOnce whether only a commit may complete the task once the method runs
 	 */
-	boolean expire() {
-		return this.expired.compareAndSet(null, true);
-	}
-
-	/**
-	 * Keeps the task from expiring, because there is a result.
-	 * @return false if it has expired first
-	 */
-	boolean preventExpiry() {
-		this.expired.compareAndSet(null, false);
-		return !isExpired();
+	void runIn(WorkScope work, boolean exactlyOnce) {
+		this.scope = work;
+		this.completedByCommit = exactlyOnce;
 	}
 
 	boolean isExpired() {
-		return Boolean.TRUE.equals(this.expired.get());
+		WorkScope work = this.scope;
+		return work != null && work.reason() == Reason.TIMEOUT;
+	}
+
+	private boolean hasRun() {
+		WorkScope work = this.scope;
+		return work != null && work.wasEntered();
+	}
+
+	/**
+	 * Returns the number of this attempt, to which excused deliveries do not count.
+	 */
+	int attempt() {
+		return deliveryCount() - ((this.task instanceof TaskDelivery delivery) ? delivery.excusedDeliveries() : 0);
 	}
 
 	/**
 	 * Returns a copy through which the container can settle an expired task.
 	 */
 	SettledTask<T> reclaim() {
-		return new SettledTask<>(this.listener, this.task, this.retries, this.settlement);
+		SettledTask<T> copy = new SettledTask<>(this.listener, this.task, this.retries, this.settlement, true);
+		copy.scope = this.scope;
+		return copy;
 	}
 
 	Map<String, String> headers() {
@@ -147,12 +160,18 @@ final class SettledTask<T> implements Task<T> {
 	}
 
 	/**
-	 * Gives the task back, so that this delivery is no attempt.
+	 * Gives the task back, so that this delivery is no attempt. If it has entered the
+	 * method, it still counts as a delivery.
 	 */
 	void postpone(Pauses pauses) {
 		settle(Outcome.POSTPONED, null, () -> {
 			if (this.task instanceof TaskDelivery delivery) {
-				delivery.postpone(pauses.task(), pauses.listener());
+				if (hasRun()) {
+					delivery.excuse(pauses.task(), pauses.listener());
+				}
+				else {
+					delivery.postpone(pauses.task(), pauses.listener());
+				}
 				return CompletableFuture.completedFuture(true);
 			}
 			// The task of a queue that the application has wrapped.
@@ -208,11 +227,13 @@ final class SettledTask<T> implements Task<T> {
 
 	@Override
 	public boolean isHeld() {
-		return !isExpired() && this.task.isHeld();
+		return (this.reclaimed || !isExpired()) && this.task.isHeld();
 	}
 
 	@Override
 	public CompletableFuture<Boolean> complete() {
+		Assert.state(!this.completedByCommit || !hasRun(),
+				"A task of a listener with exactlyOnce is completed by its commit. Remove the call of Task.complete()");
 		return settle(Outcome.SUCCEEDED, null, this.task::complete);
 	}
 
@@ -238,13 +259,13 @@ final class SettledTask<T> implements Task<T> {
 			return settle(Outcome.FAILED, failure,
 					() -> (this.task instanceof TaskDelivery delivery) ? delivery.fail(failure) : this.task.fail());
 		}
-		return retryAfter(this.retries.pauseAfter(deliveryCount()), failure);
+		return retryAfter(this.retries.pauseAfter(attempt()), failure);
 	}
 
 	@Override
 	public CompletableFuture<Boolean> retryAfter(Duration pause, Throwable failure) {
 		boolean last = this.retries != null && this.retries.maxAttempts() > 0
-				&& deliveryCount() >= this.retries.maxAttempts();
+				&& attempt() >= this.retries.maxAttempts();
 		return last ? deadLetter(failure) : settle(Outcome.FAILED, failure, () -> this.task.retryAfter(pause, failure));
 	}
 
@@ -265,8 +286,13 @@ final class SettledTask<T> implements Task<T> {
 
 	private CompletableFuture<Boolean> settle(Outcome outcome, @Nullable Throwable failure,
 			Supplier<CompletableFuture<Boolean>> report) {
-		if (!preventExpiry()) {
+		WorkScope work = this.scope;
+		if (work != null && !this.reclaimed && !work.cancelTimeout()) {
 			return CompletableFuture.completedFuture(false);
+		}
+		if (work != null && this.completedByCommit && hasRun()) {
+			// The completion record would keep the retry from running.
+			work.rollBack(Reason.SETTLEMENT);
 		}
 		if (this.task.isHeld()) {
 			this.settledWhileHeld = true;

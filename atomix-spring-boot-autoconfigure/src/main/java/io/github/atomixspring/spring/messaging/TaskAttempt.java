@@ -16,17 +16,28 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver.Outcome;
-import io.github.atomixspring.internal.spring.guard.AdvisedMethod.Invoker;
+import io.github.atomixspring.internal.spring.fencing.ExpiredRecordException;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Failed;
+import io.github.atomixspring.internal.spring.guard.CallOutcome.Rejected;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Skipped;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Succeeded;
-import io.github.atomixspring.internal.spring.guard.CallScope;
+import io.github.atomixspring.internal.spring.work.CompletionRecord;
+import io.github.atomixspring.internal.spring.work.Conclusion;
+import io.github.atomixspring.internal.spring.work.Reason;
+import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.messaging.SettledTask.Settlement;
 import org.apache.commons.logging.Log;
@@ -39,9 +50,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of the tasks
  */
-final class TaskAttempt<T> implements CallScope {
+final class TaskAttempt<T> {
 
 	private static final Log logger = LogFactory.getLog(TaskAttempt.class);
+
+	/** How long a method has to end after its timeout before it is reported. */
+	private static final Duration GRACE = Duration.ofSeconds(2);
 
 	private final AttemptSetup setup;
 
@@ -49,9 +63,9 @@ final class TaskAttempt<T> implements CallScope {
 
 	private final Settler<T> settler;
 
-	private final @Nullable TaskFence fence;
+	private final TaskFence fence;
 
-	private final @Nullable TaskTimeout timeout;
+	private final WorkScope scope;
 
 	private @Nullable TaskObservation observation;
 
@@ -65,11 +79,22 @@ final class TaskAttempt<T> implements CallScope {
 		this.setup = setup;
 		this.task = task;
 		this.settler = settler;
-		this.fence = setup.context().fenced() ? new TaskFence(setup.queue(), task) : null;
-		this.timeout = setup.timeout().isZero() ? null : new TaskTimeout(setup, task);
+		this.fence = new TaskFence(task);
+		LongFunction<CompletionRecord> records = setup.limits().records();
+		CompletionRecord record = (records != null) ? records.apply(task.id()) : null;
+		this.scope = new WorkScope(this.fence.grant(setup), this::openScope, record);
+		task.runIn(this.scope, record != null);
 	}
 
-	void execute(Function<CallScope, CompletableFuture<CallOutcome>> method) {
+	/**
+	 * Keeps the open transactions from committing, because a stop takes the task away.
+	 * @return whether a commit has begun, which is worth waiting for
+	 */
+	boolean abandon() {
+		return this.scope.rollBack(Reason.STOP);
+	}
+
+	void execute(Function<WorkScope, CompletableFuture<CallOutcome>> method) {
 		try {
 			this.setup.context().run(() -> {
 				this.begun = true;
@@ -86,60 +111,88 @@ final class TaskAttempt<T> implements CallScope {
 		}
 	}
 
-	private void call(Function<CallScope, CompletableFuture<CallOutcome>> method) {
+	private void call(Function<WorkScope, CompletableFuture<CallOutcome>> method) {
 		observe(this::recordStart);
 		CompletableFuture<Void> ended = new CompletableFuture<>();
-		if (this.timeout != null) {
-			this.timeout.start(ended);
-		}
-		method.apply(this).thenAccept((outcome) -> {
+		startTimeout(ended);
+		method.apply(this.scope).thenAccept((outcome) -> {
 			ended.complete(null);
-			settleInTime(outcome);
+			if (outcome instanceof Succeeded && !this.setup.automatic()) {
+				// The timeout goes on, since the acknowledgment must come in time too.
+				settle(outcome);
+				this.scope.givenUp().thenRun(() -> settle(timedOut(null)));
+			}
+			else {
+				this.scope.cancelTimeout();
+				settle(conclude(outcome));
+			}
 			this.task.settlement().thenAccept((settlement) -> observe(() -> recordEnd(settlement)));
 		});
 	}
 
-	@Override
-	public @Nullable Object run(Invoker part) throws Throwable {
-		try (Registration scope = openScope(); Registration bound = (this.fence != null) ? this.fence.bind() : null) {
-			return (this.timeout != null) ? this.timeout.run(part) : part.invoke();
+	// Unlike the run of a job, a method that goes on is never left behind, since the next
+	// task of its key would overlap it.
+	private void startTimeout(CompletableFuture<Void> ended) {
+		Duration timeout = this.setup.limits().timeout();
+		if (!timeout.isZero()) {
+			Scheduler scheduler = this.setup.context().scheduler();
+			Registration timer = this.scope.timeOutAfter(timeout, scheduler);
+			this.task.settlement().thenRun(timer::close);
+			this.scope.overdue()
+				.thenRun(() -> ended.thenRun(DelayedTasks.schedule(scheduler, GRACE, () -> reportUntil(ended))::close));
 		}
 	}
 
-	@Override
-	public @Nullable Object runMethod(Invoker method) throws Throwable {
-		return (this.timeout != null) ? this.timeout.runMethod(method) : method.invoke();
+	private void reportUntil(CompletableFuture<Void> ended) {
+		String problem = "Listener '" + this.setup.listener() + "' of task queue '" + this.setup.queue()
+				+ "' is still working on " + TaskNames.of(this.task) + ", although its timeout has passed. "
+				+ "Until the method ends, the task is not retried"
+				+ ((this.task.orderingKey() != null) ? ", and its ordering key is blocked" : "")
+				+ ". Give the method's blocking calls their own timeouts, or restart this instance";
+		logger.warn(problem);
+		ended.thenRun(this.setup.context().showWarning(problem)::close);
 	}
 
-	private void settleInTime(CallOutcome outcome) {
-		TaskTimeout limit = this.timeout;
-		if (limit != null && outcome instanceof Succeeded && !this.setup.automatic()) {
-			// The acknowledgment must come in time too.
-			settle(this.task, outcome);
-			limit.whenExpired(() -> settle(this.task.reclaim(), new Failed(limit.failure(null))));
+	private CallOutcome conclude(CallOutcome outcome) {
+		if (outcome instanceof Rejected) {
+			return outcome;
 		}
-		else if (limit == null || this.task.preventExpiry()) {
-			settle(this.task, outcome);
+		if (outcome instanceof Skipped) {
+			return this.fence.hasRefused() ? lost() : outcome;
 		}
-		else if (outcome instanceof Failed failed) {
-			settle(this.task.reclaim(), new Failed(limit.failure(failed.failure())));
-		}
-		else {
-			// A call that has not reached the method is still no attempt.
-			settle(this.task.reclaim(), (outcome instanceof Succeeded) ? new Failed(limit.failure(null)) : outcome);
-		}
+		Conclusion conclusion = this.scope.conclude((outcome instanceof Failed failed) ? failed.failure() : null);
+		Throwable thrown = conclusion.failure();
+		return switch (conclusion.kind()) {
+			case DONE -> this.setup.automatic() ? new Succeeded() : timedOut(null);
+			case FAILED -> new Failed(Objects.requireNonNull(thrown));
+			case GIVEN_UP -> timedOut(thrown);
+			case LOST -> lost();
+			case UNRECORDED -> (thrown instanceof ExpiredRecordException) ? new Failed(thrown) : new Skipped(thrown);
+		};
 	}
 
-	private void settle(SettledTask<T> handle, CallOutcome outcome) {
+	private Rejected lost() {
+		return new Rejected(new AtomixException("This node may have lost the task"), false, false);
+	}
+
+	private Failed timedOut(@Nullable Throwable cause) {
+		TimeoutException timeout = new TimeoutException("The attempt has exceeded the timeout of "
+				+ this.setup.limits().timeout().toMillis() + " ms of the listener '" + this.setup.listener() + "'");
+		timeout.initCause(cause);
+		return new Failed(timeout);
+	}
+
+	private void settle(CallOutcome outcome) {
+		boolean expired = this.task.isExpired();
+		SettledTask<T> handle = expired ? this.task.reclaim() : this.task;
 		if (!(outcome instanceof Failed failed)) {
 			this.settler.settle(handle, outcome, false);
 			return;
 		}
 		this.failure = failed.failure();
 		// The error handler and the log line belong to the trace, but are not fenced.
-		try (Registration scope = openScope()) {
-			this.settler.settle(handle, outcome,
-					this.fence != null && this.fence.hasRefused() && !this.task.isExpired());
+		try (Registration trace = openScope()) {
+			this.settler.settle(handle, outcome, this.fence.hasRefused() && !expired);
 		}
 	}
 

@@ -22,32 +22,36 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.ReleasableHold;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.spring.fencing.Fence;
 
 /**
- * The fence of one attempt. The tasks of an ordering key share a row, and any other task
- * has its own, so tasks that may run in parallel never meet.
+ * Tells whether one attempt still holds its task, and names its fence. The tasks of an
+ * ordering key share a row, and any other task has its own, so tasks that may run in
+ * parallel never meet.
  */
 final class TaskFence implements ReleasableHold {
 
 	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
-	private final String queue;
-
 	private final SettledTask<?> task;
 
 	private volatile boolean refused;
 
-	TaskFence(String queue, SettledTask<?> task) {
-		this.queue = queue;
+	TaskFence(SettledTask<?> task) {
 		this.task = task;
 	}
 
-	Registration bind() {
+	/**
+	 * Returns the grant of the attempt.
+	 */
+	Grant grant(AttemptSetup setup) {
 		String key = this.task.orderingKey();
-		String name = this.queue + "/" + ((key != null) ? TaskNames.quote(key) : this.task.id());
-		return new Fence(Fence.TASK, name, this.task.fencingToken(), this).bind();
+		String name = setup.queue() + "/" + ((key != null) ? TaskNames.quote(key) : this.task.id());
+		TaskLimits limits = setup.limits();
+		// Other tasks run side by side anyway, and keep the speed of the cache.
+		boolean exclusive = key != null || limits.clusterConcurrency() == 1 || limits.records() != null;
+		return new Grant(Fence.TASK, name, this.task.fencingToken(), this, setup.context().fenced(), exclusive);
 	}
 
 	/**

@@ -17,17 +17,24 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
+import java.util.function.LongFunction;
+
+import io.github.atomixspring.internal.spring.work.CompletionRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The limits that only an annotated listener can have.
+ * The options that only an annotated listener can have.
  *
  * @param clusterConcurrency how many tasks run at a time in the cluster, or 0 for any
  * number
  * @param prefetch how many tasks the listener takes ahead of its workers
  * @param timeout how long an attempt may take, or zero for any time
+ * @param records gives the completion record of a task ID, or is null without
+ * {@code exactlyOnce}
  */
-record TaskLimits(int clusterConcurrency, int prefetch, Duration timeout) {
+record TaskLimits(int clusterConcurrency, int prefetch, Duration timeout,
+		@Nullable LongFunction<CompletionRecord> records) {
 
-	static final TaskLimits NONE = new TaskLimits(0, 0, Duration.ZERO);
+	static final TaskLimits NONE = new TaskLimits(0, 0, Duration.ZERO, null);
 
 }

@@ -19,17 +19,22 @@ package io.github.atomixspring.spring.messaging;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
+import io.github.atomixspring.internal.runtime.TaskTransfer;
+import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
-import io.github.atomixspring.internal.spring.guard.CallScope;
 import io.github.atomixspring.internal.spring.guard.LeaderGuard;
+import io.github.atomixspring.internal.spring.work.CompletionRecord;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.spring.fencing.Fence;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +85,11 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 			throw method.invalid("uses explicit acknowledgment, but has no Task parameter to acknowledge with",
 					"Add a parameter of the type Task<" + this.type.type().toClass().getSimpleName()
 							+ ">, or leave the acknowledgement automatic");
+		}
+		if (annotation.exactlyOnce() && (explicit || !annotation.maxDeliveries().isEmpty())) {
+			throw method.invalid(
+					"has exactlyOnce, but explicit acknowledgment or 'maxDeliveries' can end a task without a commit",
+					"Leave the acknowledgement automatic, and use 'maxAttempts'");
 		}
 		if (hasRetries() && !(annotation.maxDeliveries().isEmpty() && annotation.deadLetters().isEmpty())) {
 			throw method.invalid("combines 'maxAttempts' or a backoff with 'maxDeliveries' or 'deadLetters'",
@@ -151,17 +161,24 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 		boolean starts = factory.isTrue(this.method, "autoStartup", this.annotation.autoStartup());
 		String id = factory.id(this.method, this.annotation.id());
 		factory.listeners()
-			.addTaskListener(id, queue, options, retries, limits(factory, options.consumer().parallelism()), this,
+			.addTaskListener(id, queue, options, retries, limits(factory, name, options.consumer().parallelism()), this,
 					starts);
 	}
 
-	private TaskLimits limits(ListenerFactory factory, int workers) {
+	private TaskLimits limits(ListenerFactory factory, String queue, int workers) {
 		String concurrency = this.annotation.clusterConcurrency();
 		return new TaskLimits(
 				concurrency.isEmpty() ? 0
 						: factory.number(this.method, "clusterConcurrency", concurrency, 1, Integer.MAX_VALUE),
 				factory.number(this.method, "prefetch", this.annotation.prefetch(), 0, MAX_CONCURRENCY - workers),
-				factory.duration(this.method, "timeout", this.annotation.timeout(), Duration.ZERO));
+				factory.duration(this.method, "timeout", this.annotation.timeout(), Duration.ZERO),
+				this.annotation.exactlyOnce() ? records(factory, queue) : null);
+	}
+
+	private LongFunction<CompletionRecord> records(ListenerFactory factory, String queue) {
+		ExactlyOnce once = this.method.exactlyOnce(factory.beanFactory());
+		return (id) -> once.record(Fence.TASK, queue, Long.toString(id), id,
+				() -> ((TaskTransfer) factory.atomix().taskQueueAdmin()).oldestId(queue));
 	}
 
 	private boolean hasRetries() {
@@ -201,7 +218,7 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 	}
 
 	@Override
-	public CompletableFuture<CallOutcome> handle(Task<Object> task, Duration patience, CallScope scope) {
+	public CompletableFuture<CallOutcome> handle(Task<Object> task, Duration patience, WorkScope scope) {
 		Object[] arguments = new Object[this.method.parameterCount()];
 		for (int i = 0; i < arguments.length; i++) {
 			arguments[i] = (i == this.taskParameter) ? task : task.value();

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
-import io.github.atomixspring.internal.spring.guard.CallScope;
 import io.github.atomixspring.internal.spring.guard.LeaderGuard;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.messaging.Task;
 
 /**
@@ -38,7 +38,7 @@ interface TaskMethod<T> {
 	 * @param patience how long to wait by default for a lock that only this task needs
 	 * @return completes when the work has ended, and never fails
 	 */
-	CompletableFuture<CallOutcome> handle(Task<T> task, Duration patience, CallScope scope);
+	CompletableFuture<CallOutcome> handle(Task<T> task, Duration patience, WorkScope scope);
 
 	/**
 	 * Returns the guards that let the method run only on a leader.

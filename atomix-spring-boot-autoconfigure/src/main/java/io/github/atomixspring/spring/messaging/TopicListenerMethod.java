@@ -21,7 +21,6 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Failed;
-import io.github.atomixspring.internal.spring.guard.CallScope;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import org.apache.commons.logging.Log;
@@ -92,7 +91,7 @@ final class TopicListenerMethod implements AnnotatedListener {
 		public void onMessage(Object message) {
 			ListenerMethod method = TopicListenerMethod.this.method;
 			AtomicReference<@Nullable Throwable> thrown = new AtomicReference<>();
-			CompletableFuture<CallOutcome> outcome = method.follow(null, CallScope.NONE, () -> {
+			CompletableFuture<CallOutcome> outcome = method.follow(null, null, () -> {
 				try {
 					return method.invoke(message);
 				}

@@ -810,9 +810,12 @@ public class ClusterJobs
 		}
 
 		@Override
-		public void run(JobRun run) throws Throwable {
+		public void run(LocalRun run) throws Throwable {
 			ClusterJobs.this.runContext.get()
-				.run(run, () -> this.callback, CALLBACK, (target, observation) -> this.callback.accept(run));
+				.run(run, () -> this.callback, CALLBACK, (target, observation) -> run.scope().runMethod(() -> {
+					this.callback.accept(run);
+					return null;
+				}));
 		}
 
 		@Override

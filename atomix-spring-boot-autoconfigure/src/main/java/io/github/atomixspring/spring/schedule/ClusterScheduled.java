@@ -235,9 +235,30 @@ public @interface ClusterScheduled {
 	 * Maximum duration of a run. After this time the run is interrupted and loses the
 	 * lock of the job, so the next run can start.
 	 * <p>
-	 * The next run waits up to 5 seconds for the interrupted thread to end.
+	 * A transaction that is open at the interrupt rolls back. The next run waits up to 5
+	 * seconds for the interrupted thread to end. A commit that has begun is awaited for
+	 * up to a minute, and if the method is done with it, the run has succeeded.
 	 * @return the duration, by default none
 	 */
 	String timeout() default "";
+
+	/**
+	 * Whether what the method writes to your database is committed exactly once for each
+	 * tick, or else the history shows that the tick has not succeeded. <b>Mails, HTTP
+	 * calls and other effects outside that transaction can still repeat.</b>
+	 * <p>
+	 * The method runs in one transaction, which any exception rolls back, even a checked
+	 * one. That is the transaction of its {@code @Transactional} if it has one. A
+	 * completion record in the table {@code ATOMIX_FENCE} commits with it. A later
+	 * attempt finds the record, and succeeds without a call of the method. Fencing need
+	 * not be on. Unless you set {@link #reruns()} or {@link #maxAttempts()}, an abandoned
+	 * run is repeated up to three times.
+	 * <p>
+	 * The method must be blocking and return {@code void}, with a {@code DataSource} that
+	 * does not route. Otherwise the application does not start. Transactions with
+	 * {@code REQUIRES_NEW} or on another database are not covered.
+	 * @return whether to commit exactly once
+	 */
+	boolean exactlyOnce() default false;
 
 }

@@ -197,7 +197,8 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 				: found;
 		boolean severalBeans = this.beansAtStart.getOrDefault(method.name(), Set.of()).size() > 1;
 		List<JobDefinition> definitions = annotations.read((severalBeans) ? ":" + key.beanName() : "",
-				new ScheduledWork(method, annotations.scheduler(), this.setup));
+				new ScheduledWork(method, annotations.scheduler(), this.setup,
+						annotations.isExactlyOnce() ? method.exactlyOnce(this.beanFactory) : null));
 		for (JobDefinition job : definitions) {
 			if (formerNames.contains(job.name())) {
 				this.jobs.get().put(job);

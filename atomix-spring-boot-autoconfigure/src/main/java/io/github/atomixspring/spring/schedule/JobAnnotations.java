@@ -45,6 +45,8 @@ final class JobAnnotations {
 
 	private static final Log logger = LogFactory.getLog(JobAnnotations.class);
 
+	private static final int EXACTLY_ONCE_RERUNS = 3;
+
 	private final JobMethod method;
 
 	private final ClusterScheduled annotation;
@@ -100,9 +102,18 @@ final class JobAnnotations {
 		return new JobDefinition(name,
 				new JobSettings(schedule, initialDelay, this.annotation.missed(),
 						positive("missedAfter", resolve(this.annotation.missedAfter()), TimeUnit.MILLISECONDS),
-						this.annotation.overrun(), this.annotation.reruns(),
-						optional("timeout", this.annotation.timeout()), retries(), JobDates.NONE),
+						this.annotation.overrun(), reruns(), optional("timeout", this.annotation.timeout()), retries(),
+						JobDates.NONE),
 				work);
+	}
+
+	boolean isExactlyOnce() {
+		return this.annotation.exactlyOnce();
+	}
+
+	private int reruns() {
+		boolean isSet = this.annotation.reruns() > 0 || maxAttempts() != null;
+		return (isExactlyOnce() && !isSet) ? EXACTLY_ONCE_RERUNS : this.annotation.reruns();
 	}
 
 	private JobRetries retries() {

@@ -18,6 +18,9 @@ package io.github.atomixspring.spring.schedule;
 
 import java.util.regex.Pattern;
 
+import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A job that this node can run: an annotated method, a registered callback, or a stored
  * schedule with its handler.
@@ -85,7 +88,14 @@ record JobDefinition(String name, JobSettings settings, Work work) {
 		 * annotated method, {@code ClusterJobs.Callback} for a registered job, and a
 		 * lambda in {@link JobHandlers#define} for a stored schedule.
 		 */
-		void run(JobRun run) throws Throwable;
+		void run(LocalRun run) throws Throwable;
+
+		/**
+		 * Returns what makes the work commit exactly once, or null.
+		 */
+		default @Nullable ExactlyOnce exactlyOnce() {
+			return null;
+		}
 
 		/**
 		 * Returns what is equal for all jobs that run the same code.

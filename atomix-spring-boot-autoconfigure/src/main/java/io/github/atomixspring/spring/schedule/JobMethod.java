@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.PresentAnnotations;
 import io.github.atomixspring.internal.spring.SuspendingFunctions;
+import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
+import io.github.atomixspring.internal.spring.fencing.ExactlyOnceSupport;
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
@@ -46,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
@@ -170,7 +173,7 @@ final class JobMethod {
 	 * Calls the method, and waits for its result.
 	 * @throws Throwable what the method throws, or what its result fails with
 	 */
-	void call(JobRun run, RunContext context) throws Throwable {
+	void call(LocalRun run, RunContext context) throws Throwable {
 		Object[] arguments = Stream.of(this.method.getParameterTypes())
 			.map((parameter) -> (parameter == JobRun.class) ? run : null)
 			.toArray();
@@ -208,6 +211,10 @@ final class JobMethod {
 				? ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass()) : null;
 		return (adapter != null) ? Reactive.subscribe(adapter, result, observation)
 				: CompletableFuture.completedFuture(null);
+	}
+
+	ExactlyOnce exactlyOnce(BeanFactory beans) {
+		return ExactlyOnceSupport.of(beans).prepare(this.method, this.type, this::invalid);
 	}
 
 	InvalidAnnotationException invalid(String problem, String action) {

@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
+import io.github.atomixspring.internal.spring.work.CompletionRecord;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
@@ -308,11 +310,12 @@ final class JobRunner {
 	}
 
 	private void execute(Claim claim, LockHandle lock, Step step) {
-		LocalRun started = new LocalRun(claim.job(), claim.run().execution(), lock, this.clock.scheduler(), (end) -> {
-			step.runEnded();
-			finish(claim, end, lock);
-			step.end(this.clock.now());
-		});
+		LocalRun started = new LocalRun(claim.job(), claim.run().execution(), lock, this.clock.scheduler(),
+				record(claim), (end) -> {
+					step.runEnded();
+					finish(claim, end, lock);
+					step.end(this.clock.now());
+				});
 		this.run = started;
 		if (this.abandoned) {
 			started.abandon();
@@ -321,11 +324,26 @@ final class JobRunner {
 		started.execute();
 	}
 
+	// The number of a run would not do as its ID, since a restore takes it back.
+	private @Nullable CompletionRecord record(Claim claim) {
+		ExactlyOnce once = claim.job().work().exactlyOnce();
+		JobExecution run = claim.run().execution();
+		return (once == null) ? null : once.record("job", this.name, run.planned() + (run.manual() ? ":manual" : ""),
+				run.planned().toEpochMilli(), () -> {
+					JobState state = this.store.states().get(this.name);
+					return (state != null) ? state.oldestUnfinished(this.clock.now()).toEpochMilli() : 0;
+				});
+	}
+
 	private void finish(Claim claim, LocalRun.End end, LockHandle lock) {
 		this.run = null;
 		JobExecution result = claim.run().execution().end(this.clock.now(), end.outcome(), end.message());
 		try {
 			report((state, change, transaction) -> {
+				if (end == LocalRun.End.NOT_BEGUN) {
+					state.withdraw(claim.run(), change);
+					return;
+				}
 				state.end(claim.run(), result, claim.job().settings().overrun(), change);
 				if (end.stackTrace() != null && result.equals(change.history().get(claim.run().entry()))) {
 					this.store.addStackTrace(this.name, state, result.fencingToken(), end.stackTrace(), transaction);

@@ -20,9 +20,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BinaryOperator;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -461,6 +464,16 @@ final class JobState {
 	 */
 	@Nullable Instant plannedTick() {
 		return this.next;
+	}
+
+	/**
+	 * Returns the earliest time for which a run can still begin.
+	 */
+	Instant oldestUnfinished(Instant now) {
+		Stream<Instant> runs = Stream.concat(this.owed.stream().map(OwedRun::planned),
+				Stream.ofNullable(this.running).map((run) -> run.execution().planned()));
+		return Stream.concat(runs, Stream.ofNullable(this.next))
+			.reduce(now, BinaryOperator.minBy(Comparator.naturalOrder()));
 	}
 
 	private @Nullable Instant nextTick() {

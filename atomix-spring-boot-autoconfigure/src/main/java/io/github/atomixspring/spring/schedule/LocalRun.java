@@ -18,17 +18,20 @@ package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.StackTraceText;
 import io.github.atomixspring.internal.spring.DelayedTasks;
-import io.github.atomixspring.internal.spring.Mutex;
+import io.github.atomixspring.internal.spring.work.CompletionRecord;
+import io.github.atomixspring.internal.spring.work.Conclusion;
+import io.github.atomixspring.internal.spring.work.Grant;
+import io.github.atomixspring.internal.spring.work.Reason;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.spring.fencing.Fence;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -46,16 +49,15 @@ final class LocalRun implements JobRun {
 	 */
 	private static final Duration GRACE = Duration.ofSeconds(5);
 
+	/**
+	 * How long a run that has timed out has to finish a commit, which decides its
+	 * outcome.
+	 */
+	private static final Duration COMMIT_GRACE = Duration.ofMinutes(1);
+
 	private static final int MAX_STACK_TRACE_LENGTH = 4000;
 
-	private final CompletableFuture<End> end = new CompletableFuture<>();
-
-	private final AtomicBoolean finished = new AtomicBoolean();
-
-	/**
-	 * Keeps an interrupt from reaching the thread after it has left the run.
-	 */
-	private final Mutex interruptLock = new Mutex();
+	private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
 	private final JobDefinition job;
 
@@ -67,108 +69,125 @@ final class LocalRun implements JobRun {
 
 	private final Consumer<End> finish;
 
-	private @Nullable Thread thread;
+	private final WorkScope scope;
 
 	/**
 	 * Creates a run.
+	 * @param record the completion record of the tick, or null without
+	 * {@code exactlyOnce}
 	 * @param finish is called once, when the work has ended or is left behind
 	 */
-	LocalRun(JobDefinition job, JobExecution execution, LockHandle lock, Scheduler scheduler, Consumer<End> finish) {
+	LocalRun(JobDefinition job, JobExecution execution, LockHandle lock, Scheduler scheduler,
+			@Nullable CompletionRecord record, Consumer<End> finish) {
 		this.job = job;
 		this.execution = execution;
 		this.lock = lock;
 		this.scheduler = scheduler;
 		this.finish = finish;
+		this.scope = new WorkScope(new Grant("job", job.name(), execution.fencingToken(), this::isHeld, true, true),
+				() -> CurrentRun.bind(this), record);
 	}
 
 	void execute() {
 		Thread current = Thread.currentThread();
 		String name = current.getName();
 		current.setName("atomix-job-" + job() + "-" + number());
-		setThread(current);
 		Duration timeout = this.job.settings().timeout();
 		if (timeout != null) {
-			End timedOut = new End(JobOutcome.TIMED_OUT, "Interrupted after its timeout of " + Schedule.print(timeout),
-					null);
-			Registration timer = DelayedTasks.schedule(this.scheduler, timeout, () -> interrupt(timedOut));
-			this.end.thenRun(timer::close);
+			this.finished.thenRun(this.scope.timeOutAfter(timeout, this.scheduler)::close);
+			this.scope.overdue().thenRun(() -> leaveBehindAfter(COMMIT_GRACE));
+			this.scope.givenUp().thenRun(() -> leaveBehindAfter(GRACE));
 		}
-		try {
-			if (!this.end.isDone()) {
-				work();
-			}
-		}
-		finally {
-			setThread(null);
-			// An interrupt was meant for the work, and not for the calls that follow.
-			Thread.interrupted();
-			current.setName(name);
-			if (this.finished.compareAndSet(false, true)) {
-				this.finish.accept(this.end.join());
-			}
+		End end = conclude(work());
+		// The method's own interrupt is not meant for the calls that follow.
+		Thread.interrupted();
+		current.setName(name);
+		if (this.finished.complete(null)) {
+			this.finish.accept(end);
 		}
 	}
 
-	private void work() {
-		try (Registration bound = bind()) {
-			this.job.work().run(this);
-			this.end.complete(new End(JobOutcome.SUCCEEDED, null, null));
-		}
-		catch (RunSkippedException ex) {
-			logger.info(this + " was skipped. " + ex.getMessage());
-			this.end.complete(new End(JobOutcome.SKIPPED, ex.getMessage(), null));
+	private @Nullable Throwable work() {
+		try {
+			this.scope.run(() -> {
+				this.job.work().run(this);
+				return null;
+			});
+			return null;
 		}
 		catch (Throwable ex) {
-			JobOutcome outcome = (this.lock.isHeld()) ? JobOutcome.FAILED : JobOutcome.ABANDONED;
-			try {
-				logger.error(this + " failed", ex);
-				this.end.complete(new End(outcome, ex.toString(), StackTraceText.of(ex, MAX_STACK_TRACE_LENGTH)));
-			}
-			finally {
-				// The methods of an exception can throw too.
-				this.end.complete(new End(outcome, ex.getClass().getName(), null));
-			}
+			return ex;
 		}
 	}
 
-	private void setThread(@Nullable Thread thread) {
-		this.interruptLock.run(() -> this.thread = thread);
-	}
-
-	private void interrupt(End result) {
-		this.interruptLock.run(() -> {
-			if (this.end.complete(result) && this.thread != null) {
-				DelayedTasks.schedule(this.scheduler, GRACE, () -> leaveBehind(result));
-				this.thread.interrupt();
+	private End conclude(@Nullable Throwable thrown) {
+		this.scope.cancelTimeout();
+		Conclusion conclusion = this.scope.conclude(thrown);
+		Throwable failure = conclusion.failure();
+		return switch (conclusion.kind()) {
+			case DONE -> End.SUCCEEDED;
+			case LOST -> End.NOT_BEGUN;
+			case FAILED, UNRECORDED -> failed(Objects.requireNonNull(failure));
+			case GIVEN_UP -> {
+				if (failure != null) {
+					failed(failure);
+				}
+				yield interrupted();
 			}
-		});
+		};
 	}
 
-	private void leaveBehind(End result) {
-		if (this.finished.compareAndSet(false, true)) {
-			logger.warn(this + " ignores its interruption, and may overlap with the next run: call "
-					+ "JobRun.ensureHeld() between its steps");
-			this.finish.accept(result);
+	private End failed(Throwable failure) {
+		if (failure instanceof RunSkippedException) {
+			logger.info(this + " was skipped. " + failure.getMessage());
+			return new End(JobOutcome.SKIPPED, failure.getMessage(), null);
 		}
+		JobOutcome outcome = (this.lock.isHeld()) ? JobOutcome.FAILED : JobOutcome.ABANDONED;
+		try {
+			logger.error(this + " failed", failure);
+			return new End(outcome, failure.toString(), StackTraceText.of(failure, MAX_STACK_TRACE_LENGTH));
+		}
+		catch (Throwable ex) {
+			// The methods of an exception can throw too.
+			logger.error(this + " failed with a " + failure.getClass().getName() + ", which cannot be printed");
+			return new End(outcome, failure.getClass().getName(), null);
+		}
+	}
+
+	private End interrupted() {
+		Reason reason = this.scope.reason();
+		if (reason == Reason.TIMEOUT) {
+			return new End(JobOutcome.TIMED_OUT, "Interrupted after its timeout of "
+					+ Schedule.print(Objects.requireNonNull(this.job.settings().timeout())), null);
+		}
+		return new End(JobOutcome.ABANDONED,
+				(reason != null) ? "Interrupted when its node stopped, after 'atomix.jobs.shutdown-timeout'"
+						: "Left behind during a commit, whose outcome is unknown",
+				null);
+	}
+
+	private void leaveBehindAfter(Duration grace) {
+		this.finished.thenRun(DelayedTasks.schedule(this.scheduler, grace, () -> {
+			if (this.finished.complete(null)) {
+				logger.warn(this + " ignores its interruption, and may overlap with the next run: call "
+						+ "JobRun.ensureHeld() between its steps");
+				this.finish.accept(this.scope.isCommitted() ? End.SUCCEEDED : interrupted());
+			}
+		})::close);
+	}
+
+	WorkScope scope() {
+		return this.scope;
 	}
 
 	@Override
 	public Registration bind() {
-		if (CurrentRun.get() == this) {
-			return () -> {
-			};
-		}
-		Registration run = CurrentRun.bind(this);
-		Registration fence = new Fence("job", job(), fencingToken(), this::isHeld).bind();
-		return () -> {
-			fence.close();
-			run.close();
-		};
+		return this.scope.bind();
 	}
 
 	void abandon() {
-		interrupt(new End(JobOutcome.ABANDONED,
-				"Interrupted when its node stopped, after 'atomix.jobs.shutdown-timeout'", null));
+		this.scope.giveUp(Reason.STOP);
+		leaveBehindAfter(GRACE);
 	}
 
 	@Override
@@ -198,7 +217,7 @@ final class LocalRun implements JobRun {
 
 	@Override
 	public boolean isHeld() {
-		return !this.end.isDone() && this.lock.isHeld();
+		return !this.finished.isDone() && this.scope.reason() == null && this.lock.isHeld();
 	}
 
 	@Override
@@ -213,6 +232,13 @@ final class LocalRun implements JobRun {
 	 * @param message why it did not succeed
 	 */
 	record End(JobOutcome outcome, @Nullable String message, @Nullable String stackTrace) {
+
+		static final End SUCCEEDED = new End(JobOutcome.SUCCEEDED, null, null);
+
+		/**
+		 * The lock was lost before the method, so the claim is given back.
+		 */
+		static final End NOT_BEGUN = new End(JobOutcome.RUNNING, null, null);
 
 	}
 

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
-import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
@@ -51,14 +51,17 @@ record RunContext(RunExecutor executor, ObservationRegistry observations) {
 	 * @param method the method that the observation names
 	 * @throws Throwable what the call throws
 	 */
-	void run(JobRun run, Supplier<Object> target, Method method, Call call) throws Throwable {
+	void run(LocalRun run, Supplier<Object> target, Method method, Call call) throws Throwable {
 		AtomicBoolean succeeded = new AtomicBoolean();
 		// An error handler usually swallows the failure, which the history still needs.
 		AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 		try {
 			this.executor.execute(() -> {
-				try (Registration bound = run.bind()) {
-					observe(target.get(), method, call);
+				try {
+					run.scope().run(() -> {
+						observe(target.get(), method, call);
+						return null;
+					});
 					succeeded.set(true);
 				}
 				catch (Throwable ex) {
@@ -90,10 +93,11 @@ record RunContext(RunExecutor executor, ObservationRegistry observations) {
 	 * @throws RunSkippedException if an advice has skipped the method without failing
 	 * @throws Throwable what the method or an advice throws
 	 */
-	void run(JobRun run, Supplier<Object> bean, Method method, AdvisedMethod advised, Call call) throws Throwable {
+	void run(LocalRun run, Supplier<Object> bean, Method method, AdvisedMethod advised, Call call) throws Throwable {
 		// A skipped call is no matter for the error handler.
 		AtomicReference<@Nullable String> skipped = new AtomicReference<>();
-		run(run, bean, method, (target, observation) -> skipped.set(callAdvised(advised, call, target, observation)));
+		run(run, bean, method,
+				(target, observation) -> skipped.set(callAdvised(run.scope(), advised, call, target, observation)));
 		String reason = skipped.get();
 		if (reason != null) {
 			throw new RunSkippedException(reason);
@@ -103,11 +107,11 @@ record RunContext(RunExecutor executor, ObservationRegistry observations) {
 	/**
 	 * Returns why the method was skipped, or null if it has succeeded.
 	 */
-	private static @Nullable String callAdvised(AdvisedMethod advised, Call call, Object target,
+	private static @Nullable String callAdvised(WorkScope scope, AdvisedMethod advised, Call call, Object target,
 			Observation observation) throws Throwable {
 		AtomicReference<@Nullable Throwable> thrown = new AtomicReference<>();
 		// An interrupt does not end the wait, or the next run could overlap this one.
-		CallOutcome outcome = advised.call(target, () -> {
+		CallOutcome outcome = advised.call(target, null, scope, () -> {
 			try {
 				call.call(target, observation);
 				return null;

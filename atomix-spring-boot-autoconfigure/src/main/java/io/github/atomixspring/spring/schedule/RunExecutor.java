@@ -106,7 +106,8 @@ interface RunExecutor {
 			}
 		}
 		catch (InterruptedException ex) {
-			future.cancel(true);
+			// The scope of the run interrupts that thread itself.
+			future.cancel(false);
 			if (!taken.compareAndSet(false, true)) {
 				ended.await();
 			}

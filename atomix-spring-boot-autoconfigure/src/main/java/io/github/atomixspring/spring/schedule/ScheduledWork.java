@@ -18,8 +18,10 @@ package io.github.atomixspring.spring.schedule;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.support.NoOpTaskScheduler;
@@ -39,12 +41,20 @@ final class ScheduledWork implements JobDefinition.Work {
 
 	private final SchedulingSetup setup;
 
+	private final @Nullable ExactlyOnce exactlyOnce;
+
 	private volatile RunContext context = RunContext.NONE;
 
-	ScheduledWork(JobMethod method, String qualifier, SchedulingSetup setup) {
+	ScheduledWork(JobMethod method, String qualifier, SchedulingSetup setup, @Nullable ExactlyOnce exactlyOnce) {
 		this.method = method;
 		this.qualifier = qualifier;
 		this.setup = setup;
+		this.exactlyOnce = exactlyOnce;
+	}
+
+	@Override
+	public @Nullable ExactlyOnce exactlyOnce() {
+		return this.exactlyOnce;
 	}
 
 	@Override
@@ -65,7 +75,7 @@ final class ScheduledWork implements JobDefinition.Work {
 	}
 
 	@Override
-	public void run(JobRun run) throws Throwable {
+	public void run(LocalRun run) throws Throwable {
 		this.method.call(run, this.context);
 	}
 

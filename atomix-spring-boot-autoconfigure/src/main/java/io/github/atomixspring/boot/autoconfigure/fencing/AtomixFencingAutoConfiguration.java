@@ -16,12 +16,9 @@
 
 package io.github.atomixspring.boot.autoconfigure.fencing;
 
-import java.util.Objects;
-
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixConnectionDetails;
-import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.spring.fencing.ForeignTokens;
 
@@ -70,11 +67,8 @@ public final class AtomixFencingAutoConfiguration {
 		@Bean
 		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 		static FencedManagers atomixFencedManagers(ObjectProvider<AtomixFencingProperties> properties,
-				ObjectProvider<AtomixConnectionDetails> details, ObjectProvider<AtomixProperties> node,
 				ObjectProvider<ForeignTokens> foreignTokens, ListableBeanFactory beans) {
-			return new FencedManagers(properties::getObject, () -> Objects
-				.requireNonNullElse(details.getObject().getClusterName(), node.getObject().getCluster().getName()),
-					foreignTokens::getObject, beans);
+			return new FencedManagers(properties::getObject, foreignTokens::getObject, beans);
 		}
 
 	}

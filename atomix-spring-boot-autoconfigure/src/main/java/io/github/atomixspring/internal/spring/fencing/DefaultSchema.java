@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.fencing;
+package io.github.atomixspring.internal.spring.fencing;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;

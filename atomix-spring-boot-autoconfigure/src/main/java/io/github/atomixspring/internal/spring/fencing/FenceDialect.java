@@ -14,14 +14,14 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.fencing;
+package io.github.atomixspring.internal.spring.fencing;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * The SQL that differs between databases.
  */
-enum FenceDialect {
+public enum FenceDialect {
 
 	POSTGRESQL, MYSQL, H2;
 
@@ -41,7 +41,7 @@ enum FenceDialect {
 				+ ((this == MYSQL) ? " ENGINE=InnoDB" : "");
 	}
 
-	String epochSeconds() {
+	public String epochSeconds() {
 		return (this == MYSQL) ? "UNIX_TIMESTAMP()" : "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) AS BIGINT)";
 	}
 
@@ -58,7 +58,7 @@ enum FenceDialect {
 
 	// Takes a name and a token, and keeps the greater token. PostgreSQL only locks a row
 	// that has this token, since a new version of it would fail concurrent snapshots.
-	String raise(String table) {
+	public String raise(String table) {
 		String sql = switch (this) {
 			case POSTGRESQL -> "INSERT INTO %1$s AS F (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, %2$s) ON CONFLICT (NAME)"
 					+ " DO UPDATE SET TOKEN = GREATEST(F.TOKEN, EXCLUDED.TOKEN), WRITTEN_AT = %2$s"

@@ -23,6 +23,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Succeeded;
+import io.github.atomixspring.internal.spring.work.Invoker;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.primitive.AtomixException;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -73,15 +75,16 @@ public final class AdvisedMethod {
 	 * @return completes when the work of the call has ended, and never fails
 	 */
 	public CompletableFuture<CallOutcome> call(Object bean, Invoker invoker) {
-		return call(bean, null, CallScope.NONE, invoker);
+		return call(bean, null, null, invoker);
 	}
 
 	/**
 	 * Calls the method for a caller that can come back later, and has other work.
 	 * @param patience the longest default wait for a lock that depends on the arguments,
 	 * or null to leave it as it is
+	 * @param scope follows the call to each thread that it is known to use, or null
 	 */
-	public CompletableFuture<CallOutcome> call(Object bean, @Nullable Duration patience, CallScope scope,
+	public CompletableFuture<CallOutcome> call(Object bean, @Nullable Duration patience, @Nullable WorkScope scope,
 			Invoker invoker) {
 		AdvisedCall call = new AdvisedCall(patience, scope);
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
@@ -95,7 +98,7 @@ public final class AdvisedMethod {
 			}
 		});
 		try {
-			follow(scope.run(() -> watch(bean) ? call.passToProxy(invoker) : scope.runMethod(invoker)), result);
+			follow(call.run(() -> watch(bean) ? call.passToProxy(invoker) : call.runMethod(invoker)), result);
 		}
 		catch (Throwable ex) {
 			result.completeExceptionally(ex);
@@ -166,7 +169,7 @@ public final class AdvisedMethod {
 		if (call == null || part == null) {
 			return invocation.proceed();
 		}
-		return proceed(() -> call.scope().run(invocation::proceed), (CompletableFuture<@Nullable Object>) part);
+		return proceed(() -> call.run(invocation::proceed), (CompletableFuture<@Nullable Object>) part);
 	}
 
 	private @Nullable Object reach(MethodInvocation invocation) throws Throwable {
@@ -179,7 +182,7 @@ public final class AdvisedMethod {
 		}
 		// The target can be a proxy too, as that of a scoped bean.
 		return watch(invocation.getThis()) ? call.passToProxy(invocation::proceed)
-				: proceed(() -> call.scope().runMethod(invocation::proceed), call.beginRun());
+				: proceed(() -> call.runMethod(invocation::proceed), call.beginRun());
 	}
 
 	private static @Nullable Object proceed(Invoker invoker, CompletableFuture<@Nullable Object> end) throws Throwable {
@@ -208,16 +211,6 @@ public final class AdvisedMethod {
 		else {
 			end.complete(result);
 		}
-	}
-
-	/**
-	 * Calls a method on its bean.
-	 */
-	@FunctionalInterface
-	public interface Invoker {
-
-		@Nullable Object invoke() throws Throwable;
-
 	}
 
 	/**

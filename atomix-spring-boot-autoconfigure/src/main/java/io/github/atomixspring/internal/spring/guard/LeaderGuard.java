@@ -20,6 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.spring.jpa.CurrentRows;
+import io.github.atomixspring.internal.spring.work.Grant;
+import io.github.atomixspring.internal.spring.work.Invoker;
+import io.github.atomixspring.internal.spring.work.Reason;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.election.LeaderElections;
@@ -73,6 +78,36 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 				+ "', and this instance is not the leader");
 	}
 
+	/**
+	 * Rejects a call whose leadership has ended on its way to the method.
+	 */
+	private static final class LastCheck implements Runnable {
+
+		private final LeaderPermit permit;
+
+		private boolean passed;
+
+		private @Nullable NotLeaderException refusal;
+
+		LastCheck(LeaderPermit permit) {
+			this.permit = permit;
+		}
+
+		@Override
+		public void run() {
+			if (this.passed) {
+				// A call that an advice repeats has run, and must not count as skipped.
+				this.permit.argument().ensureLeader();
+			}
+			else if (!this.permit.argument().isLeader()) {
+				this.refusal = this.permit.guard().notLeader();
+				throw this.refusal;
+			}
+			this.passed = true;
+		}
+
+	}
+
 	private record LeaderPermit(LeaderGuard guard, Leadership argument) implements Permit {
 
 		@Override
@@ -83,26 +118,31 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 		@Override
 		public @Nullable Object proceed(MethodInvocation invocation) throws Throwable {
 			this.guard.guarded.fill(invocation, this.argument);
+			LastCheck check = new LastCheck(this);
+			Invoker call = () -> OuterGrants.proceed(invocation, check);
 			try (Registration binding = bind()) {
 				this.guard.joinTransactions.accept(invocation);
-				return (this.guard.isRevocable()) ? proceedUntilRevoked(invocation) : invocation.proceed();
+				CurrentRows.bypassCache();
+				return (this.guard.isRevocable()) ? proceedUntilRevoked(call) : call.invoke();
+			}
+			catch (NotLeaderException ex) {
+				if (ex != check.refusal) {
+					throw ex;
+				}
+				AdvisedCall.reject(invocation, ex, true);
+				return this.guard.guarded.reject(ex);
 			}
 		}
 
-		private @Nullable Object proceedUntilRevoked(MethodInvocation invocation) throws Throwable {
+		private @Nullable Object proceedUntilRevoked(Invoker call) throws Throwable {
+			WorkScope scope = new WorkScope(new Grant("election", this.guard.election, this.argument.term(),
+					this.argument::isLeader, false, true));
 			Object result;
-			RevocationInterrupt interrupt = RevocationInterrupt.of(this.argument);
-			try {
-				result = invocation.proceed();
+			try (Registration listener = this.argument.addRevocationListener(() -> scope.giveUp(Reason.REVOCATION))) {
+				result = scope.run(call);
 			}
 			catch (Throwable ex) {
-				if (interrupt.end() && !(ex instanceof LeadershipLostException)) {
-					throw lost(ex);
-				}
-				throw ex;
-			}
-			finally {
-				interrupt.end();
+				throw (scope.reason() != null && !(ex instanceof LeadershipLostException)) ? lost(ex) : ex;
 			}
 			return (result instanceof CompletableFuture<?> future
 					&& this.guard.guarded.resultKind() == ResultKind.FUTURE) ? cancelWhenRevoked(future) : result;

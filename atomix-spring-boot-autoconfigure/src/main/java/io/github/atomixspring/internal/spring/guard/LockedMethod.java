@@ -137,7 +137,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 			// First the fence: it waits for a former holder that is still committing.
 			this.joinTransactions.accept(invocation);
 			try (Registration refreshed = this.entities.refresh(invocation, grant)) {
-				return invocation.proceed();
+				return OuterGrants.proceed(invocation, held::ensureHeld);
 			}
 		}
 	}

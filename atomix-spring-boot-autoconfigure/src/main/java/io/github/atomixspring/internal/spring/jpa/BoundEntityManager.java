@@ -124,7 +124,7 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 	}
 
 	// A cache that is local to this process knows nothing of other holders.
-	private void bypassSecondLevelCache() {
+	void bypassSecondLevelCache() {
 		this.manager.setProperty("jakarta.persistence.cache.retrieveMode", CacheRetrieveMode.BYPASS);
 	}
 

@@ -34,7 +34,7 @@ import org.springframework.util.ClassUtils;
  */
 public final class LockedEntities {
 
-	private static final boolean JPA = Stream
+	static final boolean JPA = Stream
 		.of("jakarta.persistence.EntityManager", "org.springframework.orm.jpa.EntityManagerHolder")
 		.allMatch((type) -> ClassUtils.isPresent(type, LockedEntities.class.getClassLoader()));
 

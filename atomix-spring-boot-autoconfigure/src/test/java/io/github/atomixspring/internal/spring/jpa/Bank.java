@@ -65,7 +65,7 @@ import org.springframework.util.Assert;
 /**
  * A persistence unit with the usual kinds of mappings.
  */
-final class Bank {
+public final class Bank {
 
 	private Bank() {
 	}
@@ -77,7 +77,8 @@ final class Bank {
 	/**
 	 * Creates a persistence unit of the entities that are nested in a class.
 	 */
-	static LocalContainerEntityManagerFactoryBean unit(DataSource dataSource, Class<?> model, String schemaAction) {
+	public static LocalContainerEntityManagerFactoryBean unit(DataSource dataSource, Class<?> model,
+			String schemaAction) {
 		LocalContainerEntityManagerFactoryBean unit = new LocalContainerEntityManagerFactoryBean();
 		unit.setDataSource(dataSource);
 		unit.setJpaVendorAdapter(new HibernateJpaVendorAdapter());

@@ -43,6 +43,7 @@ import io.github.atomixspring.internal.spring.jpa.Bank.Booking;
 import io.github.atomixspring.internal.spring.jpa.Bank.Contract;
 import io.github.atomixspring.internal.spring.jpa.Bank.Rate;
 import io.github.atomixspring.internal.spring.jpa.Bank.Sale;
+import io.github.atomixspring.internal.spring.work.WorkTransactionsRegistrar;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
@@ -154,7 +155,7 @@ class LockedEntitiesTests {
 		this.context.registerBean(JpaTransactionManager.class, () -> manager);
 		this.context.registerBean(LockedBeanPostProcessor.class,
 				() -> new LockedBeanPostProcessor(SingleMember::atomix, () -> TIMEOUT));
-		this.context.register(TransactionsUnderLocks.class, ManualLockWarning.class, Work.class);
+		this.context.register(WorkTransactionsRegistrar.class, ManualLockWarning.class, Work.class);
 		this.context.refresh();
 		this.work = this.context.getBean(Work.class);
 		this.request = openInView(this.factory);

@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.spring.jpa.Mappings.Tariff;
 import io.github.atomixspring.internal.spring.jpa.Subjects.Aspect;
 import io.github.atomixspring.internal.spring.jpa.Subjects.Subject;
 import io.github.atomixspring.internal.spring.jpa.Subjects.Write;
+import io.github.atomixspring.internal.spring.work.WorkTransactionsRegistrar;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.LockedBeanPostProcessor;
@@ -126,7 +127,7 @@ class RefreshComparisonTests {
 		this.context.registerBean(JpaTransactionManager.class, () -> manager);
 		this.context.registerBean(LockedBeanPostProcessor.class,
 				() -> new LockedBeanPostProcessor(SingleMember::atomix, () -> Duration.ofMinutes(1)));
-		this.context.register(TransactionsUnderLocks.class, Work.class);
+		this.context.register(WorkTransactionsRegistrar.class, Work.class);
 		this.context.refresh();
 		this.work = this.context.getBean(Work.class);
 	}
