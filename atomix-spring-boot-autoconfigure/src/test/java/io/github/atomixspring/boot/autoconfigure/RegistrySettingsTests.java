@@ -22,8 +22,12 @@ import java.util.List;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
+import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.spring.node.StartupWait;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
+import io.github.atomixspring.messaging.TaskOptions;
+import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.session.SessionState;
@@ -41,6 +45,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -101,6 +106,36 @@ class RegistrySettingsTests {
 		assertThat(output).doesNotContain("is a single-node cluster", "runs alone", "have no effect")
 			.containsOnlyOnce("'atomix.cluster.name' is not set")
 			.contains("set atomix.cluster.name=shop");
+	}
+
+	@Test
+	void clientChecksHowItWaitsForTheArchive() {
+		this.withBean.withPropertyValues("atomix.mode=client", "atomix.persistence.max-wait=-1s")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.isInstanceOf(InvalidConfigurationException.class)
+				.hasMessageContaining("atomix.persistence.max-wait"));
+	}
+
+	@Test
+	void heldFeatureLevelRefusesWhatNeedsAHigherOne() {
+		this.withBean.withPropertyValues("atomix.cluster.max-feature-level=4").run((context) -> {
+			DistributedTaskQueue<String> tasks = context.getBean(Atomix.class).taskQueue("tasks", String.class);
+			TaskOptions keyed = TaskOptions.now().withKey("key");
+			tasks.submit("first", keyed);
+			assertThatExceptionOfType(CommandRejectedException.class)
+				.isThrownBy(() -> tasks.submitIfAbsent("second", keyed))
+				.withMessageContaining("atomix.cluster.max-feature-level");
+		});
+	}
+
+	@Test
+	void featureLevelBelowThatOfARegistryCannotBeHeld() {
+		this.withBean.withPropertyValues("atomix.cluster.max-feature-level=2")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.isInstanceOf(ClusterConfigurationException.class)
+				.hasMessageContaining("'atomix.cluster.max-feature-level' is '2'"));
 	}
 
 	@Test
