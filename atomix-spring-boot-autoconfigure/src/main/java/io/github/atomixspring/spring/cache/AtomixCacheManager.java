@@ -118,7 +118,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 
 	private AtomixCache create(String name, AtomixCacheOptions options) {
 		return this.caches.computeIfAbsent(name, (key) -> new AtomixCache(key, this.atomix, this.prefix + key,
-				complete(key, options), this.outage, this.budget));
+				complete(key, options), this.outage, this.budget, this::isTransactionAware));
 	}
 
 	private AtomixCacheOptions complete(String name, AtomixCacheOptions options) {
@@ -265,7 +265,8 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 
 		/**
 		 * Sets whether puts and evictions wait for the commit of the transaction of their
-		 * thread; by default they do not.
+		 * thread. By default, they remove the old value at once, and once more when the
+		 * transaction ends.
 		 * @param transactionAware whether they wait
 		 * @return this builder
 		 */

@@ -29,12 +29,17 @@ import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
  * A {@link CacheResolver} that lets annotated methods run without their caches while the
  * cluster is unavailable. What {@code @Cacheable} has loaded then is not stored, since it
  * may be old when the cluster is back. No method fails because its key cannot be stored.
+ * <p>
+ * It also keeps {@code @Cacheable} from storing a value whose key was evicted during the
+ * load.
  *
  * @since 0.1.0
  */
 public class AtomixCacheResolver extends SimpleCacheResolver {
 
 	private volatile boolean reportFailures;
+
+	private volatile boolean failFast;
 
 	/**
 	 * Creates a resolver.
@@ -54,6 +59,15 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 		this.reportFailures = reportFailures;
 	}
 
+	/**
+	 * Sets whether annotated methods get all failures of their caches, including those of
+	 * lookups and of keys that cannot be stored. By default they do not.
+	 * @param failFast whether they get them
+	 */
+	public void setFailFast(boolean failFast) {
+		this.failFast = failFast;
+	}
+
 	@Override
 	public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> context) {
 		Collection<? extends Cache> caches = super.resolveCaches(context);
@@ -63,7 +77,7 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 
 	private Cache optional(Cache cache, boolean cacheable) {
 		if (cache instanceof AtomixCache atomixCache) {
-			return new OptionalCache(atomixCache, cacheable, this.reportFailures);
+			return new OptionalCache(atomixCache, cacheable, this.reportFailures, this.failFast);
 		}
 		return (cache instanceof TransactionAwareCacheDecorator decorator)
 				? new TransactionAwareCacheDecorator(optional(decorator.getTargetCache(), cacheable)) : cache;

@@ -22,10 +22,13 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Sha256;
 import io.github.atomixspring.internal.runtime.StrictWaits;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.AsyncDistributedMap;
@@ -48,13 +51,16 @@ import org.jspecify.annotations.Nullable;
  * evicted or cleared meanwhile, and nobody else has got the lock. So a value that was
  * loaded before it was evicted never comes back. Who finds the claim of another while
  * holding the lock takes it over: its owner has lost the lock or is done.
+ * <p>
+ * A load that lets nobody wait has a claim without a lock, which it shares with all other
+ * loads of the key.
  */
 final class CacheClaims {
 
 	private static final Log logger = LogFactory.getLog(CacheClaims.class);
 
 	/** A claim whose owner died stays until somebody wants the value, or so long. */
-	private static final Duration CLAIM_TIME_TO_LIVE = Duration.ofHours(1);
+	static final Duration CLAIM_TIME_TO_LIVE = Duration.ofHours(1);
 
 	private final Atomix atomix;
 
@@ -70,6 +76,13 @@ final class CacheClaims {
 
 	private final AtomixCacheOptions options;
 
+	/**
+	 * The nanoseconds for which a claim without a lock stays. Nobody withdraws it if the
+	 * method fails or its result is not to be cached, so it lives only as long as loads
+	 * need it.
+	 */
+	private final AtomicLong missLifetime = new AtomicLong();
+
 	CacheClaims(Atomix atomix, String cache, DistributedMap<byte[], byte[]> map, CacheValues values, CacheUsage usage,
 			AtomixCacheOptions options) {
 		this.atomix = atomix;
@@ -79,6 +92,67 @@ final class CacheClaims {
 		this.values = values;
 		this.usage = usage;
 		this.options = options;
+		extendMissLifetime(options.loadTimeout());
+	}
+
+	/**
+	 * Claims a key for a load without waiting for other loads.
+	 * @param seen what the lookup has found: nothing, a claim, or an unreadable value
+	 * @return the claim, or null if the value is not to be stored
+	 */
+	CompletableFuture<@Nullable Miss> claimWithoutLock(byte[] key, byte @Nullable [] seen) {
+		long now = Schedulers.of(this.atomix).nanoTime();
+		if (seen != null && !CacheValues.isValue(seen)) {
+			return CompletableFuture.completedFuture(new Miss(key, seen, now));
+		}
+		byte[] mark = newMark();
+		if (!this.usage.admitClaim(key, mark)) {
+			return CompletableFuture.completedFuture(null);
+		}
+		Duration lifetime = Duration.ofNanos(this.missLifetime.get());
+		CompletableFuture<byte @Nullable []> held = (seen != null)
+				? async().replace(key, seen, mark, lifetime).thenApply((taken) -> (taken) ? mark : seen)
+				: async().putIfAbsent(key, mark, lifetime).thenApply((present) -> (present != null) ? present : mark);
+		return held.handle((entry, ex) -> {
+			if (entry != mark) {
+				this.usage.release(key, mark);
+			}
+			if (entry != null) {
+				return CacheValues.isValue(entry) ? null : new Miss(key, entry, now);
+			}
+			if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal) {
+				this.values.refused(mark, refusal);
+				return null;
+			}
+			throw new CompletionException(AtomixException.unwrap(ex));
+		});
+	}
+
+	byte[] newMark() {
+		return CacheValues.claim(Schedulers.of(this.atomix).randomUuid());
+	}
+
+	/**
+	 * Takes note that a load has ended, so that later claims outlast such a load.
+	 */
+	void loaded(Miss miss) {
+		extendMissLifetime(Duration.ofNanos(Schedulers.of(this.atomix).nanoTime() - miss.since()).multipliedBy(2));
+	}
+
+	private void extendMissLifetime(Duration needed) {
+		this.missLifetime.accumulateAndGet(Math.min(TimeUnit.NANOSECONDS.convert(needed), CLAIM_TIME_TO_LIVE.toNanos()),
+				Math::max);
+	}
+
+	/**
+	 * Takes a claim back, as nothing was stored.
+	 * @return whether it was still there
+	 */
+	CompletableFuture<Boolean> withdraw(byte[] key, byte[] mark) {
+		return async().remove(key, mark).exceptionally((ex) -> {
+			logger.debug("Cache '" + this.cache + "': a claim stays behind: " + ex.getMessage());
+			return false;
+		});
 	}
 
 	/**
@@ -145,6 +219,16 @@ final class CacheClaims {
 	}
 
 	/**
+	 * A lookup that has found nothing, and whose caller is going to load the value.
+	 *
+	 * @param claim what the value replaces, or null if the value is only for the
+	 * transaction of the caller
+	 * @param since the time of the lookup
+	 */
+	record Miss(byte[] key, byte @Nullable [] claim, long since) {
+	}
+
+	/**
 	 * The right to load a value, or the value that was found instead.
 	 */
 	final class Claim {
@@ -206,11 +290,7 @@ final class CacheClaims {
 		 * Takes the claim back, as nothing was stored.
 		 */
 		void withdraw() {
-			async().remove(this.key, this.mark).whenComplete((removed, ex) -> {
-				if (ex != null) {
-					logger.debug("Cache '" + CacheClaims.this.cache + "': a claim stays behind: " + ex.getMessage());
-				}
-			});
+			CacheClaims.this.withdraw(this.key, this.mark);
 		}
 
 		/**

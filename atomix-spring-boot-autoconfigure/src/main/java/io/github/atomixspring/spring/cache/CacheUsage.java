@@ -134,6 +134,14 @@ final class CacheUsage {
 	}
 
 	/**
+	 * Takes room for a claim, which says nothing about the usual size of an entry.
+	 * @return whether there was room
+	 */
+	boolean admitClaim(byte[] key, byte[] claim) {
+		return decide(() -> take(size(key, claim), SHARE_FOR_NEW_KEYS) || reject());
+	}
+
+	/**
 	 * Takes room for a value that only replaces another.
 	 * @return whether there was room
 	 */

@@ -24,6 +24,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
@@ -236,6 +237,17 @@ final class CacheValues {
 	 */
 	static byte[] claim(long token) {
 		return ByteBuffer.allocate(1 + Long.BYTES).put(CLAIM).putLong(token).array();
+	}
+
+	/**
+	 * Makes the claim of a writer that has no lock.
+	 */
+	static byte[] claim(UUID id) {
+		return ByteBuffer.allocate(1 + 2 * Long.BYTES)
+			.put(CLAIM)
+			.putLong(id.getMostSignificantBits())
+			.putLong(id.getLeastSignificantBits())
+			.array();
 	}
 
 	/**

@@ -36,7 +36,7 @@ import org.springframework.util.ClassUtils;
 /**
  * The puts and evictions of one {@link CoherentCache}, from this node and from others.
  */
-final class CoherentWrites {
+final class CoherentWrites implements TransactionParticipant<EvictionBatch> {
 
 	private static final Log logger = LogFactory.getLog(CoherentWrites.class);
 
@@ -139,7 +139,18 @@ final class CoherentWrites {
 		return batch != null;
 	}
 
-	void committed(EvictionBatch batch) {
+	@Override
+	public EvictionBatch begin() {
+		return new EvictionBatch();
+	}
+
+	@Override
+	public void discardValues(EvictionBatch batch) {
+		batch.discardValues();
+	}
+
+	@Override
+	public void committed(EvictionBatch batch) {
 		if (batch.isClear()) {
 			this.misses.remove(null);
 			this.entries.evict(null);
@@ -168,7 +179,8 @@ final class CoherentWrites {
 		});
 	}
 
-	void rolledBack(EvictionBatch batch) {
+	@Override
+	public void rolledBack(EvictionBatch batch) {
 		if (batch.isClear()) {
 			this.entries.evict(null);
 		}

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.cache;
 
+import io.github.atomixspring.internal.spring.AfterCommit;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -24,17 +25,20 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /**
  * The evictions from one cache that wait for the commit of a transaction: until then,
  * other nodes would load the old values again.
+ *
+ * @param <B> the type of the changes of one transaction
  */
-final class DeferredEvictions implements TransactionSynchronization {
+final class DeferredEvictions<B> implements TransactionSynchronization {
 
-	private final CoherentWrites writes;
+	private final TransactionParticipant<B> writes;
 
-	private final EvictionBatch batch = new EvictionBatch();
+	private final B batch;
 
 	private boolean done;
 
-	private DeferredEvictions(CoherentWrites writes) {
+	private DeferredEvictions(TransactionParticipant<B> writes) {
 		this.writes = writes;
+		this.batch = writes.begin();
 	}
 
 	/**
@@ -42,25 +46,54 @@ final class DeferredEvictions implements TransactionSynchronization {
 	 * @param writes the writes of the cache
 	 * @return the evictions, or null if there is no transaction
 	 */
-	static @Nullable EvictionBatch current(CoherentWrites writes) {
-		if (!TransactionSynchronizationManager.isSynchronizationActive()
-				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
-			return null;
+	static <B> @Nullable B current(TransactionParticipant<B> writes) {
+		B present = find(writes);
+		if (present != null || !AfterCommit.isTransactionActive()) {
+			return present;
 		}
-		// A bound resource would be seen by transactions that completion callbacks start.
-		for (TransactionSynchronization registered : TransactionSynchronizationManager.getSynchronizations()) {
-			if (registered instanceof DeferredEvictions deferred && deferred.writes == writes && !deferred.done) {
-				return deferred.batch;
-			}
-		}
-		DeferredEvictions deferred = new DeferredEvictions(writes);
+		DeferredEvictions<B> deferred = new DeferredEvictions<>(writes);
 		TransactionSynchronizationManager.registerSynchronization(deferred);
 		return deferred.batch;
 	}
 
+	/**
+	 * Like {@link #current}, but returns null if the transaction has changed nothing yet.
+	 */
+	@SuppressWarnings("unchecked")
+	static <B> @Nullable B find(TransactionParticipant<B> writes) {
+		if (!AfterCommit.isTransactionActive()) {
+			return null;
+		}
+		// A bound resource would be seen by transactions that completion callbacks start.
+		for (TransactionSynchronization registered : TransactionSynchronizationManager.getSynchronizations()) {
+			if (registered instanceof DeferredEvictions<?> deferred && deferred.writes == writes && !deferred.done) {
+				return (B) deferred.batch;
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Has an eviction follow the transaction of this thread, unless that commits.
+	 */
+	static void afterRollback(Runnable eviction) {
+		if (AfterCommit.isTransactionActive()) {
+			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public void afterCompletion(int status) {
+					if (status != STATUS_COMMITTED) {
+						eviction.run();
+					}
+				}
+
+			});
+		}
+	}
+
 	@Override
 	public void savepointRollback(Object savepoint) {
-		this.batch.discardValues();
+		this.writes.discardValues(this.batch);
 	}
 
 	@Override
@@ -80,7 +113,7 @@ final class DeferredEvictions implements TransactionSynchronization {
 			return;
 		}
 		if (status == STATUS_UNKNOWN) {
-			this.batch.discardValues();
+			this.writes.discardValues(this.batch);
 		}
 		this.writes.committed(this.batch);
 	}

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.spring.cache.CacheClaims.Miss;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -43,24 +43,34 @@ final class OptionalCache implements Cache {
 	private final boolean cacheable;
 
 	/**
-	 * Whether the look-up got no answer: what the method returns may be old by the time
-	 * that the cluster is back.
+	 * The miss that the put belongs to. Without one, nothing would tell whether the key
+	 * was evicted during the load.
 	 */
-	private volatile boolean unanswered;
+	private volatile @Nullable Miss miss;
+
+	/**
+	 * Whether nothing is optional, and all failures are thrown.
+	 */
+	private final boolean failFast;
 
 	/**
 	 * Whether a change that has failed is thrown, for the application's error handler.
 	 */
 	private final boolean reporting;
 
-	OptionalCache(AtomixCache cache, boolean cacheable, boolean reporting) {
-		this.reporting = reporting;
+	OptionalCache(AtomixCache cache, boolean cacheable, boolean reporting, boolean failFast) {
+		this.reporting = reporting || failFast;
+		this.failFast = failFast;
 		this.cacheable = cacheable;
 		this.cache = cache;
 	}
 
+	private boolean isUsable(Object key) {
+		return this.failFast || this.cache.isStorableKey(key);
+	}
+
 	private Cache cacheFor(Object key) {
-		return this.cache.isStorableKey(key) ? this.cache : new NoOpCache(getName());
+		return isUsable(key) ? this.cache : new NoOpCache(getName());
 	}
 
 	@Override
@@ -75,18 +85,31 @@ final class OptionalCache implements Cache {
 
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
-		try {
-			return this.cache.isStorableKey(key) ? this.cache.getOrFail(key) : null;
+		if (!isUsable(key)) {
+			return null;
 		}
-		catch (UnavailableException ex) {
-			missed(ex);
+		try {
+			return (this.cacheable) ? this.cache.getOrClaim(key, this::missed) : this.cache.getOrFail(key);
+		}
+		catch (AtomixException ex) {
+			if (!tolerate(ex)) {
+				throw ex;
+			}
 			return null;
 		}
 	}
 
-	private void missed(UnavailableException failure) {
-		this.unanswered = true;
-		this.cache.bypassed(failure);
+	private void missed(@Nullable Miss claimed) {
+		this.miss = claimed;
+	}
+
+	private boolean tolerate(Throwable failure) {
+		Throwable cause = AtomixException.unwrap(failure);
+		boolean tolerated = !this.failFast && AtomixCache.isUnanswered(cause);
+		if (tolerated) {
+			this.cache.bypassed(cause);
+		}
+		return tolerated;
 	}
 
 	@Override
@@ -101,16 +124,13 @@ final class OptionalCache implements Cache {
 
 	@Override
 	public CompletableFuture<?> retrieve(Object key) {
-		if (!this.cache.isStorableKey(key)) {
+		if (!isUsable(key)) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return this.cache.retrieveOrFail(key).exceptionallyCompose((ex) -> {
-			if (AtomixException.unwrap(ex) instanceof UnavailableException failure) {
-				missed(failure);
-				return CompletableFuture.completedFuture(null);
-			}
-			return CompletableFuture.failedFuture(ex);
-		});
+		CompletableFuture<@Nullable Object> found = (this.cacheable) ? this.cache.retrieveOrClaim(key, this::missed)
+				: this.cache.retrieveOrFail(key);
+		return found.exceptionallyCompose(
+				(ex) -> tolerate(ex) ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(ex));
 	}
 
 	@Override
@@ -120,14 +140,22 @@ final class OptionalCache implements Cache {
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
-		if (!this.cache.isStorableKey(key)) {
+		if (!isUsable(key)) {
 			return;
 		}
+		Miss claimed = this.miss;
 		if (!this.cacheable) {
 			change(() -> this.cache.putOrFail(key, value));
 		}
-		else if (!this.unanswered && !this.cache.isSilent()) {
-			this.cache.fill(key, value);
+		else if (claimed != null && !this.cache.isSilent()) {
+			try {
+				this.cache.fill(claimed, key, value);
+			}
+			catch (AtomixException ex) {
+				if (!tolerate(ex)) {
+					throw ex;
+				}
+			}
 		}
 	}
 
@@ -147,7 +175,9 @@ final class OptionalCache implements Cache {
 
 	@Override
 	public void evict(Object key) {
-		evictIfPresent(key);
+		if (isUsable(key)) {
+			change(() -> this.cache.evictOrFail(key));
+		}
 	}
 
 	@Override

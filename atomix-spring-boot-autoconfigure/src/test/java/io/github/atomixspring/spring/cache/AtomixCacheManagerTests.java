@@ -190,7 +190,7 @@ class AtomixCacheManagerTests {
 			cache.put("milk", 5);
 			assertThat(cache.<Integer>get("tea", () -> 4)).isEqualTo(4);
 			assertThat(cache.retrieve("tea", () -> CompletableFuture.completedFuture(4)).get()).isEqualTo(4);
-			Cache optional = new OptionalCache(cache, true, true);
+			Cache optional = new OptionalCache(cache, true, true, false);
 			assertThat(optional.get("tea")).isNull();
 			assertThat(optional.get("tea", Integer.class)).isNull();
 			assertThat(optional.retrieve("tea").get()).isNull();

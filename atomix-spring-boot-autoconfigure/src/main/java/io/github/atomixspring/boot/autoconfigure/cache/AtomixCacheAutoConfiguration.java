@@ -99,8 +99,10 @@ public final class AtomixCacheAutoConfiguration {
 	SmartInitializingSingleton atomixCacheResolution(ObjectProvider<CacheAspectSupport> aspects,
 			AtomixCacheManager cacheManager, AtomixCacheProperties properties) {
 		return () -> aspects.forEach((aspect) -> {
-			if (!properties.isFailFast() && isDefault(aspect.getCacheResolver(), cacheManager)) {
-				aspect.setCacheResolver(new AtomixCacheResolver(cacheManager));
+			if (isDefault(aspect.getCacheResolver(), cacheManager)) {
+				AtomixCacheResolver own = new AtomixCacheResolver(cacheManager);
+				own.setFailFast(properties.isFailFast());
+				aspect.setCacheResolver(own);
 			}
 			if (aspect.getCacheResolver() instanceof AtomixCacheResolver resolver
 					&& aspect.getErrorHandler().getClass() != SimpleCacheErrorHandler.class) {
