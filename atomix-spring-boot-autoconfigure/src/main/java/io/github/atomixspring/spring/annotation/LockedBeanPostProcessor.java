@@ -91,6 +91,7 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 		EntityRefresher entities = new EntityRefresher(
 				new LockedEntities(method.describe(), method.annotation().refreshEntities()),
 				(invocation) -> TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()), beanFactory());
+		entities.entities().prepare(beanFactory());
 		return new LockedMethod(method, name, (maxWait != null) ? maxWait : this.defaultMaxWait.get(), lease,
 				this::joinTransactions, entities, this.instances, this.queue);
 	}

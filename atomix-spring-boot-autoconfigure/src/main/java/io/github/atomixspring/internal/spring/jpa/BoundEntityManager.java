@@ -28,6 +28,7 @@ import jakarta.persistence.EntityManagerFactory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -63,6 +64,23 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 			}
 		});
 		return all;
+	}
+
+	/**
+	 * Lets later refreshes recognize the changes to read-only entities.
+	 */
+	static void keepSnapshots(ConfigurableListableBeanFactory beans) {
+		for (String name : beans.getBeanNamesForType(EntityManagerFactory.class, false, false)) {
+			if (HIBERNATE && beans.containsSingleton(name) && !beans.isCurrentlyInCreation(name)
+					&& beans.getBean(name) instanceof EntityManagerFactoryInfo unit) {
+				try {
+					ReadOnlySnapshot.register(unit.getNativeEntityManagerFactory());
+				}
+				catch (LinkageError ex) {
+					logger.debug("The refresh warns of this version of Hibernate", ex);
+				}
+			}
+		}
 	}
 
 	boolean isInTransaction() {

@@ -268,6 +268,7 @@ final class EntityUpdate {
 		}
 		if (this.persister.isMutable()) {
 			this.loaded.session().setReadOnly(entity, readOnly);
+			ReadOnlySnapshot.take(this.loaded.session(), entity);
 		}
 		// With bytecode enhancement, the lazy attributes that were fetched are lazy
 		// again.

@@ -77,7 +77,8 @@ record LoadedEntity(SessionImplementor session, Object entity, EntityEntry entry
 	}
 
 	boolean hasPendingChanges() {
-		return !pendingAttributes().isEmpty() || IntStream.range(0, types().length)
+		// Hibernate does not save the attributes of a read-only entity.
+		return (this.entry.getLoadedState() != null && !pendingAttributes().isEmpty()) || IntStream.range(0, types().length)
 			.anyMatch((i) -> collections(i).stream().anyMatch(LoadedCollection::hasPendingChanges));
 	}
 
@@ -91,8 +92,8 @@ record LoadedEntity(SessionImplementor session, Object entity, EntityEntry entry
 	 * Returns the attributes as the session has last read or written them.
 	 */
 	Object[] knownState() {
-		// A read-only entity has no snapshot.
-		return Objects.requireNonNullElseGet(this.entry.getLoadedState(), () -> persister().getValues(this.entity));
+		return Objects.requireNonNullElseGet(this.entry.getLoadedState(),
+				() -> ReadOnlySnapshot.knownState(this.entry, this.entity));
 	}
 
 	/**

@@ -24,6 +24,7 @@ import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -54,6 +55,16 @@ public final class LockedEntities {
 	public LockedEntities(String user, boolean enabled) {
 		this.enabled = enabled && JPA;
 		this.warnings = new StaleEntityWarnings(user);
+	}
+
+	/**
+	 * Prepares the persistence units, before they load what is going to be refreshed.
+	 * @param beans has the persistence units
+	 */
+	public void prepare(BeanFactory beans) {
+		if (this.enabled && beans instanceof ConfigurableListableBeanFactory listable) {
+			BoundEntityManager.keepSnapshots(listable);
+		}
 	}
 
 	/**

@@ -52,6 +52,8 @@ final class StaleEntities implements SessionEventListener {
 
 	private final StaleEntityWarnings warnings;
 
+	private final Thread thread = Thread.currentThread();
+
 	private final Map<Object, Mark> marks = new IdentityHashMap<>();
 
 	private final Map<Object, List<BooleanSupplier>> formerValues = new IdentityHashMap<>();
@@ -200,15 +202,29 @@ final class StaleEntities implements SessionEventListener {
 		}
 	}
 
+	/**
+	 * Checks an entity that is merged into another session, such as that of a new
+	 * transaction, which would save it without asking its own.
+	 */
+	static void beforeMerge(SessionImplementor target, Object entity) {
+		for (StaleEntities other : sessions.values()) {
+			Mark mark = (other.thread == Thread.currentThread() && other.session != target) ? other.find(entity) : null;
+			if (mark != null && mark.reason() == Reason.CONFLICT) {
+				other.checkWrite(mark);
+			}
+		}
+	}
+
 	private void checkWrite(Mark mark) {
 		EntityEntry entry = mark.entity().entry();
 		if (mark.reason() == Reason.CONFLICT) {
-			throw rejection(entry, "The entity was changed before a lock was acquired, and another transaction has "
-					+ "changed it too. Change it only under the lock");
+			throw rejection(entry, "The entity was changed before a lock was acquired, and so was its row, either by "
+					+ "another transaction or by an update query of this one. Change the entity only under the lock, "
+					+ "or call EntityManager.refresh(entity) after the query");
 		}
 		if (!confirm(mark)) {
-			throw rejection(entry, "The entity was loaded before a lock was acquired, and another transaction has "
-					+ "changed or deleted it since. Find it again under the lock");
+			throw rejection(entry, "The entity was loaded before a lock was acquired, and its row has been changed or "
+					+ "deleted since. Find it again under the lock");
 		}
 	}
 

@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
 
+import org.hibernate.Hibernate;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.event.service.spi.EventListenerRegistry;
 import org.hibernate.event.spi.AutoFlushEvent;
@@ -31,6 +32,9 @@ import org.hibernate.event.spi.FlushEntityEvent;
 import org.hibernate.event.spi.FlushEntityEventListener;
 import org.hibernate.event.spi.LoadEvent;
 import org.hibernate.event.spi.LoadEventListener;
+import org.hibernate.event.spi.MergeContext;
+import org.hibernate.event.spi.MergeEvent;
+import org.hibernate.event.spi.MergeEventListener;
 import org.hibernate.event.spi.PersistContext;
 import org.hibernate.event.spi.PersistEvent;
 import org.hibernate.event.spi.PersistEventListener;
@@ -42,7 +46,7 @@ import org.hibernate.proxy.HibernateProxy;
  * write. A persistence unit gets this listener when its first session needs it.
  */
 final class StaleEntityListener
-		implements LoadEventListener, AutoFlushEventListener, PersistEventListener, FlushEntityEventListener {
+		implements LoadEventListener, AutoFlushEventListener, PersistEventListener, MergeEventListener, FlushEntityEventListener {
 
 	private static final Set<SessionFactoryImplementor> factories = Collections.newSetFromMap(new WeakHashMap<>());
 
@@ -57,6 +61,7 @@ final class StaleEntityListener
 			registry.getEventListenerGroup(EventType.AUTO_FLUSH).prependListener(listener);
 			registry.getEventListenerGroup(EventType.PERSIST).prependListener(listener);
 			registry.getEventListenerGroup(EventType.PERSIST_ONFLUSH).prependListener(listener);
+			registry.getEventListenerGroup(EventType.MERGE).prependListener(listener);
 			// Both come before any statement of the flush.
 			registry.getEventListenerGroup(EventType.FLUSH_ENTITY).prependListener(listener);
 			registry.getEventListenerGroup(EventType.FLUSH_ENTITY)
@@ -106,6 +111,18 @@ final class StaleEntityListener
 	@Override
 	public void onPersist(PersistEvent event, PersistContext context) {
 		onPersist(event);
+	}
+
+	@Override
+	public void onMerge(MergeEvent event) {
+		Object entity = event.getOriginal();
+		StaleEntities.beforeMerge(event.getSession(),
+				Hibernate.isInitialized(entity) ? Hibernate.unproxy(entity) : entity);
+	}
+
+	@Override
+	public void onMerge(MergeEvent event, MergeContext context) {
+		onMerge(event);
 	}
 
 	@Override

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -78,6 +79,7 @@ import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -547,6 +549,78 @@ class LockedEntitiesTests {
 	}
 
 	@Test
+	void changeToAReadOnlyEntityIsKeptAndCombinedWithThoseOfOthers() {
+		inReadOnlyTransaction((account) -> {
+			account.deposit(100);
+			this.otherHolder.update("UPDATE account SET owner = 'Eve'");
+			this.work.locked("b", () -> assertThat(account.balance).isEqualTo(100));
+			this.work.save(account, () -> this.entities.merge(account));
+		});
+		assertThat(stored("balance")).isEqualTo("100");
+		assertThat(stored("owner")).isEqualTo("Eve");
+	}
+
+	@Test
+	void unchangedReadOnlyEntityIsCurrentBeforeItIsMerged() {
+		inReadOnlyTransaction((account) -> {
+			this.otherHolder.update("UPDATE account SET balance = 5");
+			this.work.save(account, () -> this.entities.merge(account).deposit(1));
+		});
+		assertThat(stored("balance")).isEqualTo("6");
+	}
+
+	@Test
+	void mergeOfAConflictingChangeIsRejected() {
+		assertThatExceptionOfType(OptimisticLockingFailureException.class)
+			.isThrownBy(() -> inReadOnlyTransaction((account) -> {
+				account.deposit(100);
+				this.otherHolder.update("UPDATE account SET balance = 5");
+				this.work.save(account, () -> {
+					try {
+						this.entities.merge(account);
+					}
+					catch (RuntimeException ex) {
+						throw EntityManagerFactoryUtils.convertJpaAccessExceptionIfPossible(ex);
+					}
+				});
+			}));
+		assertThat(stored("balance")).isEqualTo("5");
+	}
+
+	@Test
+	void changeToAnEntityOfAReadOnlyQueryIsKeptAndNeitherSavedNorRejected() {
+		Account account = this.entities.createQuery("from account where id = 1", Account.class)
+			.setHint("org.hibernate.readOnly", true)
+			.getSingleResult();
+		account.deposit(100);
+		for (String change : List.of("owner = 'Eve'", "owner = 'Zoe'", "balance = 5")) {
+			this.otherHolder.update("UPDATE account SET " + change);
+			this.work.locked("a", () -> assertThat(account.balance).isEqualTo(100));
+		}
+		assertThat(account.owner).isEqualTo("Zoe");
+		assertThat(stored("balance")).isEqualTo("5");
+	}
+
+	@Test
+	void rejectionDoesNotRuleOutAnOwnUpdateQuery() {
+		assertThatExceptionOfType(OptimisticLockingFailureException.class)
+			.isThrownBy(() -> this.transaction.executeWithoutResult((status) -> {
+				Rate rate = this.entities.find(Rate.class, 1L);
+				this.entities.createQuery("update rate set amount = 1").executeUpdate();
+				rate.amount++;
+				this.work.locked("a", () -> assertThat(rate.amount).isOne());
+			}))
+			.withStackTraceContaining("update query");
+	}
+
+	// Only outside of a request does such a transaction make its entities read-only.
+	private void inReadOnlyTransaction(Consumer<Account> facade) {
+		this.request.close();
+		this.transaction.setReadOnly(true);
+		this.transaction.executeWithoutResult((status) -> facade.accept(account(1)));
+	}
+
+	@Test
 	void methodWithAFutureSeesCurrentEntities() {
 		Account account = account(1);
 		this.otherHolder.update("UPDATE account SET balance = 5");
@@ -759,6 +833,12 @@ class LockedEntitiesTests {
 		@Transactional
 		void deposit(Account account) {
 			account.deposit(1);
+		}
+
+		@Locked("jpa-a")
+		@Transactional(propagation = Propagation.REQUIRES_NEW)
+		void save(Account account, Runnable work) {
+			work.run();
 		}
 
 		@Locked("jpa-future")
