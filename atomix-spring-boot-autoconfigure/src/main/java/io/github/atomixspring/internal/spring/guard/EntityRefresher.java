@@ -38,6 +38,10 @@ public record EntityRefresher(LockedEntities entities, Predicate<MethodInvocatio
 		return this.entities.beforeWait();
 	}
 
+	void checkSnapshot(MethodInvocation invocation, Grant grant) {
+		this.entities.checkSnapshot(grant, () -> this.separate.test(invocation));
+	}
+
 	Registration refresh(MethodInvocation invocation, Grant grant) {
 		if (grant == Grant.FIRST) {
 			this.entities.checkArguments(invocation.getArguments(), this.beans);

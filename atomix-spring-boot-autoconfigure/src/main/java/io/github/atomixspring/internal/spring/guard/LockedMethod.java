@@ -133,6 +133,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 			.filter((outer) -> inTransaction != Grant.REENTERED)
 			.map((outer) -> (outer.fencingToken() == held.fencingToken()) ? Grant.REENTERED : Grant.ADDITIONAL)
 			.orElse(inTransaction);
+		this.entities.checkSnapshot(invocation, grant);
 		try (Registration binding = held.bind()) {
 			// First the fence: it waits for a former holder that is still committing.
 			this.joinTransactions.accept(invocation);

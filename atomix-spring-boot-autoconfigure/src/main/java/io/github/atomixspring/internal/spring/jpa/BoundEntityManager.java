@@ -16,9 +16,11 @@
 
 package io.github.atomixspring.internal.spring.jpa;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 import javax.sql.DataSource;
 
@@ -89,6 +91,10 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 
 	boolean mayHaveEntities() {
 		return !isHibernate() || new HibernateSession(this.manager).hasEntities();
+	}
+
+	Optional<Connection> heldConnection() {
+		return isHibernate() ? new HibernateSession(this.manager).heldConnection() : Optional.empty();
 	}
 
 	void releaseConnection() {

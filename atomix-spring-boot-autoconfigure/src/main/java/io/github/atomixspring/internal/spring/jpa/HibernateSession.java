@@ -16,8 +16,10 @@
 
 package io.github.atomixspring.internal.spring.jpa;
 
+import java.sql.Connection;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 import jakarta.persistence.EntityManager;
 import org.hibernate.engine.spi.PersistenceContext;
@@ -60,6 +62,11 @@ final class HibernateSession {
 				&& !hasLocators()) {
 			connection.manualDisconnect();
 		}
+	}
+
+	Optional<Connection> heldConnection() {
+		LogicalConnectionImplementor connection = this.session.getJdbcCoordinator().getLogicalConnection();
+		return connection.isPhysicallyConnected() ? Optional.of(connection.getPhysicalConnection()) : Optional.empty();
 	}
 
 	// A Blob or Clob reads its content through the connection that has loaded it.

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.spring.jpa;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.primitive.Registration;
@@ -38,6 +39,9 @@ public final class LockedEntities {
 	static final boolean JPA = Stream
 		.of("jakarta.persistence.EntityManager", "org.springframework.orm.jpa.EntityManagerHolder")
 		.allMatch((type) -> ClassUtils.isPresent(type, LockedEntities.class.getClassLoader()));
+
+	private static final boolean JDBC = ClassUtils.isPresent("org.springframework.jdbc.datasource.ConnectionHolder",
+			LockedEntities.class.getClassLoader());
 
 	private static final ThreadLocal<@Nullable Boolean> acquiring = new ThreadLocal<>();
 
@@ -78,6 +82,19 @@ public final class LockedEntities {
 		}
 		acquiring.set(true);
 		return acquiring::remove;
+	}
+
+	/**
+	 * Warns if the calling thread, which has just acquired a lock, cannot see what the
+	 * previous holder has written. That also affects work without entities.
+	 * @param grant how the lock relates to those that the thread held before
+	 * @param separate tells whether the work suspends the transaction of its caller
+	 */
+	public void checkSnapshot(Grant grant, BooleanSupplier separate) {
+		if (JDBC && grant != Grant.REENTERED && !this.warnings.wasGiven(StaleEntityWarnings.Kind.SNAPSHOT)
+				&& OldSnapshots.exist(JPA, separate)) {
+			this.warnings.oldSnapshot();
+		}
 	}
 
 	/**

@@ -74,6 +74,14 @@ final class StaleEntityWarnings {
 				+ "Load only IDs or projections before the lock, or call EntityManager.clear()");
 	}
 
+	void oldSnapshot() {
+		warn(Kind.SNAPSHOT, "may read from a snapshot that is older than its lock, and overwrite the work of the "
+				+ "previous holder. Its connection to MySQL or MariaDB was already in use, at REPEATABLE_READ and "
+				+ "without auto-commit: by a transaction of the caller, or by the EntityManager of open-in-view. Acquire "
+				+ "the lock before the transaction begins and set spring.jpa.open-in-view=false, or set "
+				+ "spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED");
+	}
+
 	private void warn(Kind kind, String message) {
 		if (this.given.add(kind)) {
 			logger.warn(this.user + " " + message);
@@ -85,7 +93,7 @@ final class StaleEntityWarnings {
 	 */
 	enum Kind {
 
-		UNREADABLE, CALLBACK, DETACHED, UNSUPPORTED, MANY
+		UNREADABLE, CALLBACK, DETACHED, UNSUPPORTED, MANY, SNAPSHOT
 
 	}
 
