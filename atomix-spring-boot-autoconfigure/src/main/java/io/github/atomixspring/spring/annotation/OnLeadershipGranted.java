@@ -33,7 +33,9 @@ import org.springframework.core.annotation.AliasFor;
  * {@link io.github.atomixspring.spring.election.Leadership Leadership}. It runs on the
  * single thread that all {@link io.github.atomixspring.spring.election.LeadershipListener
  * leadership listeners} share, in the order given by {@code @Order}, and should return
- * quickly. An exception is logged. Each call is later followed by a call of the
+ * quickly. If it throws, the log and the health details show that, and it is called again
+ * after a pause that grows from one second to 30 seconds, until it succeeds or the
+ * leadership ends. Each grant is later followed by a call of the
  * {@link OnLeadershipRevoked @OnLeadershipRevoked} methods for the same term.
  * <p>
  * If the instance loses contact with the cluster, and reconnects before another one is

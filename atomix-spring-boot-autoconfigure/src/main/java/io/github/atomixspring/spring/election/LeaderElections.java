@@ -90,7 +90,7 @@ public class LeaderElections implements SmartLifecycle {
 
 	private final Duration shutdownTimeout;
 
-	private final LeadershipListeners listeners = new LeadershipListeners();
+	private final LeadershipListeners listeners;
 
 	private final Mutex lock = new Mutex();
 
@@ -129,6 +129,14 @@ public class LeaderElections implements SmartLifecycle {
 		this.threadFactory = threadFactory;
 		this.campaign = campaign;
 		this.shutdownTimeout = shutdownTimeout;
+		this.listeners = new LeadershipListeners(atomix, this::onListenerThread);
+	}
+
+	private void onListenerThread(Runnable call) {
+		LeadershipEventPublisher events = this.events;
+		if (events != null) {
+			events.afterListeners(call);
+		}
 	}
 
 	/**

@@ -275,7 +275,7 @@ public class LeaderLifecycle
 					lifecycle.start();
 				}
 			}
-			catch (RuntimeException ex) {
+			catch (Exception | Error ex) {
 				String failure = "'" + lifecycle + "' could not be started on the leader of '" + this.election + "'";
 				if (retried == null) {
 					logger.error(failure, ex);
@@ -324,7 +324,7 @@ public class LeaderLifecycle
 				try {
 					stop(lifecycle);
 				}
-				catch (RuntimeException ex) {
+				catch (Exception | Error ex) {
 					logger.error("'" + lifecycle + "' could not be stopped, although this instance is no longer "
 							+ "the leader of '" + this.election + "'", ex);
 				}

@@ -155,7 +155,7 @@ class LeadershipEventPublisher implements Candidacy.TermListener {
 		try {
 			NonTransactionalEvents.publish(this.publisher, event);
 		}
-		catch (RuntimeException | Error ex) {
+		catch (Exception | Error ex) {
 			logger.error("Listener of " + event + " failed", ex);
 			if (event instanceof AbstractLeadershipEvent change) {
 				publish(new LeadershipListenerFailedEvent(change));

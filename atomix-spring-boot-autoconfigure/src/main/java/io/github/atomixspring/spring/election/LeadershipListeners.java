@@ -16,12 +16,16 @@
 
 package io.github.atomixspring.spring.election;
 
+import java.lang.reflect.UndeclaredThrowableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.Atomix;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +41,15 @@ class LeadershipListeners {
 
 	private final Map<String, List<Entry>> entries = new ConcurrentHashMap<>();
 
+	private final Atomix node;
+
+	private final Executor listenerThread;
+
+	LeadershipListeners(Atomix node, Executor listenerThread) {
+		this.node = node;
+		this.listenerThread = listenerThread;
+	}
+
 	Entry add(String election, LeadershipListener listener) {
 		Entry entry = new Entry(election, listener);
 		this.entries.merge(election, List.of(entry), (present, added) -> {
@@ -50,6 +63,7 @@ class LeadershipListeners {
 
 	void remove(Entry entry) {
 		entry.removed = true;
+		entry.endRetries();
 		this.entries.computeIfPresent(entry.election, (election, present) -> {
 			List<Entry> changed = new ArrayList<>(present);
 			changed.remove(entry);
@@ -72,11 +86,13 @@ class LeadershipListeners {
 	/**
 	 * A listener and what it was told last. It is told by one thread at a time.
 	 */
-	static final class Entry {
+	final class Entry {
 
 		private final String election;
 
 		private final LeadershipListener listener;
+
+		private final AtomicReference<@Nullable StartRetries> retries = new AtomicReference<>();
 
 		private volatile @Nullable Leadership told;
 
@@ -92,13 +108,14 @@ class LeadershipListeners {
 		}
 
 		/**
-		 * Tells the listener of a leadership, once.
+		 * Tells the listener of a leadership until one call succeeds. A healthy cluster
+		 * has no next term in which it could try again.
 		 */
 		void granted(Leadership leadership) {
 			Leadership before = this.told;
 			if (before == null || before.term() != leadership.term()) {
 				this.told = leadership;
-				call(leadership, this.listener::onGranted);
+				start(leadership);
 			}
 		}
 
@@ -106,19 +123,51 @@ class LeadershipListeners {
 			Leadership before = this.told;
 			if (before != null && before.term() == leadership.term()) {
 				this.told = null;
+				endRetries();
 				call(leadership, this.listener::onRevoked);
 			}
 		}
 
-		private void call(Leadership leadership, Consumer<Leadership> method) {
-			if (this.removed) {
+		private void start(Leadership leadership) {
+			Throwable failure = call(leadership, this.listener::onGranted);
+			if (failure == null) {
+				endRetries();
 				return;
 			}
-			try {
-				method.accept(leadership);
+			StartRetries current = this.retries.updateAndGet(
+					(present) -> (present != null) ? present : new StartRetries(LeadershipListeners.this.node));
+			current.failed(this.listener + " has failed on the leader of '" + this.election + "', which keeps trying: "
+					+ failure, () -> LeadershipListeners.this.listenerThread.execute(() -> {
+						if (this.retries.get() == current) {
+							start(leadership);
+						}
+					}));
+		}
+
+		private void endRetries() {
+			StartRetries ended = this.retries.getAndSet(null);
+			if (ended != null) {
+				ended.end();
 			}
-			catch (RuntimeException | Error ex) {
-				logger.error("Listener of " + leadership + " failed: " + this.listener, ex);
+		}
+
+		/**
+		 * Calls the listener, unless it was removed.
+		 * @return what it has thrown, or null
+		 */
+		private @Nullable Throwable call(Leadership leadership, Consumer<Leadership> method) {
+			try {
+				if (!this.removed) {
+					method.accept(leadership);
+				}
+				return null;
+			}
+			catch (Exception | Error ex) {
+				// The retries report their failures themselves, and less often.
+				if (this.retries.get() == null) {
+					logger.error("Listener of " + leadership + " failed: " + this.listener, ex);
+				}
+				return (ex instanceof UndeclaredThrowableException && ex.getCause() != null) ? ex.getCause() : ex;
 			}
 		}
 

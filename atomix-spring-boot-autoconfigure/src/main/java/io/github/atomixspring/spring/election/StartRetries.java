@@ -31,7 +31,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats the start of the leader's lifecycles after a failure, and reports the failure
+ * Repeats the start of the leader's work after a failure, and reports the failure
  * meanwhile. Stepping down instead would also end the other work of that election.
  */
 final class StartRetries {

@@ -175,6 +175,57 @@ class LeaderLifecycleTests {
 	}
 
 	@Test
+	void errorOfOneNeitherKeepsOthersFromStartingNorFromStopping() {
+		Part broken = new Part("broken", 2) {
+
+			@Override
+			public void start() {
+				super.start();
+				throw new NoClassDefFoundError("expected by the test");
+			}
+
+			@Override
+			public void stop() {
+				super.stop();
+				throw new NoClassDefFoundError("expected by the test");
+			}
+
+		};
+		Part early = new Part("early", 1);
+		Part late = new Part("late", 3);
+		start(early, broken, late);
+		this.election.electOurs();
+		await().until(late::isRunning);
+		this.election.elect("other");
+		await().until(() -> !early.isRunning());
+	}
+
+	@Test
+	void listenerThatFailsIsReportedAndCalledAgainUntilItSucceedsOrTheTermEnds() {
+		start();
+		AtomicBoolean reachable = new AtomicBoolean();
+		this.context.getBean(LeaderElections.class).addListener("main", new LeadershipListener() {
+
+			@Override
+			public void onGranted(Leadership leadership) {
+				Assert.state(reachable.get(), "The supplier is away");
+				LeaderLifecycleTests.this.log.add("connected");
+			}
+
+		});
+		this.election.electOurs();
+		await().until(() -> !warnings().isEmpty());
+		this.election.elect("other");
+		await().until(() -> warnings().isEmpty());
+		this.election.electOurs();
+		await().untilAsserted(
+				() -> assertThat(warnings()).singleElement().asString().contains("'main'", "The supplier is away"));
+		reachable.set(true);
+		await().until(() -> warnings().isEmpty());
+		assertThat(this.log).containsExactly("connected");
+	}
+
+	@Test
 	void plainLifecycleThatIsInjectedIsNotStartedOnAFollowerButItsDependenciesAre() {
 		Lifecycle connection = mock(Lifecycle.class);
 		Lifecycle poller = mock(Lifecycle.class);
