@@ -115,11 +115,12 @@ final class CacheTransactions implements TransactionParticipant<PendingChanges> 
 		}
 	}
 
-	// If the claim is gone, it is unknown whose value is newer, and neither may stay.
+	// If the entry has changed, it is unknown whose value is newer, and neither may stay.
 	private boolean store(byte[] key, Change change) {
 		byte[] value = change.value();
 		byte[] claim = change.claim();
-		return value != null && (claim == null || this.cache.replaceClaim(key, claim, value));
+		return value != null
+				&& ((claim != null) ? this.cache.replaceClaim(key, claim, value) : this.cache.holds(key, value));
 	}
 
 }

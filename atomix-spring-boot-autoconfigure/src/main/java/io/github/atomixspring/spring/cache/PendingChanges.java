@@ -78,6 +78,11 @@ final class PendingChanges {
 		return (change != null && change.value() != null) ? change.value() : this.loaded.get(ByteBuffer.wrap(key));
 	}
 
+	boolean isStored(byte[] key) {
+		Change change = this.changes.get(ByteBuffer.wrap(key));
+		return change != null && change.value() != null && change.claim() == null;
+	}
+
 	boolean isCleared() {
 		return this.cleared;
 	}

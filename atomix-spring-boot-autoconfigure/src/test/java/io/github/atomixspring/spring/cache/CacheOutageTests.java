@@ -57,6 +57,9 @@ import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -139,7 +142,12 @@ class CacheOutageTests {
 			List.of("tea", "milk", "rice", "kept").forEach((key) -> cache.put(key, -1));
 			flooded.put("kept", -1);
 			cleared.put("tea", -1);
-			NODE.endLease();
+			new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+				.executeWithoutResult((status) -> {
+					cache.evict("salt");
+					CompletableFuture.runAsync(() -> cache.put("salt", -1), (task) -> new Thread(task).start()).join();
+					NODE.endLease();
+				});
 			assertThat(prices.readAll()).containsExactly(1, 2, 3, 4, 5);
 			prices.evict("tea");
 			prices.evictFirst("rice");
@@ -152,7 +160,7 @@ class CacheOutageTests {
 			assertThat(output).containsOnlyOnce("Shared caches are bypassed");
 			MeterRegistry meters = new SimpleMeterRegistry();
 			new AtomixCacheMetrics(cache, List.of()).bindTo(meters);
-			assertThat(meters.get("cache.bypasses").functionCounter().count()).isEqualTo(10);
+			assertThat(meters.get("cache.bypasses").functionCounter().count()).isEqualTo(11);
 			NODE.recover();
 			await().until(() -> cache.get("kept") != null);
 			await().until(() -> cache.getNativeCache().size() == 1 && flooded.getNativeCache().isEmpty()

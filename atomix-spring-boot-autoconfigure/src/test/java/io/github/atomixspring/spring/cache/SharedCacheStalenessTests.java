@@ -224,6 +224,28 @@ class SharedCacheStalenessTests {
 	}
 
 	@Test
+	void oldValueThatHasReplacedThatOfPutIfAbsentIsEvictedAtTheCommit() {
+		run(() -> this.transaction.executeWithoutResult((status) -> {
+			this.cache.putIfAbsent("tea", 20);
+			elsewhere(() -> {
+				this.other.evict("tea");
+				this.prices.get("tea", () -> 10);
+			});
+		}));
+		assertThat(stored("tea")).isNull();
+	}
+
+	@Test
+	void keyThatPutIfAbsentHasWonStaysTakenAfterAPut() {
+		run(() -> this.transaction.executeWithoutResult((status) -> {
+			this.cache.putIfAbsent("tea", 20);
+			this.cache.put("tea", 21);
+			elsewhere(() -> assertThat(this.other.putIfAbsent("tea", 30)).isNotNull());
+		}));
+		assertThat(stored("tea")).isEqualTo(21);
+	}
+
+	@Test
 	void rollbackToASavepointDiscardsItsPut() {
 		TransactionTemplate nested = new TransactionTemplate(this.transaction.getTransactionManager());
 		nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
