@@ -35,9 +35,9 @@ public interface LeadershipListener {
 
 	/**
 	 * Called when this instance has been elected, or when the listener is added while the
-	 * instance is the leader. If it throws, the health details show that, and it is called
-	 * again after a pause that grows from one second to 30 seconds, until it succeeds or
-	 * the leadership ends.
+	 * instance is the leader. If it throws, the health details show that, and it is
+	 * called again after a pause that grows from one second to 30 seconds, until it
+	 * succeeds or the leadership ends.
 	 * @param leadership the leadership, which may already have ended
 	 */
 	default void onGranted(Leadership leadership) {

@@ -78,8 +78,9 @@ record LoadedEntity(SessionImplementor session, Object entity, EntityEntry entry
 
 	boolean hasPendingChanges() {
 		// Hibernate does not save the attributes of a read-only entity.
-		return (this.entry.getLoadedState() != null && !pendingAttributes().isEmpty()) || IntStream.range(0, types().length)
-			.anyMatch((i) -> collections(i).stream().anyMatch(LoadedCollection::hasPendingChanges));
+		return (this.entry.getLoadedState() != null && !pendingAttributes().isEmpty())
+				|| IntStream.range(0, types().length)
+					.anyMatch((i) -> collections(i).stream().anyMatch(LoadedCollection::hasPendingChanges));
 	}
 
 	BitSet pendingAttributes() {

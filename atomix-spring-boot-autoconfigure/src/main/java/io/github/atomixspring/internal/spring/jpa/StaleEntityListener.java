@@ -45,8 +45,8 @@ import org.hibernate.proxy.HibernateProxy;
  * Tells the {@link StaleEntities} of a session what the application is about to read or
  * write. A persistence unit gets this listener when its first session needs it.
  */
-final class StaleEntityListener
-		implements LoadEventListener, AutoFlushEventListener, PersistEventListener, MergeEventListener, FlushEntityEventListener {
+final class StaleEntityListener implements LoadEventListener, AutoFlushEventListener, PersistEventListener,
+		MergeEventListener, FlushEntityEventListener {
 
 	private static final Set<SessionFactoryImplementor> factories = Collections.newSetFromMap(new WeakHashMap<>());
 
