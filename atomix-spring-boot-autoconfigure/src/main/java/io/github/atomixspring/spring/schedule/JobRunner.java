@@ -327,12 +327,15 @@ final class JobRunner {
 	// The number of a run would not do as its ID, since a restore takes it back.
 	private @Nullable CompletionRecord record(Claim claim) {
 		ExactlyOnce once = claim.job().work().exactlyOnce();
+		if (once == null) {
+			return null;
+		}
 		JobExecution run = claim.run().execution();
-		return (once == null) ? null : once.record("job", this.name, run.planned() + (run.manual() ? ":manual" : ""),
-				run.planned().toEpochMilli(), () -> {
-					JobState state = this.store.states().get(this.name);
-					return (state != null) ? state.oldestUnfinished(this.clock.now()).toEpochMilli() : 0;
-				});
+		String id = run.planned() + (run.manual() ? ":manual" : "");
+		return once.record("job", this.name, id, run.planned().toEpochMilli(), () -> {
+			JobState state = this.store.states().get(this.name);
+			return (state != null) ? state.oldestUnfinished(this.clock.now()).toEpochMilli() : 0;
+		});
 	}
 
 	private void finish(Claim claim, LocalRun.End end, LockHandle lock) {

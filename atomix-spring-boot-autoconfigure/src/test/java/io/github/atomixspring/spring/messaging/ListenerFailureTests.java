@@ -142,6 +142,7 @@ class ListenerFailureTests {
 		Task<String> task = mock();
 		given(task.orderingKey()).willReturn("ann");
 		given(task.deliveryCount()).willReturn(1);
+		given(task.isHeld()).willReturn(true);
 		DistributedTaskQueue<String> queue = mock(Answers.RETURNS_DEEP_STUBS);
 		DistributedTaskQueue<String> deadLetters = mock(Answers.RETURNS_DEEP_STUBS);
 		given(queue.async().consume(any(), any())).willAnswer((call) -> {

@@ -266,10 +266,10 @@ class TaskFencingTests {
 	}
 
 	@Test
-	void rollbackWhileOutOfContactIsNoAttempt() {
+	void rollbackWhileOutOfContactIsARunButNoAttempt() {
 		Task<String> task = mock(withSettings().extraInterfaces(TaskDelivery.class));
 		deliverOutOfContact(task, (handed) -> new TransactionTemplate(this.manager).execute((status) -> "written"));
-		then((TaskDelivery) task).should().postpone(any(), any());
+		then((TaskDelivery) task).should().excuse(any(), any());
 	}
 
 	@ParameterizedTest
@@ -285,7 +285,8 @@ class TaskFencingTests {
 	}
 
 	private void deliverOutOfContact(Task<String> task, TaskHandler<String> handler) {
-		given(task.isHeld()).willReturn(false);
+		// The contact is lost just after the method has begun.
+		given(task.isHeld()).willReturn(true, false);
 		given(((TaskDelivery) task).begin()).willReturn(true);
 		given(((TaskDelivery) task).announce(false)).willReturn(true);
 		DistributedTaskQueue<String> remote = mock(Answers.RETURNS_DEEP_STUBS);

@@ -59,6 +59,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.withSettings;
 
@@ -234,6 +235,7 @@ class TaskListenerTests {
 	void failureOfTheClusterIsOnlyAnAttemptIfTheClusterIsAvailable(boolean available) {
 		Task<String> task = mock(Task.class, withSettings().extraInterfaces(TaskDelivery.class));
 		TaskDelivery delivery = (TaskDelivery) task;
+		given(task.isHeld()).willReturn(true);
 		given(delivery.begin()).willReturn(true);
 		given(delivery.announce(anyBoolean())).willReturn(true);
 		given(delivery.isClusterAvailable()).willReturn(CompletableFuture.completedFuture(available));
@@ -251,7 +253,8 @@ class TaskListenerTests {
 				});
 			receiver.get(1, TimeUnit.MINUTES).handle(task);
 			then(delivery).should(times((available) ? 1 : 0)).fail(any());
-			then(delivery).should(times((available) ? 0 : 1)).postpone(any(), any());
+			then(delivery).should(times((available) ? 0 : 1)).excuse(any(), any());
+			then(delivery).should(never()).postpone(any(), any());
 		});
 	}
 

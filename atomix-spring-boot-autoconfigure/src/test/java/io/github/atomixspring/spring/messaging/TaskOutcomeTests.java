@@ -30,14 +30,18 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.limit.AtomixLimitsAutoConfiguration;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.runtime.TaskDelivery;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskQueueSummary;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.PrimitiveType;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
@@ -157,6 +161,18 @@ class TaskOutcomeTests {
 			case 1 -> throw new IllegalStateException("The circuit is open");
 			default -> invocation.proceed();
 		}).run((context) -> awaitCalls("a1"));
+	}
+
+	@Test
+	void excusedRunDoesNotUseUpTheOnlyAttempt() {
+		submit("excused", "a");
+		DistributedTaskQueue<String> queue = cluster.replica().taskQueue("excused", String.class);
+		CompletableFuture<Task<String>> first = new CompletableFuture<>();
+		Registration consumer = queue.consume(new ConsumerOptions(1, Acknowledgement.EXPLICIT), first::complete);
+		((TaskDelivery) first.join()).excuse(Duration.ZERO, Duration.ofMinutes(10));
+		await().until(() -> counts("excused").running() == 0);
+		consumer.close();
+		application("excused", Plain.class).run((context) -> awaitCalls("a2"));
 	}
 
 	@Test

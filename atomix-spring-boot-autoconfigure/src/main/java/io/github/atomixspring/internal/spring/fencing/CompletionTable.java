@@ -60,14 +60,17 @@ final class CompletionTable {
 	 * @return false if it is committed already
 	 */
 	boolean insert(Connection connection, String id, long position) throws SQLException {
+		return insertRow(connection, this.prefix + id, position);
+	}
+
+	private boolean insertRow(Connection connection, String name, long token) throws SQLException {
 		FenceDialect dialect = this.database.dialect();
 		// On PostgreSQL, a statement that fails would abort the transaction.
 		String sql = "INSERT INTO " + this.database.nameFor(connection) + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, "
 				+ dialect.epochSeconds() + ")"
 				+ ((dialect == FenceDialect.POSTGRESQL) ? " ON CONFLICT (NAME) DO NOTHING" : "");
 		try {
-			return FenceDatabase.execute(connection, FenceDatabase.MAX_WAIT_SECONDS, sql, this.prefix + id,
-					position) > 0;
+			return FenceDatabase.execute(connection, FenceDatabase.MAX_WAIT_SECONDS, sql, name, token) > 0;
 		}
 		catch (SQLException ex) {
 			if (dialect != FenceDialect.POSTGRESQL
@@ -112,7 +115,7 @@ final class CompletionTable {
 			delete(connection, expired, Math.min(current, oldest));
 		}
 		long newest = query(connection, "MAX(TOKEN)", expired, this.prefix + "%", oldest);
-		if (newest > 0 && newest >= current) {
+		if (newest > 0 && newest >= current && (current > 0 || !insertRow(connection, this.horizon, newest + 1))) {
 			FenceDatabase.execute(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS,
 					this.database.dialect().raise(this.database.nameFor(connection)), this.horizon, newest + 1);
 		}

@@ -23,7 +23,14 @@ import org.jspecify.annotations.Nullable;
  */
 public enum FenceDialect {
 
-	POSTGRESQL, MYSQL, H2;
+	/** PostgreSQL. */
+	POSTGRESQL,
+
+	/** MySQL and MariaDB. */
+	MYSQL,
+
+	/** H2. */
+	H2;
 
 	static FenceDialect of(@Nullable String product) {
 		return switch (String.valueOf(product)) {

@@ -38,8 +38,10 @@ public final class OuterGrants {
 	 */
 	static @Nullable Object proceed(MethodInvocation invocation, Runnable check) throws Throwable {
 		Runnable outer = find(invocation);
-		set(invocation, (outer == null) ? check : () -> {
-			outer.run();
+		set(invocation, () -> {
+			if (outer != null) {
+				outer.run();
+			}
 			check.run();
 		});
 		try {
