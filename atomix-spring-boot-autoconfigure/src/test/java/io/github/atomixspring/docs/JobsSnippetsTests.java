@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
+import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
@@ -54,7 +55,6 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
-import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -101,7 +101,9 @@ class JobsSnippetsTests {
 
 	@Test
 	void effectIsExactWhenClaimsAreLostBeforeAndAfterTheCommit() {
-		this.runner.withConfiguration(AutoConfigurations.of(AtomixFencingAutoConfiguration.class))
+		this.runner
+			.withConfiguration(AutoConfigurations.of(AtomixFencingAutoConfiguration.class,
+					AtomixExactlyOnceAutoConfiguration.class))
 			.withPropertyValues("atomix.fencing.enabled=true")
 			.withUserConfiguration(Database.class, Settlement.class)
 			.run((context) -> {
@@ -109,7 +111,7 @@ class JobsSnippetsTests {
 				await().ignoreException(NoSuchJobException.class)
 					.until(() -> jobs.job("settlement").lastSuccess() != null);
 				assertThat(jobs.history("settlement")).extracting(JobExecution::outcome)
-					.containsExactly(JobOutcome.SUCCEEDED, JobOutcome.ABANDONED, JobOutcome.ABANDONED);
+					.containsExactly(JobOutcome.SUCCEEDED, JobOutcome.ABANDONED);
 				assertThat(
 						context.getBean(JdbcTemplate.class).queryForList("select attempt from booking", Integer.class))
 					.containsExactly(2);
@@ -265,18 +267,13 @@ class JobsSnippetsTests {
 
 		Settlement(JdbcTemplate jdbc) {
 			this.jdbc = jdbc;
-			jdbc.execute("create table settled (tick bigint primary key); create table booking (attempt int)");
+			jdbc.execute("create table booking (attempt int)");
 		}
 
 		// tag::exact[]
-		@ClusterScheduled(name = "settlement", fixedRate = "1h", missed = MissedTicks.RUN_ALL, reruns = 3)
-		@Transactional
+		@ClusterScheduled(name = "settlement", fixedRate = "1h", missed = MissedTicks.RUN_ALL, exactlyOnce = true)
 		void settle(JobRun run) {
-			long tick = run.planned().toEpochMilli();
-			if (this.jdbc.queryForList("select 1 from settled where tick = ?", tick).isEmpty()) {
-				this.jdbc.update("insert into settled (tick) values (?)", tick);
-				book(run);
-			}
+			book(run);
 		}
 		// end::exact[]
 

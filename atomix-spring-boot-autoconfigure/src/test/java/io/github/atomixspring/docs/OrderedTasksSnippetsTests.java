@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
+import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoConfiguration;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskState;
@@ -29,12 +30,17 @@ import io.github.atomixspring.spring.annotation.TaskListener;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.Assert;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of ordering keys in {@code docs/guides/tasks.md}, and of the limits of a
- * listener in {@code docs/details/tasks.md}.
+ * The examples of ordering keys and {@code exactlyOnce} in {@code docs/guides/tasks.md},
+ * and of the limits of a listener in {@code docs/details/tasks.md}.
  */
 @ExtendWith(SingleMember.class)
 class OrderedTasksSnippetsTests {
@@ -58,6 +64,48 @@ class OrderedTasksSnippetsTests {
 			admin.retry("bookings", admin.tasks("bookings", TaskState.DEAD, 0, 1).join().get(0).id()).join();
 			await().untilAsserted(() -> assertThat(ledger.amounts).containsExactly(5, deposit, withdrawal));
 		});
+	}
+
+	@Test
+	void depositThatFailsAfterItsUpdateIsBookedOnce() {
+		SharedNode.contextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixExactlyOnceAutoConfiguration.class))
+			.withUserConfiguration(JobsSnippetsTests.Database.class, FailingOnce.class)
+			.run((context) -> {
+				JdbcTemplate jdbc = context.getBean(JdbcTemplate.class);
+				jdbc.execute("create table account (balance int) as select 0");
+				DistributedTaskQueue<Integer> deposits = context.getBean(Atomix.class)
+					.taskQueue("deposits", Integer.class);
+				deposits.submit(100);
+				await().until(() -> deposits.statistics().completed() == 1);
+				assertThat(jdbc.queryForObject("select balance from account", Integer.class)).isEqualTo(100);
+			});
+	}
+
+	static class Accounts {
+
+		@Autowired
+		private JdbcTemplate jdbc;
+
+		// tag::once[]
+		@TaskListener(queue = "deposits", exactlyOnce = true, maxAttempts = "10")
+		void deposit(Integer cents) {
+			this.jdbc.update("update account set balance = balance + ?", cents);
+		}
+		// end::once[]
+
+	}
+
+	static class FailingOnce extends Accounts {
+
+		private final AtomicBoolean failed = new AtomicBoolean();
+
+		@Override
+		void deposit(Integer cents) {
+			super.deposit(cents);
+			Assert.state(this.failed.getAndSet(true), "The first attempt fails");
+		}
+
 	}
 
 	static class Bookkeeper {
