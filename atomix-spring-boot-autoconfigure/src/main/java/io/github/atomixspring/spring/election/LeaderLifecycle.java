@@ -272,7 +272,14 @@ public class LeaderLifecycle
 		for (Lifecycle lifecycle : stopped) {
 			try {
 				if (this.leading && !lifecycle.isRunning()) {
-					lifecycle.start();
+					// The revocation may be waiting behind this call. If none comes, the start is repeated.
+					if (this.elections.isLeader(this.election)) {
+						lifecycle.start();
+					}
+					else {
+						problem = "'" + lifecycle + "' is not started, because the leadership of '" + this.election + "' is in doubt";
+						failed.add(lifecycle);
+					}
 				}
 			}
 			catch (Exception | Error ex) {

@@ -72,7 +72,7 @@ final class CandidateNotifier {
 			return;
 		}
 		term.end();
-		if (term.called) {
+		if (term.scope.wasEntered()) {
 			perform(() -> this.candidate.onRevoked(this.context), "Candidate " + this.candidate);
 		}
 		if (term.announced) {
@@ -104,8 +104,6 @@ final class CandidateNotifier {
 
 		private boolean ended;
 
-		private volatile boolean called;
-
 		private volatile boolean announced;
 
 		Term(Runnable event) {
@@ -127,18 +125,17 @@ final class CandidateNotifier {
 		private boolean work() {
 			boolean accepted = false;
 			try {
-				this.scope.run(() -> {
-					this.called = true;
+				this.scope.run(() -> this.scope.runMethod(() -> {
 					CandidateNotifier.this.candidate.onGranted(CandidateNotifier.this.context);
 					return null;
-				});
+				}));
 				accepted = true;
 			}
 			catch (InterruptedException ex) {
 				logger.debug("Candidate " + CandidateNotifier.this.candidate + " was interrupted");
 			}
 			catch (Throwable ex) {
-				if (this.called) {
+				if (this.scope.wasEntered()) {
 					logger.error(
 							"Candidate " + CandidateNotifier.this.candidate + " failed and gives the leadership up",
 							ex);

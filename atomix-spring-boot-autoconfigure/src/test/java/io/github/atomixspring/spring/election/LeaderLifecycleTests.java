@@ -77,6 +77,24 @@ class LeaderLifecycleTests {
 	}
 
 	@Test
+	void leadershipThatEndsDuringOneStartBeginsNoOther() {
+		Part first = new Part("first", 1) {
+
+			@Override
+			public void start() {
+				super.start();
+				LeaderLifecycleTests.this.election.elect("other");
+				await().until(() -> !LeaderLifecycleTests.this.context.getBean(LeaderElections.class).isLeader("main"));
+			}
+
+		};
+		start(first, new Part("second", 2));
+		this.election.electOurs();
+		await().until(() -> this.log.contains("stop first"));
+		assertThat(this.log).containsExactly("start first", "stop first");
+	}
+
+	@Test
 	void plainLifecycleRunsToo() {
 		Lifecycle plain = mock(Lifecycle.class);
 		Part part = new Part("part", 1);
