@@ -115,6 +115,8 @@ class PrimitiveRegistryTests {
 				used.add(lock);
 			}
 		}
+		this.registry.lock("unlocked").async().tryLock().join().orElseThrow().unlock().join();
+		this.registry.lock("closed").async().tryLock().join().orElseThrow().close();
 		this.registry.lock("held").lock();
 		this.registry.lock("awaited").async().tryLock().join().orElseThrow();
 		this.registry.lock("watched").addLostListener((name, token) -> {

@@ -53,14 +53,14 @@ final class GrantHandle implements LockHandle {
 
 	@Override
 	public CompletableFuture<Void> unlock() {
-		return this.session.expose(this.lock.acquisitions().unlock(this.grant));
+		return this.session.expose(this.lock.release(this.grant));
 	}
 
 	@Override
 	public void close() {
 		if (this.grant.state() == Grant.State.HELD) {
 			try {
-				this.session.await(this.lock.acquisitions().unlock(this.grant));
+				this.session.await(this.lock.release(this.grant));
 			}
 			catch (LockLostException | NotLockOwnerException ex) {
 				logger.debug("Lock '{}' needs no release: {}", this.lock.name(), ex.getMessage());

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -146,6 +147,12 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 		return acquisition;
 	}
 
+	CompletableFuture<Void> release(Grant grant) {
+		CompletableFuture<Void> released = this.acquisitions.unlock(grant);
+		released.whenComplete((result, ex) -> mailbox().execute(this::retainIfUsed));
+		return released;
+	}
+
 	/**
 	 * Leaves a free lock to the garbage collector: applications make them by the
 	 * thousand, such as one for each order.
@@ -189,8 +196,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 			else {
 				this.holds.remove(Thread.currentThread());
 			}
-			await(this.acquisitions.unlock(hold.grant()));
-			mailbox().execute(this::retainIfUsed);
+			await(release(hold.grant()));
 		}
 	}
 
