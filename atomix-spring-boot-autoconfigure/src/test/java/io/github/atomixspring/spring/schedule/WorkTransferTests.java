@@ -170,6 +170,13 @@ class WorkTransferTests {
 		}
 	}
 
+	@Test
+	void nullIsAnAbsentFieldAndASpaceMayStandInATime() throws IOException {
+		load(String.join("\n", DAILY + "'name':'a','fixedDelay':null}",
+				TASK + "'content':1,'dueAt':'2130-01-31 08:00:00Z'}", END));
+		assertThat(export(this.transfer)).contains("\"name\":\"a\"", "2130-01-31T08:00:00Z");
+	}
+
 	static Stream<Arguments> wrongLines() {
 		return Stream.of(Arguments.of("JSON", TASK), Arguments.of("JSON object", "[]"),
 				Arguments.of("'type'", "{'type':'job'}"), Arguments.of("line of its own", TASK + "'content':1}{}"),

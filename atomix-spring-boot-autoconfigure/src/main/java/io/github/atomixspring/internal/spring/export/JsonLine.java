@@ -155,7 +155,12 @@ public final class JsonLine {
 	}
 
 	public Optional<Instant> time(String name) {
-		return text(name, TIME, Instant::parse);
+		return text(name, TIME, JsonLine::parseTime);
+	}
+
+	// SQL and many scripts write a space instead of the T.
+	static Instant parseTime(String text) {
+		return Instant.parse(text.replaceFirst("(?<=\\d) (?=\\d)", "T"));
 	}
 
 	public Optional<Duration> duration(String name) {
@@ -173,6 +178,7 @@ public final class JsonLine {
 	}
 
 	public void refuseUnreadFields() {
+		this.fields.values().removeIf("null"::equals);
 		Assert.isTrue(this.fields.isEmpty(), () -> "These fields are unknown, or do not go with the others: "
 				+ StringUtils.truncate(this.fields.keySet().toString()));
 	}

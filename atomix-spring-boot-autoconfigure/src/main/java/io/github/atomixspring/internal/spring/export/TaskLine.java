@@ -107,7 +107,7 @@ public record TaskLine(String queue, TaskTransfer.Item task) {
 	}
 
 	private static long millis(JsonLine line, String name) {
-		return line.text(name, JsonLine.TIME, (text) -> Instant.parse(text).toEpochMilli()).orElse(0L);
+		return line.text(name, JsonLine.TIME, (text) -> JsonLine.parseTime(text).toEpochMilli()).orElse(0L);
 	}
 
 	/**
