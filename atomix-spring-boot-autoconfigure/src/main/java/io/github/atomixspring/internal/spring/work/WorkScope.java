@@ -86,6 +86,8 @@ public final class WorkScope {
 	/** The transactions around the method, once it has returned in time. */
 	private volatile @Nullable List<OpenTransaction> transactions;
 
+	private volatile List<OpenTransaction> transactionsAtFailure = List.of();
+
 	public WorkScope(Grant grant) {
 		this(grant, () -> null, null);
 	}
@@ -182,6 +184,7 @@ public final class WorkScope {
 		}
 		catch (Exception ex) {
 			rollBackIfGivenUp(ex);
+			this.transactionsAtFailure = WorkThread.transactions();
 			throw ex;
 		}
 	}
@@ -355,6 +358,10 @@ public final class WorkScope {
 			// rollback.
 			return new Conclusion(this.entered ? Kind.FAILED : Kind.UNRECORDED, (failure != null) ? failure
 					: new IllegalStateException("The transaction of a method with exactlyOnce has not committed"));
+		}
+		if (failure != null && this.transactionsAtFailure.stream().anyMatch(OpenTransaction::isCommitted)) {
+			logger.warn("The work under the " + this.grant + " has failed with " + failure.getClass().getName()
+					+ ", but @Transactional has committed what it had written, and a retry adds to that. Set rollbackFor = Exception.class, or exactlyOnce = true");
 		}
 		return new Conclusion((failure != null) ? Kind.FAILED : Kind.DONE, failure);
 	}

@@ -16,10 +16,12 @@
 
 package io.github.atomixspring.internal.spring.work;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 
 import javax.sql.DataSource;
 
@@ -28,9 +30,12 @@ import io.github.atomixspring.internal.spring.work.Conclusion.Kind;
 import io.github.atomixspring.primitive.AtomixException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -122,6 +127,17 @@ class GivenUpWorkTests {
 		});
 		assertThat(conclusion.failure()).hasMessageContaining("rolled back");
 		assertThat(entries()).isEmpty();
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void failureThatHasCommittedIsReported(CapturedOutput output) {
+		AtomicReference<Throwable> failure = new AtomicReference<>();
+		write("debit", () -> failure.set(catchThrowable(() -> this.scope.runMethod(() -> {
+			throw new IOException("The credit has failed");
+		}))));
+		assertThat(this.scope.conclude(failure.get()).kind()).isEqualTo(Kind.FAILED);
+		assertThat(output).contains("'report'", "rollbackFor");
 	}
 
 	@Test
