@@ -272,12 +272,14 @@ public class LeaderLifecycle
 		for (Lifecycle lifecycle : stopped) {
 			try {
 				if (this.leading && !lifecycle.isRunning()) {
-					// The revocation may be waiting behind this call. If none comes, the start is repeated.
+					// The revocation may be waiting behind this call. If none comes, the
+					// start is repeated.
 					if (this.elections.isLeader(this.election)) {
 						lifecycle.start();
 					}
 					else {
-						problem = "'" + lifecycle + "' is not started, because the leadership of '" + this.election + "' is in doubt";
+						problem = "'" + lifecycle + "' is not started, because the leadership of '" + this.election
+								+ "' is in doubt";
 						failed.add(lifecycle);
 					}
 				}

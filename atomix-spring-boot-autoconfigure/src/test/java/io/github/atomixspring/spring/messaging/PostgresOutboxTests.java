@@ -29,9 +29,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.orm.jpa.JpaTransactionManager;
-import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
-import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
-import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -62,12 +59,7 @@ class PostgresOutboxTests extends OutboxTests {
 		database().execute("CREATE SCHEMA TENANT");
 		runner().run((context) -> {
 			Instance app = new Instance(context);
-			LocalContainerEntityManagerFactoryBean bean = new LocalContainerEntityManagerFactoryBean();
-			bean.setDataSource(context.getBean(DataSource.class));
-			bean.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
-			bean.setManagedTypes(PersistenceManagedTypes.of());
-			bean.afterPropertiesSet();
-			try (EntityManagerFactory factory = bean.getObject()) {
+			try (EntityManagerFactory factory = persistenceUnit(context.getBean(DataSource.class))) {
 				context.getBean(OutboxLifecycle.class).stop();
 				for (String task : List.of("rolled back", "committed")) {
 					new TransactionTemplate(new JpaTransactionManager(factory)).executeWithoutResult((status) -> {

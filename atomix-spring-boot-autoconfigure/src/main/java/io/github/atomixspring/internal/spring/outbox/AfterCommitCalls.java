@@ -145,6 +145,9 @@ public final class AfterCommitCalls {
 		Supplier<CompletableFuture<?>> send = () -> this.repeated.send(session, call.destination(), call.key(),
 				(call.content() != null) ? call.content().length : 0, attempt);
 		if (!TRANSACTIONS_PRESENT || !AfterCommit.isTransactionActive()) {
+			if (writeAfterCompletion(node, call, requested)) {
+				return CompletableFuture.completedFuture(null);
+			}
 			return REACTIVE_PRESENT ? deferReactive(node, call, requested, send) : null;
 		}
 		if (!(requested || isConfiguredToWait(call, ThreadTransaction.isReadOnly()))) {
@@ -163,6 +166,26 @@ public final class AfterCommitCalls {
 		return requested ? outcome : CompletableFuture.completedFuture(null);
 	}
 
+	// Spring only logs the failure of a @TransactionalEventListener, so a call that the
+	// cluster refuses would be lost. The caller of submitIfAbsent gets a true answer
+	// here.
+	private boolean writeAfterCompletion(Scheduler node, OutboxCall call, boolean requested) {
+		Outbox current = outboxAfterCompletion(requested);
+		if (current == null || call.ifAbsent()) {
+			return false;
+		}
+		boolean written = current.writeAndCommit(call);
+		if (written && call.key() != null) {
+			ThreadTransaction.drop(new PendingCalls.Key(node, call.destination(), call.key()));
+		}
+		return written;
+	}
+
+	private @Nullable Outbox outboxAfterCompletion(boolean requested) {
+		Outbox current = (this.outbox != null && (requested || alwaysWaits())) ? this.outbox.current() : null;
+		return (current != null && current.isAfterCommit() && !ThreadTransaction.isReadOnly()) ? current : null;
+	}
+
 	private @Nullable CompletableFuture<?> deferReactive(Scheduler node, OutboxCall call, boolean requested,
 			Supplier<CompletableFuture<?>> send) {
 		ReactiveTransaction transaction = ReactiveScope.transaction();
@@ -177,9 +200,18 @@ public final class AfterCommitCalls {
 		return CompletableFuture.completedFuture(null);
 	}
 
+	/**
+	 * Returns whether all calls in a transaction wait for its commit.
+	 */
+	boolean alwaysWaits() {
+		return Boolean.TRUE.equals(this.always.get());
+	}
+
 	boolean writesRow(boolean requested) {
-		return TRANSACTIONS_PRESENT && AfterCommit.isTransactionActive() && !ThreadTransaction.isReadOnly()
-				&& (requested || Boolean.TRUE.equals(this.always.get()));
+		if (!TRANSACTIONS_PRESENT || !AfterCommit.isTransactionActive()) {
+			return outboxAfterCompletion(requested) != null;
+		}
+		return !ThreadTransaction.isReadOnly() && (requested || alwaysWaits());
 	}
 
 	private boolean isConfiguredToWait(OutboxCall call, boolean readOnly) {
@@ -219,8 +251,17 @@ public final class AfterCommitCalls {
 	 * Reports a missing table before the first call, if the application relies on it.
 	 */
 	void reportMissingTable(NodeProblem problem, String reason) {
-		if (Boolean.TRUE.equals(this.always.get()) && isFirst(reason)) {
+		if (alwaysWaits() && isFirst(reason)) {
 			problem.report(describeRisk("Each task or schedule of a transaction", reason));
+		}
+	}
+
+	/**
+	 * Reports an outbox that cannot open yet, if the application relies on it.
+	 */
+	void reportClosedOutbox(NodeProblem problem, String reason) {
+		if (alwaysWaits()) {
+			problem.report("This instance forwards no rows of the outbox yet, and keeps trying, because " + reason);
 		}
 	}
 
@@ -252,8 +293,7 @@ public final class AfterCommitCalls {
 	}
 
 	boolean drop(Scheduler node, String destination, String key) {
-		if (TRANSACTIONS_PRESENT && AfterCommit.isTransactionActive() && Boolean.TRUE.equals(this.always.get())
-				&& isFirst("cancel")) {
+		if (TRANSACTIONS_PRESENT && AfterCommit.isTransactionActive() && alwaysWaits() && isFirst("cancel")) {
 			logger.warn("The " + OutboxCall.cancellation(destination, key) + " was made in a database transaction, but "
 					+ "takes effect at once, even if that is rolled back. Use cancelAfterCommit to make it part of the transaction");
 		}

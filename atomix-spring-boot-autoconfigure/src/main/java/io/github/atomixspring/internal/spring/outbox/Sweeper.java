@@ -96,6 +96,9 @@ final class Sweeper {
 		this.lastSweep = this.clock.nanoTime();
 		try {
 			this.table.forEachWaiting(minAge, this.forwarder::forward);
+			if (this.failed) {
+				logger.info("The outbox can be searched again");
+			}
 			this.failed = false;
 			this.problem.resolve();
 		}

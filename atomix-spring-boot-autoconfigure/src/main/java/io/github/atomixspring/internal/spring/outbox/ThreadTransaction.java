@@ -134,8 +134,10 @@ final class ThreadTransaction implements TransactionSynchronization {
 		this.calls.deleteDropped();
 	}
 
+	// Not after the commit, within which Hibernate already calls its post-commit
+	// listeners.
 	@Override
-	public void afterCommit() {
+	public void beforeCompletion() {
 		this.committedCalls = this.calls.size();
 	}
 

@@ -29,6 +29,7 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 
 /**
  * A transaction of the application, from its begin to its end. It is created on its own
@@ -44,7 +45,7 @@ final class OpenTransaction {
 
 	private final boolean begunAfterTheStop = StoppableThread.isCurrentStopped();
 
-	private final Object manager;
+	private final AbstractPlatformTransactionManager manager;
 
 	private final TransactionExecution execution;
 
@@ -65,13 +66,14 @@ final class OpenTransaction {
 	 * Creates a transaction.
 	 * @param cancellations cancel the running statement of each of its connections
 	 */
-	OpenTransaction(Object manager, TransactionExecution execution, List<Runnable> cancellations) {
+	OpenTransaction(AbstractPlatformTransactionManager manager, TransactionExecution execution,
+			List<Runnable> cancellations) {
 		this.manager = manager;
 		this.execution = execution;
 		this.cancellations = cancellations;
 	}
 
-	Object manager() {
+	AbstractPlatformTransactionManager manager() {
 		return this.manager;
 	}
 
@@ -118,8 +120,22 @@ final class OpenTransaction {
 		this.state = State.COMMITTING;
 	}
 
-	void end(boolean committed) {
-		this.cancelLock.run(() -> this.state = committed ? State.COMMITTED : State.ROLLED_BACK);
+	/**
+	 * Notes how the transaction has ended.
+	 * @return false if that was known before
+	 */
+	boolean end(boolean committed) {
+		return this.cancelLock.get(() -> {
+			boolean open = isOpen();
+			if (open) {
+				this.state = committed ? State.COMMITTED : State.ROLLED_BACK;
+			}
+			return open;
+		});
+	}
+
+	private boolean isOpen() {
+		return this.state == State.ACTIVE || isCommitting();
 	}
 
 	/**
@@ -134,7 +150,7 @@ final class OpenTransaction {
 
 	private void cancelAfter(Duration pause) {
 		DelayedTasks.schedule(Schedulers.fallback(), pause, () -> this.cancelLock.run(() -> {
-			if ((this.state == State.ACTIVE || isCommitting()) && this.thread.isAlive()) {
+			if (isOpen() && this.thread.isAlive()) {
 				if (JdbcCalls.isInStatement(this.thread)) {
 					this.cancellations.forEach(Runnable::run);
 				}

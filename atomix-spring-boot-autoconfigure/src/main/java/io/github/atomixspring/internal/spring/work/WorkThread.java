@@ -116,11 +116,18 @@ final class WorkThread {
 	}
 
 	void ended(OpenTransaction transaction, boolean committed) {
-		transaction.end(committed);
-		if (this.thread == Thread.currentThread() && this.lock.get(() -> this.transactions.remove(transaction))) {
+		if (transaction.end(committed) && this.thread == Thread.currentThread()) {
 			scopes().forEach(committed ? WorkScope::transactionCommitted : WorkScope::transactionBegunOrRolledBack);
-			releaseIfIdle();
 		}
+	}
+
+	/**
+	 * Ends and forgets a transaction, whose callbacks have run.
+	 */
+	void completed(OpenTransaction transaction, boolean committed) {
+		ended(transaction, committed);
+		this.lock.run(() -> this.transactions.remove(transaction));
+		releaseIfIdle();
 	}
 
 	private void releaseIfIdle() {

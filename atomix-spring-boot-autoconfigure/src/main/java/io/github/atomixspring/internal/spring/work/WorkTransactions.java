@@ -34,6 +34,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.CollectionUtils;
 
 /**
  * The one listener that applies the rules of a {@link WorkScope} to the transactions of a
@@ -69,6 +70,16 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		return added;
 	}
 
+	/**
+	 * Returns the manager of the calling thread's innermost transaction, if its commit
+	 * has begun. That lasts until its callbacks have run.
+	 */
+	public static Optional<AbstractPlatformTransactionManager> committingManager() {
+		return Optional.ofNullable(CollectionUtils.lastElement(WorkThread.transactions()))
+			.filter((transaction) -> transaction.isCommitting() || transaction.isCommitted())
+			.map(OpenTransaction::manager);
+	}
+
 	public void add(Fencing step) {
 		this.fencing.add(step);
 	}
@@ -97,7 +108,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 			this.fencing.forEach((step) -> step.afterBegin(status));
 		}
 		catch (RuntimeException | Error ex) {
-			thread.ended(transaction, false);
+			thread.completed(transaction, false);
 			rollBack(status, ex);
 			throw ex;
 		}
@@ -126,12 +137,12 @@ public final class WorkTransactions implements TransactionExecutionListener {
 
 	@Override
 	public void afterCommit(TransactionExecution execution, @Nullable Throwable failure) {
-		find(execution).ifPresent((transaction) -> WorkThread.current().ended(transaction, failure == null));
+		find(execution).ifPresent((transaction) -> WorkThread.current().completed(transaction, failure == null));
 	}
 
 	@Override
 	public void afterRollback(TransactionExecution execution, @Nullable Throwable failure) {
-		find(execution).ifPresent((transaction) -> WorkThread.current().ended(transaction, false));
+		find(execution).ifPresent((transaction) -> WorkThread.current().completed(transaction, false));
 	}
 
 	private static Optional<OpenTransaction> find(TransactionExecution execution) {

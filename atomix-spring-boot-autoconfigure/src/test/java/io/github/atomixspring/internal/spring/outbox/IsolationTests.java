@@ -129,7 +129,7 @@ class IsolationTests {
 	void uncommittedRowsAreNeitherSeenNorAwaited(int level) throws SQLException {
 		connect(level);
 		this.table.insert(jdbc(this.other), OutboxCall.cancellation(QUEUE, "key"));
-		this.table.check();
+		this.table.checkWritable();
 		assertThat(waiting()).containsExactly(QUEUE);
 		List<Row> rows = this.table.read(QUEUE, 10, false).rows();
 		assertThat(rows).singleElement().extracting((row) -> row.call().content()).isEqualTo(CALL.content());
@@ -165,7 +165,7 @@ class IsolationTests {
 	void failedStatementLeavesTheNextTransactionItsLevel() throws SQLException {
 		connect(Connection.TRANSACTION_REPEATABLE_READ);
 		assertThatExceptionOfType(BadSqlGrammarException.class)
-			.isThrownBy(new OutboxTable(this.database, "MISSING", "shop", Schedulers.fallback())::check);
+			.isThrownBy(new OutboxTable(this.database, "MISSING", "shop", Schedulers.fallback())::checkWritable);
 		this.own.setAutoCommit(false);
 		assertThat(jdbc(this.own).queryForList("SELECT SEQ FROM ATOMIX_OUTBOX")).hasSize(1);
 		this.table.insert(jdbc(this.other), CALL);
