@@ -86,7 +86,8 @@ public final class WorkScope {
 	/** The transactions around the method, once it has returned in time. */
 	private volatile @Nullable List<OpenTransaction> transactions;
 
-	private volatile List<OpenTransaction> transactionsAtFailure = List.of();
+	/** Whether any transaction that may write has committed. */
+	private volatile boolean hasWritten;
 
 	public WorkScope(Grant grant) {
 		this(grant, () -> null, null);
@@ -184,7 +185,6 @@ public final class WorkScope {
 		}
 		catch (Exception ex) {
 			rollBackIfGivenUp(ex);
-			this.transactionsAtFailure = WorkThread.transactions();
 			throw ex;
 		}
 	}
@@ -290,7 +290,10 @@ public final class WorkScope {
 		return this.bindings.stream().anyMatch(WorkThread.Binding::isCommitting);
 	}
 
-	void transactionCommitted() {
+	void transactionCommitted(boolean readOnly) {
+		if (!readOnly) {
+			this.hasWritten = true;
+		}
 		if (this.overdue.isDone()) {
 			DelayedTasks.schedule(Schedulers.fallback(), GRACE_AFTER_COMMIT, this::giveUpUnlessCommitting);
 		}
@@ -359,10 +362,12 @@ public final class WorkScope {
 			return new Conclusion(this.entered ? Kind.FAILED : Kind.UNRECORDED, (failure != null) ? failure
 					: new IllegalStateException("The transaction of a method with exactlyOnce has not committed"));
 		}
-		if (failure != null && this.transactionsAtFailure.stream().anyMatch(OpenTransaction::isCommitted)) {
+		if (this.hasWritten && failure instanceof Exception && !(failure instanceof RuntimeException)) {
 			logger.warn("The work under the " + this.grant + " has failed with " + failure.getClass().getName()
-					+ ", but @Transactional has committed what it had written, and a retry adds to that. Set rollbackFor = Exception.class, or exactlyOnce = true");
+					+ ", but a transaction of it has committed, and a retry adds to that. @Transactional commits after a "
+					+ "checked exception. Set rollbackFor = Exception.class, or exactlyOnce = true");
 		}
+
 		return new Conclusion((failure != null) ? Kind.FAILED : Kind.DONE, failure);
 	}
 

@@ -117,7 +117,9 @@ final class WorkThread {
 
 	void ended(OpenTransaction transaction, boolean committed) {
 		if (transaction.end(committed) && this.thread == Thread.currentThread()) {
-			scopes().forEach(committed ? WorkScope::transactionCommitted : WorkScope::transactionBegunOrRolledBack);
+			boolean readOnly = transaction.execution().isReadOnly();
+			scopes().forEach(committed ? (scope) -> scope.transactionCommitted(readOnly)
+					: WorkScope::transactionBegunOrRolledBack);
 		}
 	}
 

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicReference;
 
 import javax.sql.DataSource;
 
@@ -132,11 +131,12 @@ class GivenUpWorkTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void failureThatHasCommittedIsReported(CapturedOutput output) {
-		AtomicReference<Throwable> failure = new AtomicReference<>();
-		write("debit", () -> failure.set(catchThrowable(() -> this.scope.runMethod(() -> {
+		Throwable failure = catchThrowable(() -> this.scope.run(() -> this.scope.runMethod(() -> {
+			write("debit", Thread::onSpinWait);
 			throw new IOException("The credit has failed");
-		}))));
-		assertThat(this.scope.conclude(failure.get()).kind()).isEqualTo(Kind.FAILED);
+		})));
+		assertThat(this.scope.conclude(failure).kind()).isEqualTo(Kind.FAILED);
+
 		assertThat(output).contains("'report'", "rollbackFor");
 	}
 

@@ -420,12 +420,12 @@ class WorkScopeTests {
 		}
 
 		@ClusterScheduled(name = "own", fixedDelay = "1h", initialDelay = NEVER, timeout = "1h")
-		public void job() throws Exception {
+		void job() throws Exception {
 			transfer.book();
 		}
 
 		@TaskListener(queue = "own", timeout = "1h")
-		public void task(Task<String> task) throws Exception {
+		void task(Task<String> task) throws Exception {
 			transfer.lastDelivery = task.deliveryCount();
 			transfer.book();
 		}
@@ -456,12 +456,12 @@ class WorkScopeTests {
 		}
 
 		@ClusterScheduled(name = "called", fixedDelay = "1h", initialDelay = NEVER, timeout = "1h")
-		public void job() throws Exception {
+		void job() throws Exception {
 			this.service.book();
 		}
 
 		@TaskListener(queue = "called", timeout = "1h")
-		public void task(Task<String> task) throws Exception {
+		void task(Task<String> task) throws Exception {
 			transfer.lastDelivery = task.deliveryCount();
 			this.service.book();
 		}
@@ -471,7 +471,7 @@ class WorkScopeTests {
 	static class Service {
 
 		@Transactional
-		public void book() throws Exception {
+		void book() throws Exception {
 			transfer.book();
 		}
 
