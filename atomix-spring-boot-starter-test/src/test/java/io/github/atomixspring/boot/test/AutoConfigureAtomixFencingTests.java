@@ -17,6 +17,7 @@
 package io.github.atomixspring.boot.test;
 
 import io.github.atomixspring.spring.annotation.Locked;
+import io.github.atomixspring.spring.annotation.TaskListener;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.jdbc.test.autoconfigure.AutoConfigureTestDatabase;
@@ -52,6 +53,15 @@ class AutoConfigureAtomixFencingTests {
 			newer.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
 			older.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
 		}
+	}
+
+	@Test
+	void sliceCanHaveAListenerWithExactlyOnce() {
+		TestContext context = new TestContextManager(WithExactlyOnce.class).getTestContext();
+		assertThat(
+				context.getApplicationContext().getBean(JdbcTemplate.class).queryForList("SELECT * FROM ATOMIX_FENCE"))
+			.isEmpty();
+		context.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
 	}
 
 	@Test
@@ -92,6 +102,21 @@ class AutoConfigureAtomixFencingTests {
 
 	@SpringBootTest
 	static class Whole extends Fenced {
+
+	}
+
+	@JdbcTest
+	@AutoConfigureAtomix
+	@Import(Deposits.class)
+	static class WithExactlyOnce {
+
+	}
+
+	static class Deposits {
+
+		@TaskListener(queue = "deposits", exactlyOnce = true)
+		void book(Integer cents) {
+		}
 
 	}
 
