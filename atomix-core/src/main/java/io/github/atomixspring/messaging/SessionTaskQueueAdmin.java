@@ -41,6 +41,7 @@ import io.github.atomixspring.internal.proxy.Names;
 import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.TaskTransfer;
+import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -263,8 +264,17 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin, TaskTransfer {
 	@Override
 	public long oldestId(String queue) {
 		PrimitiveSession session = this.sessions.of(queue);
-		return ((Result.Number) session
-			.await(session.query(new TaskControlMessages.Oldest(idOf(queue)), ReadConsistency.LINEARIZABLE))).value();
+		try {
+			return ((Result.Number) session
+				.await(session.query(new TaskControlMessages.Oldest(idOf(queue)), ReadConsistency.LINEARIZABLE)))
+				.value();
+		}
+		catch (CommandRejectedException ex) {
+			if (TaskFeatureLevel.isTooLow(ex)) {
+				return 0;
+			}
+			throw ex;
+		}
 	}
 
 	private <T> CompletableFuture<T> submit(Command command, Function<Long, T> outcome) {

@@ -56,7 +56,7 @@ public interface TaskTransfer {
 
 	/**
 	 * Returns the smallest id among the tasks of a queue in any state, or the greatest
-	 * long if it has none.
+	 * long if it has none. A leader of an earlier release cannot tell, and gives zero.
 	 */
 	long oldestId(String queue);
 
