@@ -94,7 +94,7 @@ public final class FaultSuite implements Callable<Integer> {
 			description = "What happens to them, one after the other, each to a new cluster; several joined by '+' "
 					+ "happen to the same; 'fixed', 'registry', 'persistent' and 'outage' stand for all rows of their kind; default: all.")
 	private List<String> faults = List.of("fixed", "registry", "persistent", OutboxRound.NAME, OrderingRound.NAME,
-			StoreRound.GROUP);
+			ExactlyOnceRound.NAME, StoreRound.GROUP);
 
 	@Option(names = "--repeats", defaultValue = "100", paramLabel = "N",
 			description = "How often a row with a registry repeats its fault at most; default: ${DEFAULT-VALUE}.")
@@ -344,6 +344,13 @@ public final class FaultSuite implements Callable<Integer> {
 		}
 		if (name.equals(OrderingRound.NAME)) {
 			return new OrderingRound(this.seed);
+		}
+		if (name.equals(ExactlyOnceRound.NAME)) {
+			if (this.bug != null && !this.bug.equals(ExactlyOnceRound.BUG)) {
+				throw new CommandLine.ParameterException(this.spec.commandLine(),
+						"The only bug for the row " + name + " is " + ExactlyOnceRound.BUG);
+			}
+			return new ExactlyOnceRound(this.bug != null, this.seed);
 		}
 		if (Scenario.isNamedLikeOne(name)) {
 			Scenario scenario = Scenario.of(name);

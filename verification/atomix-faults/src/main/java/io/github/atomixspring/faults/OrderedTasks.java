@@ -137,7 +137,7 @@ record OrderedTasks(Play play, Cluster cluster, Pods pods, Postgres database, Au
 		this.pods.await("the queue is empty", () -> answers(leader, "count-tasks", 0));
 	}
 
-	private static boolean answers(Host host, String command, long expected) {
+	static boolean answers(Host host, String command, long expected) {
 		return host.ask(command, null).handle((count, failure) -> failure == null && count.asLong() == expected).join();
 	}
 

@@ -54,7 +54,8 @@ final class RedGate {
 						seed),
 				round(Bug.STALE_READS, List.of(Workload.REGISTER), Fault.ISOLATE_LEADER, 20, Math.max(MANY, members),
 						seed),
-				killAll(ArchiveUse.NO_ARCHIVE, 1, seed), killAll(ArchiveUse.EARLY_ANSWERS, 3, seed));
+				killAll(ArchiveUse.NO_ARCHIVE, 1, seed), killAll(ArchiveUse.EARLY_ANSWERS, 3, seed),
+				new ExactlyOnceRound(true, seed));
 	}
 
 	private static Row killAll(ArchiveUse bug, int kills, long seed) {

@@ -66,8 +66,9 @@ interface TaskRow extends Row {
 		return Postgres.obstacle();
 	}
 
-	default Cluster cluster(Class<?> main, Network network, Postgres database, Path directory) throws IOException {
-		return new Cluster(network, directory, main, List.of(),
+	default Cluster cluster(Class<?> main, Network network, Postgres database, Path directory, String... options)
+			throws IOException {
+		return new Cluster(network, directory, main, List.of(options),
 				(node) -> config(node, network.member(node).host(), database, directory));
 	}
 

@@ -50,7 +50,7 @@ class Bookkeeper {
 			throw new IllegalStateException("Attempt " + attempt + " fails on purpose");
 		}
 		if (payment.account() < Payment.HOT_ACCOUNTS) {
-			this.breakpoints.watch(payment);
+			this.breakpoints.watch(payment.id());
 		}
 	}
 

@@ -35,7 +35,7 @@ public class Breakpoints {
 
 	/**
 	 * Stops the next watched transaction that reaches a breakpoint.
-	 * @return the ID of its payment
+	 * @return the ID of its work
 	 */
 	public CompletableFuture<Long> reach(Breakpoint breakpoint) {
 		Stop next = new Stop(breakpoint, new CompletableFuture<>(), new CompletableFuture<>(),
@@ -54,10 +54,14 @@ public class Breakpoints {
 		return current.committed();
 	}
 
-	void watch(Payment payment) {
+	/**
+	 * Lets the transaction of the calling thread stop, if one is wanted.
+	 * @param work the ID of what it does
+	 */
+	public void watch(long work) {
 		Stop current = this.stop;
 		if (current != null) {
-			Watcher watcher = new Watcher(current, payment);
+			Watcher watcher = new Watcher(current, work);
 			TransactionSynchronizationManager.registerSynchronization(watcher);
 			watcher.pass(Breakpoint.WORKING);
 		}
@@ -72,13 +76,13 @@ public class Breakpoints {
 
 		private final Stop stop;
 
-		private final Payment payment;
+		private final long work;
 
 		private boolean stopped;
 
-		Watcher(Stop stop, Payment payment) {
+		Watcher(Stop stop, long work) {
 			this.stop = stop;
-			this.payment = payment;
+			this.work = work;
 		}
 
 		// The fence has registered its synchronization earlier, and so runs before this.
@@ -100,7 +104,7 @@ public class Breakpoints {
 		}
 
 		void pass(Breakpoint breakpoint) {
-			if (breakpoint == this.stop.breakpoint() && this.stop.reached().complete(this.payment.id())) {
+			if (breakpoint == this.stop.breakpoint() && this.stop.reached().complete(this.work)) {
 				this.stopped = true;
 				this.stop.released().join();
 			}
