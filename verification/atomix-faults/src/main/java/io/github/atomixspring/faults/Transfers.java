@@ -221,8 +221,7 @@ final class Transfers {
 	}
 
 	// The tasks have one ordering key, so the time from one booking to the next is that
-	// of
-	// a whole task. The twins take turns, also in going first.
+	// of a whole task. The twins take turns, also in going first.
 	private void compareTimes() throws IOException {
 		List<String> twins = List.of(LedgerApplication.FENCED, LedgerApplication.ONCE);
 		for (int round = -WARM_UP_ROUNDS; round < TIMED_ROUNDS; round++) {
