@@ -126,7 +126,8 @@ class LostWritesScenarioTests extends AbstractScenarioTests {
 		long calls = survivor.gossipCalls;
 		await(() -> survivor.gossipCalls > calls + 2);
 		nodes.stream().filter((node) -> node != survivor).forEach((node) -> node.kill(true));
-		this.cluster.registry.fail(RegistryModel.Mode.AWAY, survivor::equals, Duration.ofSeconds(3));
+		// A leader that sees the failover before it steps down repairs the archive.
+		this.cluster.registry.fail(RegistryModel.Mode.AWAY, survivor::equals, Duration.ofSeconds(10));
 		failover.run();
 		this.cluster.counter.acceptLoss();
 		await(() -> this.cluster.losses.restores() == 1 && survivor.isLeader());

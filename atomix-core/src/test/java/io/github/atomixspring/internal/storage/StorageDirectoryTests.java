@@ -287,9 +287,10 @@ class StorageDirectoryTests {
 		Path file = this.directory.resolve("atomix.json");
 		String json = Files.readString(file);
 		assertThat(json).contains("\"format\" : 1");
-		Files.writeString(file, json.replace("\"format\" : 1", "\"unknown\" : true, \"format\" : 7"));
+		int newer = NodeMetadata.FORMAT + 1;
+		Files.writeString(file, json.replace("\"format\" : 1", "\"unknown\" : true, \"format\" : " + newer));
 		assertThatExceptionOfType(StorageException.class).isThrownBy(this::open)
-			.withMessageContaining("format 7")
+			.withMessageContaining("format " + newer)
 			.withMessageContaining("supports " + NodeMetadata.FORMAT);
 	}
 
