@@ -247,7 +247,8 @@ class WorkScopeTests {
 			ClusterJobs jobs = application.bean(ClusterJobs.class);
 			application.runNow(this.name);
 			this.left.join();
-			awaitThat(() -> jobs.job(this.name).running() == null && (this.entered || this.calls.get() > 1));
+			// In this order, since nothing runs between the two calls either.
+			awaitThat(() -> (this.entered || this.calls.get() > 1) && jobs.job(this.name).running() == null);
 			restartAfterAStop(jobs);
 			return jobs.history(this.name).get(0).outcome() + ((this.calls.get() > 1) ? " in a second call" : "");
 		}
