@@ -41,6 +41,10 @@ record ClaimedRun(long entry, JobExecution execution, boolean rerun, @Nullable D
 		return (failed && this.backoff != null) ? Objects.requireNonNull(result.ended()).plus(this.backoff) : null;
 	}
 
+	ClaimedRun withoutRetry() {
+		return new ClaimedRun(this.entry, this.execution, this.rerun, null);
+	}
+
 	boolean isOf(@Nullable JobExecution other) {
 		return other != null && other.fencingToken() == this.execution.fencingToken();
 	}

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -373,7 +374,8 @@ public class ClusterJobs
 	/**
 	 * Returns a page of the jobs of the cluster: first the failing ones, then those with
 	 * other problems, and each group by name. An instance that runs jobs answers from its
-	 * own copy, which may lag behind the cluster.
+	 * own copy, which may lag behind the cluster. Prefer {@link #search}, in which stored
+	 * schedules cannot crowd out your other jobs.
 	 * @param filter a part of the name of the job or of its handler, in any case; empty
 	 * for all jobs
 	 * @param offset the number of matching jobs to leave out
@@ -525,10 +527,42 @@ public class ClusterJobs
 	 */
 	public void runNow(String name) {
 		this.store.operate(name, (state) -> {
-			Assert.state(state.mode() != JobState.Mode.PAUSED, () -> "Job '" + name + "' is paused: resume it first");
+			requireNotPaused(name, state);
 			state.request();
 		});
 		logger.info("Job '" + name + "' was triggered manually");
+	}
+
+	/**
+	 * Triggers a run whose {@link JobRun#planned()} is the given time, for example to
+	 * repeat Friday's failed run on Monday. Does not wait for the run, and leaves the
+	 * schedule as it is. If a run or a retry for that time is waiting, it starts instead.
+	 * <p>
+	 * With {@link ClusterScheduled#exactlyOnce()}, all runs for one time share a
+	 * completion record. Once one has committed, the others succeed without a call of the
+	 * method, even a scheduled one. The run fails if records of its age have been deleted
+	 * after {@code atomix.fencing.retention}.
+	 * @param name the name of the job
+	 * @param tick usually the {@link JobExecution#planned()} of an entry in the history,
+	 * but any time from 1970 until 2200 is allowed
+	 * @return the {@link JobExecution#number()} that the run has in the history
+	 * @throws IllegalStateException if the job is paused, is running for that time, or
+	 * has 100 runs that wait
+	 */
+	public long runFor(String name, Instant tick) {
+		Assert.isTrue(tick != null && !tick.isBefore(Instant.EPOCH) && tick.isBefore(JobDates.LATEST_START),
+				() -> "'tick' must be between 1970 and " + JobDates.LATEST_START + ", not " + tick);
+		AtomicLong number = new AtomicLong();
+		this.store.operate(name, (state) -> {
+			requireNotPaused(name, state);
+			number.set(state.request(tick, now()));
+		});
+		logger.info("Job '" + name + "' was triggered manually for " + tick);
+		return number.get();
+	}
+
+	private static void requireNotPaused(String name, JobState state) {
+		Assert.state(state.mode() != JobState.Mode.PAUSED, () -> "Job '" + name + "' is paused: resume it first");
 	}
 
 	/**

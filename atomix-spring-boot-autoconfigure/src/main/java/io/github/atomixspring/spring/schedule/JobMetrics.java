@@ -52,13 +52,16 @@ import io.micrometer.core.instrument.binder.MeterBinder;
  * <li>{@code atomix.jobs.last.success} is when a run last succeeded on any instance, as
  * Unix time.</li>
  * <li>{@code atomix.jobs.paused} is 1 while the job is paused.</li>
+ * <li>{@code atomix.jobs.failing} is 1 from a run that has failed, timed out or been
+ * abandoned until one succeeds, or the job is paused. Each instance reads it from the
+ * cluster.</li>
  * </ul>
  * <p>
  * All stored schedules of a handler share one set of meters, whose {@code name} is
- * {@code handler/} followed by the name of the bean. There, {@code paused} is the number
- * of paused schedules, and {@code overdue} and {@code last.success} are the maximum. Each
- * registered job has eight meters of its own, so prefer stored schedules if you have
- * thousands.
+ * {@code handler/} followed by the name of the bean. There, {@code paused} and
+ * {@code failing} count schedules, and {@code overdue} and {@code last.success} are the
+ * maximum. Each registered job has nine meters of its own, so prefer stored schedules if
+ * you have thousands.
  *
  * @since 0.1.0
  */
@@ -106,6 +109,12 @@ public class JobMetrics implements MeterBinder {
 					// An alert on an increase needs the zero before it.
 					runs(name, JobOutcome.SUCCEEDED), runs(name, JobOutcome.FAILED), runs(name, JobOutcome.TIMED_OUT),
 					runs(name, JobOutcome.ABANDONED), missed(name),
+					Gauge
+						.builder("atomix.jobs.failing",
+								() -> measure(states, (state, now) -> state.isFailing() ? 1 : 0, Double::sum))
+						.description("Whether no run has succeeded, on any node, since one has failed or was abandoned")
+						.tag("name", name)
+						.register(this.registry),
 					Gauge.builder("atomix.jobs.paused", () -> measure(states, Meters::paused, Double::sum))
 						.description("Whether the job is paused")
 						.tag("name", name)

@@ -51,8 +51,8 @@ public interface JobRun {
 	/**
 	 * Returns the time for which this run was scheduled, however late it started. A
 	 * repeated run keeps this time.
-	 * @return the scheduled time or, for a run that was triggered manually, the time of
-	 * its first start
+	 * @return the scheduled time or, after {@link ClusterJobs#runNow}, the time of its
+	 * first start
 	 */
 	Instant planned();
 

@@ -324,15 +324,15 @@ final class JobRunner {
 		started.execute();
 	}
 
-	// The number of a run would not do as its ID, since a restore takes it back.
+	// The number of a run would not do as its ID, since a restore takes it back, and a
+	// tick that is repeated by hand gets a new one.
 	private @Nullable CompletionRecord record(Claim claim) {
 		ExactlyOnce once = claim.job().work().exactlyOnce();
 		if (once == null) {
 			return null;
 		}
 		JobExecution run = claim.run().execution();
-		String id = run.planned() + (run.manual() ? ":manual" : "");
-		return once.record("job", this.name, id, run.planned().toEpochMilli(), () -> {
+		return once.record("job", this.name, run.planned().toString(), run.planned().toEpochMilli(), () -> {
 			JobState state = this.store.states().get(this.name);
 			return (state != null) ? state.oldestUnfinished(this.clock.now()).toEpochMilli() : 0;
 		});
@@ -347,7 +347,8 @@ final class JobRunner {
 					state.withdraw(claim.run(), change);
 					return;
 				}
-				state.end(claim.run(), result, claim.job().settings().overrun(), change);
+				state.end((end.retryable()) ? claim.run() : claim.run().withoutRetry(), result,
+						claim.job().settings().overrun(), change);
 				if (end.stackTrace() != null && result.equals(change.history().get(claim.run().entry()))) {
 					this.store.addStackTrace(this.name, state, result.fencingToken(), end.stackTrace(), transaction);
 				}

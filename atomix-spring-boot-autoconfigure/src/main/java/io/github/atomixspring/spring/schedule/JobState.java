@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 /**
  * What the cluster keeps of a job, and the rules by which that changes. Each read gives a
  * copy. The fields are stored as JSON, which other releases read: keep their names.
@@ -47,6 +49,8 @@ final class JobState {
 	 * Keeps a transaction within its limits when the size of the history was lowered.
 	 */
 	private static final int MAX_TRIMMED = 100;
+
+	private static final int MAX_OWED = 100;
 
 	private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
@@ -421,7 +425,9 @@ final class JobState {
 	}
 
 	private void owe(JobExecution run, int attempt, @Nullable Instant retryAt) {
-		this.owed.add(0, new OwedRun(run.number(), attempt, run.manual(), run.planned(), retryAt));
+		// A backoff does not hold up the runs that were asked for meanwhile.
+		int index = (retryAt != null) ? (int) this.owed.stream().takeWhile(OwedRun::isRequest).count() : 0;
+		this.owed.add(index, new OwedRun(run.number(), attempt, run.manual(), run.planned(), retryAt));
 	}
 
 	private @Nullable Instant missAllButLast(Step step) {
@@ -516,6 +522,26 @@ final class JobState {
 	}
 
 	/**
+	 * Asks for a run for a given tick. It is owed like a rerun, which all releases know.
+	 * @return the number of the run
+	 */
+	long request(Instant tick, Instant now) {
+		Assert.state(this.running == null || !this.running.execution().planned().equals(tick),
+				() -> "The run for " + tick + " is in progress: wait for its end");
+		OwedRun same = this.owed.stream().filter((run) -> run.planned().equals(tick)).findFirst().orElse(null);
+		if (same != null && same.isRequest()) {
+			return same.number();
+		}
+		Assert.state(this.owed.remove(same) || this.owed.size() < MAX_OWED,
+				() -> MAX_OWED + " runs of the job have not started yet: wait for them");
+		OwedRun run = (same != null)
+				? new OwedRun(same.number(), same.attempt(), true, tick, (same.retryAt() != null) ? now : null)
+				: new OwedRun(++this.runs, 1, true, tick, null);
+		this.owed.add((int) this.owed.stream().takeWhile((other) -> other.retryAt() == null).count(), run);
+		return run.number();
+	}
+
+	/**
 	 * Returns when there is something to claim, once no run is in progress.
 	 * @param now the time
 	 * @param manualOnly whether only runs count that were triggered manually
@@ -597,6 +623,28 @@ final class JobState {
 		return this.failures;
 	}
 
+	/**
+	 * Returns whether the job is not paused, and has not succeeded since its last
+	 * failure.
+	 */
+	boolean isFailing() {
+		JobExecution run = this.last;
+		if (run == null || this.mode == Mode.PAUSED) {
+			return false;
+		}
+		return switch (run.outcome()) {
+			case FAILED, TIMED_OUT -> true;
+			// A deployment that hands a run over to another node is no failure.
+			case ABANDONED -> this.failures > 1 || !isUnfinished(run.number());
+			default -> this.failures > 0;
+		};
+	}
+
+	private boolean isUnfinished(long number) {
+		return (this.running != null && this.running.execution().number() == number)
+				|| this.owed.stream().anyMatch((run) -> run.number() == number);
+	}
+
 	long runs() {
 		return this.runs;
 	}
@@ -631,7 +679,8 @@ final class JobState {
 
 	JobInfo describe(String name) {
 		String text = this.dates.describe(this.schedule) + ((hasEnded()) ? ", ended" : "");
-		return new JobInfo(name, text, this.mode == Mode.PAUSED, this.requested, nextStart(),
+		return new JobInfo(name, text, this.mode == Mode.PAUSED,
+				this.requested || this.owed.stream().anyMatch(OwedRun::isRequest), nextStart(),
 				(this.running != null) ? this.running.execution() : null, this.last, this.lastSuccess);
 	}
 
@@ -658,6 +707,10 @@ final class JobState {
 	 * @param retryAt when its backoff ends, or null if it has none
 	 */
 	record OwedRun(long number, int attempt, boolean manual, Instant planned, @Nullable Instant retryAt) {
+
+		boolean isRequest() {
+			return this.manual && this.attempt == 1;
+		}
 
 	}
 

@@ -34,8 +34,9 @@ import org.jspecify.annotations.Nullable;
  * @param handler the name of the {@link JobHandler} bean, if this is a stored schedule
  * @param consecutiveFailures how many runs in a row have not succeeded, counting each
  * attempt
- * @param failing whether the job is neither paused nor ended, and either its last two
- * runs have not succeeded or no instance has the job or its handler
+ * @param failing whether no run has succeeded since one has failed, timed out or been
+ * abandoned, or no instance has the job or its handler. A paused job does not count, and
+ * neither does a single abandoned run while it is being repeated
  * @param problem what is wrong with the job, as a sentence
  * @since 0.1.0
  */
@@ -63,7 +64,8 @@ public record JobStatus(String name, String schedule, boolean paused, boolean re
 		else if (problem == null && state.overdue(now).compareTo(missedAfter) > 0) {
 			problem = "The run scheduled for " + info.next() + " has not started yet";
 		}
-		else if (problem == null && last != null && last.outcome() != JobOutcome.SUCCEEDED && !state.hasEnded()) {
+		else if (problem == null && last != null && last.outcome() != JobOutcome.SUCCEEDED
+				&& (state.isFailing() || !state.hasEnded())) {
 			JobState.OwedRun retry = state.retry();
 			// The console recognizes a retry by the beginning of this text.
 			String pending = (retry != null) ? "Attempt " + retry.attempt() + " is pending. " : "";
@@ -71,7 +73,7 @@ public record JobStatus(String name, String schedule, boolean paused, boolean re
 		}
 		return new JobStatus(name, info.schedule(), info.paused(), info.requested(), info.next(), info.running(), last,
 				info.lastSuccess(), state.handler(), state.failures(),
-				!info.paused() && !state.hasEnded() && (missing || state.failures() > 1), problem);
+				state.isFailing() || (missing && !info.paused() && !state.hasEnded()), problem);
 	}
 
 }

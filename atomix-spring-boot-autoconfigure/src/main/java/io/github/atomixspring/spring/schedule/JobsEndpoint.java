@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -30,6 +32,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.util.Assert;
 
 /**
  * {@link Endpoint @Endpoint} that shows the jobs of the cluster. With unrestricted
@@ -44,6 +47,8 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * content of tasks, read-only access is enough.</li>
  * <li>{@code POST /{name}/pause}, {@code POST /{name}/resume}, {@code POST /{name}/run}
  * and {@code POST /{name}/forget} perform an {@link Operation}.</li>
+ * <li>{@code POST /{name}/run/{tick}} {@linkplain ClusterJobs#runFor runs a job for a
+ * tick}, such as {@code 2027-01-08T02:00:00Z}.</li>
  * </ul>
  * <p>
  * The endpoint answers 404 for an unknown job, 409 if it refuses the request, 503 if the
@@ -123,6 +128,25 @@ public class JobsEndpoint {
 	public MessageDescriptor perform(@Selector String name, @Selector Operation operation) {
 		operation.action.accept(this.jobs, name);
 		return new MessageDescriptor("Job '" + name + "' " + operation.result);
+	}
+
+	/**
+	 * Triggers a run for a given tick.
+	 * @param operation {@link Operation#RUN}
+	 * @param tick the time in ISO 8601, with an offset
+	 * @return what was done
+	 */
+	@WriteOperation
+	public MessageDescriptor runFor(@Selector String name, @Selector Operation operation, @Selector String tick) {
+		try {
+			Assert.isTrue(operation == Operation.RUN, "Only the operation 'run' takes a tick");
+			long number = this.jobs.runFor(name, Instant.parse(tick));
+			return new MessageDescriptor("Run " + number + " of job '" + name + "' was triggered for " + tick);
+		}
+		catch (DateTimeParseException | IllegalArgumentException ex) {
+			String message = ex.getMessage() + ". Use a path such as " + name + "/run/2027-01-08T02:00:00Z";
+			throw new InvalidEndpointRequestException(message, message, ex);
+		}
 	}
 
 	/**

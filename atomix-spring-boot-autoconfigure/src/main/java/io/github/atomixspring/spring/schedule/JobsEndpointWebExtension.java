@@ -99,6 +99,18 @@ public class JobsEndpointWebExtension {
 		return respond(() -> this.endpoint.perform(name, operation));
 	}
 
+	/**
+	 * Triggers a run for a given tick.
+	 * @param operation {@link JobsEndpoint.Operation#RUN}
+	 * @param tick the time in ISO 8601, with an offset
+	 * @return the response
+	 */
+	@WriteOperation
+	public WebEndpointResponse<OperationResponseBody> runFor(@Selector String name,
+			@Selector JobsEndpoint.Operation operation, @Selector String tick) {
+		return respond(() -> this.endpoint.runFor(name, operation, tick));
+	}
+
 	private static WebEndpointResponse<OperationResponseBody> respond(Supplier<@Nullable OperationResponseBody> call) {
 		try {
 			OperationResponseBody body = call.get();

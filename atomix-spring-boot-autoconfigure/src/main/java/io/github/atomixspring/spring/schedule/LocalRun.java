@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.StackTraceText;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.fencing.ExpiredRecordException;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
 import io.github.atomixspring.internal.spring.work.Conclusion;
 import io.github.atomixspring.internal.spring.work.Grant;
@@ -145,7 +146,8 @@ final class LocalRun implements JobRun {
 		JobOutcome outcome = (this.lock.isHeld()) ? JobOutcome.FAILED : JobOutcome.ABANDONED;
 		try {
 			logger.error(this + " failed", failure);
-			return new End(outcome, failure.toString(), StackTraceText.of(failure, MAX_STACK_TRACE_LENGTH));
+			return new End(outcome, failure.toString(), StackTraceText.of(failure, MAX_STACK_TRACE_LENGTH),
+					!(failure instanceof ExpiredRecordException));
 		}
 		catch (Throwable ex) {
 			// The methods of an exception can throw too.
@@ -230,8 +232,9 @@ final class LocalRun implements JobRun {
 	 * How a run has ended.
 	 *
 	 * @param message why it did not succeed
+	 * @param retryable false if further attempts would only hold up the later ticks
 	 */
-	record End(JobOutcome outcome, @Nullable String message, @Nullable String stackTrace) {
+	record End(JobOutcome outcome, @Nullable String message, @Nullable String stackTrace, boolean retryable) {
 
 		static final End SUCCEEDED = new End(JobOutcome.SUCCEEDED, null, null);
 
@@ -239,6 +242,10 @@ final class LocalRun implements JobRun {
 		 * The lock was lost before the method, so the claim is given back.
 		 */
 		static final End NOT_BEGUN = new End(JobOutcome.RUNNING, null, null);
+
+		End(JobOutcome outcome, @Nullable String message, @Nullable String stackTrace) {
+			this(outcome, message, stackTrace, true);
+		}
 
 	}
 

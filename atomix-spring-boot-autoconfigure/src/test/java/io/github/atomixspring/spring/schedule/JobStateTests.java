@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Codec;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for the rules of {@link JobState}, with times in seconds.
@@ -399,8 +401,7 @@ class JobStateTests {
 		assertThat(this.state.hasEnded()).isFalse();
 		end(claim(201), JobOutcome.FAILED, 201);
 		assertThat(claim(300)).isNull();
-		assertThat(status(300)).extracting(JobStatus::problem, JobStatus::failing, JobStatus::next)
-			.containsExactly(null, false, null);
+		assertThat(status(300)).extracting(JobStatus::failing, JobStatus::next).containsExactly(true, null);
 		assertThat(status(300).schedule()).endsWith(", ended");
 		store(dated.endAt(Instant.MAX), 300);
 		runAt(300, 305);
@@ -431,6 +432,70 @@ class JobStateTests {
 		assertThat(next()).isEqualTo(first + 10);
 		store(dated.startAt(at(2).now()), now);
 		assertThat(next()).isEqualTo(first + 7);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "FAILED", "TIMED_OUT", "ABANDONED" })
+	void jobIsFailingFromItsFirstFailureUntilItsTickIsRepeated(JobOutcome outcome) {
+		create(RATE, MissedTicks.SKIP, Overrun.WAIT, 0);
+		end(claim(0), outcome, 1);
+		assertThat(status(1).failing()).isTrue();
+		assertThat(List.of(request(0, 7), request(0, 7))).containsOnly(2L);
+		assertThat(status(7).requested()).isTrue();
+		ClaimedRun repeated = claim(7);
+		assertThat(status(7).failing()).isTrue();
+		assertThatIllegalStateException().isThrownBy(() -> request(0, 7));
+		succeed(repeated, 8);
+		assertThat(status(8).failing()).isFalse();
+		runAt(9, 10);
+		assertThat(entries()).containsExactly("0 " + outcome, "0 SUCCEEDED", "10 SUCCEEDED");
+	}
+
+	@Test
+	void runThatIsHandedOverOnceIsNoFailure() {
+		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, 3);
+		end(claim(0), JobOutcome.ABANDONED, 1);
+		assertThat(status(1).failing()).isFalse();
+		claim(1);
+		assertThat(status(1).failing()).isFalse();
+		claim(2);
+		assertThat(status(2).failing()).isTrue();
+	}
+
+	@Test
+	void skippedRunIsNeitherAFailureNorARecovery() {
+		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, 0);
+		end(claim(0), JobOutcome.SKIPPED, 0);
+		assertThat(status(0).failing()).isFalse();
+		end(claim(10), JobOutcome.FAILED, 10);
+		end(claim(20), JobOutcome.SKIPPED, 20);
+		assertThat(status(20).failing()).isTrue();
+	}
+
+	@Test
+	void requestedTicksRunInTheirOrderAndDoNotWaitForABackoff() {
+		store(RETRIED, 100);
+		ClaimedRun first = claim(100);
+		request(50, 100);
+		end(first, JobOutcome.FAILED, 100);
+		request(900, 100);
+		runAt(101, 101, 101);
+		assertThat(entries()).containsExactly("100 FAILED", "50 SUCCEEDED", "900 SUCCEEDED");
+		assertThat(request(100, 102)).isOne();
+		assertThat(claim(102).execution()).extracting(JobExecution::number, JobExecution::attempt)
+			.containsExactly(1L, 2);
+		assertThat(next()).isEqualTo(110);
+	}
+
+	@Test
+	void requestedTicksHaveALimit() {
+		store(EVERY_TEN, 0);
+		IntStream.range(0, 100).forEach((tick) -> request(tick, 0));
+		assertThatIllegalStateException().isThrownBy(() -> request(100, 0)).withMessageContaining("100");
+	}
+
+	private long request(int tick, int time) {
+		return this.state.request(at(tick).now(), at(time).now());
 	}
 
 	private void store(JobSchedule schedule, int time) {

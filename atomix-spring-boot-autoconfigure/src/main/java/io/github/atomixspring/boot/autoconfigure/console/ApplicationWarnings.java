@@ -23,6 +23,8 @@ import io.github.atomixspring.Inventory;
 import io.github.atomixspring.boot.autoconfigure.console.ClusterView.Part;
 import io.github.atomixspring.primitive.PrimitiveSummary;
 import io.github.atomixspring.primitive.PrimitiveType;
+import io.github.atomixspring.spring.schedule.JobExecution;
+import io.github.atomixspring.spring.schedule.JobOutcome;
 import io.github.atomixspring.spring.schedule.JobPage;
 import io.github.atomixspring.spring.schedule.JobStatus;
 
@@ -64,8 +66,11 @@ final class ApplicationWarnings {
 	private static void addFailingJobs(JobPage jobs, List<String> warnings) {
 		List<JobStatus> named = jobs.jobs().stream().filter(JobStatus::failing).limit(MAX_NAMED).toList();
 		for (JobStatus job : named) {
-			warnings.add("Job '" + job.name() + "' " + ((job.consecutiveFailures() > 1)
-					? "has failed " + job.consecutiveFailures() + " times in a row" : "cannot run: " + job.problem()));
+			JobExecution last = job.last();
+			boolean failed = last != null && last.outcome() != JobOutcome.SUCCEEDED;
+			warnings.add("Job '" + job.name() + "' "
+					+ ((job.consecutiveFailures() > 1) ? "has failed " + job.consecutiveFailures() + " times in a row"
+							: ((failed) ? "has failed: " : "cannot run: ") + job.problem()));
 		}
 		int others = jobs.failing() - named.size();
 		if (others > 0) {

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.spring.work;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
@@ -291,6 +292,27 @@ class ExactlyOnceTests {
 		assertThat(this.application.entries()).containsExactly("call 2");
 	}
 
+	@Test
+	void tickThatIsRepeatedByHandCommitsOnceAndIsNotRetriedBehindTheHorizon() {
+		firstCall((none) -> {
+		});
+		String digest = new FenceDatabase(this.application.jdbc().getDataSource(), "ATOMIX_FENCE", "atomix",
+				() -> false)
+			.digest("job:fees");
+		Instant tick = Instant.parse("2020-01-03T02:00:00Z");
+		this.application.jdbc().update("INSERT INTO ATOMIX_FENCE VALUES (?, 1, 0)", "horizon:job:" + digest);
+		// The scheduled run has committed, and its instance died before it could say so.
+		this.application.jdbc()
+			.update("INSERT INTO ATOMIX_FENCE VALUES (?, ?, ?)", "done:job:" + digest + ":" + tick, tick.toEpochMilli(),
+					Instant.now().getEpochSecond());
+		ClusterJobs jobs = this.application.bean(ClusterJobs.class);
+		await().ignoreExceptions().until(() -> jobs.job("fees") != null);
+		List.of(tick, tick.plusSeconds(1), Instant.EPOCH).forEach((each) -> jobs.runFor("fees", each));
+		awaitOutcomes("fees", JobOutcome.FAILED, JobOutcome.SUCCEEDED, JobOutcome.SUCCEEDED);
+		assertThat(this.application.entries()).containsExactly("call 1");
+		assertThat(jobs.job("fees").next()).isAfter(Instant.now().plus(Duration.ofDays(1)));
+	}
+
 	private void awaitOutcomes(String job, JobOutcome... newestFirst) {
 		await().ignoreExceptionsInstanceOf(AtomixException.class)
 			.untilAsserted(
@@ -345,6 +367,11 @@ class ExactlyOnceTests {
 		@ClusterScheduled(name = "settlement", fixedDelay = "1h", initialDelay = "36500d", exactlyOnce = true,
 				maxAttempts = "3", backoff = "1ms")
 		void settle() throws Exception {
+			booking.book(null);
+		}
+
+		@ClusterScheduled(name = "fees", fixedDelay = "1h", initialDelay = "36500d", exactlyOnce = true, backoff = "1h")
+		void chargeFees() throws Exception {
 			booking.book(null);
 		}
 
