@@ -21,7 +21,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of an election: its leader, term and candidates.
+ * The state of an election: its leader, term and candidates. A {@code @LeaderOnly} method
+ * uses {@code io.github.atomixspring.spring.election.Leadership} instead.
  *
  * @param leader the leading candidate, or null if there is none
  * @param leaderNode the id of the node of the leader, or null if there is none

@@ -25,7 +25,7 @@ import io.github.atomixspring.internal.runtime.Arguments;
  * How a consumer takes tasks.
  *
  * @param parallelism how many tasks the consumer processes at the same time, from 1 to
- * 1,000
+ * 1,000. {@code @TaskListener} calls this {@code concurrency}
  * @param acknowledgement how the cluster learns that a task is done
  * @since 0.1.0
  */

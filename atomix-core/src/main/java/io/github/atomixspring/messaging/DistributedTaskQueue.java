@@ -134,7 +134,7 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * retry or dead, it is removed. If a consumer has it, that consumer is not
 	 * interrupted, but the task is not retried. This takes effect at once, also in a
 	 * transaction, and includes a task that the calling thread has submitted for after
-	 * its commit.
+	 * its commit. In a transaction, prefer {@link #cancelAfterCommit}.
 	 * <p>
 	 * While the cluster is below feature level 4, this method throws a
 	 * {@code CommandRejectedException}.
@@ -221,8 +221,8 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	}
 
 	/**
-	 * Counts the tasks, except for the delayed and dead ones, which
-	 * {@link TaskQueueAdmin} counts. The read is linearizable.
+	 * Counts the tasks, except for the delayed and dead ones. Prefer
+	 * {@link TaskQueueAdmin#status}, which counts those too. The read is linearizable.
 	 * @return the numbers
 	 */
 	TaskQueueStatistics statistics();

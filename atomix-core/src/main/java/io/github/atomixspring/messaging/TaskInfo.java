@@ -21,7 +21,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task as an operator sees it.
+ * A task as an operator sees it. Prefer {@link TaskQueueAdmin#details}, whose result also
+ * has the state and the ordering key.
  *
  * @param id the {@linkplain Task#id() id} of the task
  * @param key its key, or null

@@ -17,7 +17,8 @@
 package io.github.atomixspring.messaging;
 
 /**
- * A snapshot of the task counts of a queue.
+ * A snapshot of the task counts of a queue. Prefer the {@link TaskQueueStatus} from
+ * {@link TaskQueueAdmin#status}, which also counts delayed and dead tasks.
  *
  * @param pending the tasks that wait for a consumer
  * @param running the tasks that consumers are processing

@@ -17,7 +17,9 @@
 package io.github.atomixspring.messaging;
 
 /**
- * How many tasks a queue has in each {@link TaskState}.
+ * How many tasks a queue has in each {@link TaskState}. Prefer
+ * {@link TaskQueueAdmin#status}, whose result has these numbers and also tells what keeps
+ * tasks from running.
  *
  * @param name the name of the queue
  * @param pending the tasks that are due, and wait for a consumer

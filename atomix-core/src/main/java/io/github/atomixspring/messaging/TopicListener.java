@@ -17,7 +17,8 @@
 package io.github.atomixspring.messaging;
 
 /**
- * Receives the messages of a topic.
+ * Receives the messages of a topic. In a Spring bean, prefer the annotation
+ * {@code io.github.atomixspring.spring.annotation.TopicListener}.
  *
  * @param <T> the type of the messages
  * @since 0.1.0
