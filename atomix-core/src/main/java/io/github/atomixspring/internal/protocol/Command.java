@@ -43,7 +43,8 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 		OutboxMessages.Forward, TaskMessages.Schedule, TaskMessages.Withdraw, TaskMessages.Fail, TaskMessages.Retry,
 		TaskMessages.Delete, TaskMessages.CatchUp, TaskMessages.Begin, TaskMessages.Postpone, TaskMessages.Resize,
 		TaskMessages.Leave, TaskMessages.Excuse, TaskControlMessages.Add, TaskControlMessages.ConsumeLimited,
-		TaskControlMessages.Pause, TaskControlMessages.Import, MapMessages.MarkAsCache, Command.MarkAsBestEffort {
+		TaskControlMessages.Pause, TaskControlMessages.Import, MapMessages.MarkAsCache, Command.MarkAsBestEffort,
+		MapMessages.TakePermits {
 
 	/**
 	 * Returns the primitive the command is for.

@@ -153,6 +153,11 @@ public final class FeatureLevel {
 	public static final int TASK_CONTROL = 5;
 
 	/**
+	 * The permits of a rate limit can be taken with one command.
+	 */
+	public static final int RATE_PERMITS = 6;
+
+	/**
 	 * A delivery of a task can count as a run without using up an attempt.
 	 */
 	public static final int EXCUSED_ATTEMPTS = 6;

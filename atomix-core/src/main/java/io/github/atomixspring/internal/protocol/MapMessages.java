@@ -114,6 +114,27 @@ public final class MapMessages {
 	}
 
 	/**
+	 * Takes permits of a rate limit. Answers {@link Result.Number}.
+	 *
+	 * @param target the map
+	 * @see io.github.atomixspring.internal.runtime.PermitSource#takePermits
+	 */
+	@Kind(260)
+	public record TakePermits(PrimitiveId target, long key, int wanted, int limit, long period, int maxEntries,
+			long wallMillis) implements Command {
+
+		public TakePermits {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.RATE_PERMITS;
+		}
+
+	}
+
+	/**
 	 * Reads entries of a map. Answers {@link Result.Entries} with those that exist, in
 	 * the order asked for. Where the entries have {@link #MAX_ANSWER_BYTES} or more the
 	 * keys after the last entry were not looked at.

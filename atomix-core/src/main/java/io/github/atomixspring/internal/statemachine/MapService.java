@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.internal.statemachine.Cells.Cell;
+import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,9 @@ class MapService extends CellService {
 		if (command instanceof MapMessages.Clear) {
 			cells().clear(context);
 			return new Result.Done();
+		}
+		if (command instanceof MapMessages.TakePermits take && id().type() == PrimitiveType.MAP.code()) {
+			return RateWindows.take(cells(), take, context);
 		}
 		return misfit(command);
 	}

@@ -123,7 +123,9 @@ public @interface RateLimited {
 
 	/**
 	 * Number of permits that an instance fetches from the cluster in one call, at most 5%
-	 * of the limit. The default is 5% of the rate per second, and at least 1.
+	 * of the limit. The default is 5% of the rate per second, and at least 1. While an
+	 * instance serves more than 1,024 names, each name starts with single permits, and
+	 * its blocks grow to this size as long as it is busy.
 	 * @return the size of a block
 	 */
 	int blockSize() default 0;

@@ -198,6 +198,14 @@ public final class NameBudget {
 				+ "to " + this.bytesPerName + " bytes of heap on each member";
 	}
 
+	int maxNames() {
+		return this.maxNames;
+	}
+
+	boolean wasRecentlyFull() {
+		return this.problem != null && this.problem.problem() != null;
+	}
+
 	boolean hasRoom(long entries, int keyLength) {
 		long bytesPerEntry = this.bytesPerName + Math.max(0, keyLength - USUAL_NAME_LENGTH);
 		return entries * bytesPerEntry < (long) this.maxNames * this.bytesPerName;

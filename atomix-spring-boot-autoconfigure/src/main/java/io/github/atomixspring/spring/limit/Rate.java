@@ -18,6 +18,8 @@ package io.github.atomixspring.spring.limit;
 
 import java.time.Duration;
 
+import io.github.atomixspring.internal.runtime.RateSlots;
+
 import org.springframework.util.Assert;
 
 /**
@@ -27,8 +29,8 @@ import org.springframework.util.Assert;
  * @param limit the number of permits that the cluster hands out within any time span of
  * one period
  * @param period the period, from a millisecond to 366 days
- * @param blockSize the number of permits that an instance fetches in one call, at most 5%
- * of the limit, rounded up
+ * @param blockSize the most permits that an instance fetches in one call, at most 5% of
+ * the limit, rounded up
  * @since 0.1.0
  */
 public record Rate(int limit, Duration period, int blockSize) {
@@ -39,7 +41,7 @@ public record Rate(int limit, Duration period, int blockSize) {
 		Assert.isTrue(limit > 0, "'limit' must be positive, not " + limit);
 		Assert.isTrue(period.compareTo(Duration.ofMillis(1)) >= 0 && period.compareTo(MAX_PERIOD) <= 0,
 				"'period' must be from 1ms to 366d, not " + period);
-		int greatest = SlidingWindow.capacity(limit);
+		int greatest = RateSlots.capacity(limit);
 		Assert.isTrue(blockSize > 0 && blockSize <= greatest,
 				"'blockSize' must be from 1 to " + greatest + " (5% of the limit), not " + blockSize);
 	}
@@ -52,7 +54,7 @@ public record Rate(int limit, Duration period, int blockSize) {
 	 */
 	public static Rate of(int limit, Duration period) {
 		return new Rate(limit, period,
-				Math.max(1, SlidingWindow.capacity((int) (limit / Math.max(1, period.toSeconds())))));
+				Math.max(1, RateSlots.capacity((int) (limit / Math.max(1, period.toSeconds())))));
 	}
 
 }

@@ -19,7 +19,8 @@ package io.github.atomixspring.spring.limit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -49,8 +50,20 @@ public final class RateLimiter {
 
 	private static final int FIRST_SWEEP = 512;
 
-	/** Further names take single permits, so that nothing has to be kept for them. */
-	private static final int MAX_STOCKS_WITH_PERMITS = 1024;
+	/** Up to this many names, even one that is not busy gets a whole block. */
+	private static final int FEW_NAMES = 1024;
+
+	/** A name is busy while its calls are on average no further apart than this. */
+	private static final long BUSY_INTERVAL = TimeUnit.SECONDS.toNanos(30);
+
+	/** After this many intervals without a new block, no name is busy. */
+	private static final int MAX_BUSY_INTERVALS = 20;
+
+	/** How many permits a busy name gets for each one that it has used. */
+	private static final int GROWTH = 16;
+
+	/** A stock takes about 200 bytes, so all of them take about 2% of the heap. */
+	private static final long HEAP_PER_STOCK = 10_000;
 
 	private static final int POLLS_PER_PERIOD = 40;
 
@@ -58,8 +71,11 @@ public final class RateLimiter {
 
 	private static final long MAX_PAUSE = TimeUnit.SECONDS.toNanos(1);
 
-	/** Also the monitor for all of them, which is not held while futures complete. */
-	private final Map<Long, Stock> stocks = new HashMap<>();
+	/**
+	 * In the order of their last use. Also the monitor for all of them, which is not held
+	 * while futures complete.
+	 */
+	private final Map<Long, Stock> stocks = new LinkedHashMap<>(16, 0.75f, true);
 
 	private final Scheduler scheduler;
 
@@ -70,6 +86,8 @@ public final class RateLimiter {
 	private final long period;
 
 	private final long pause;
+
+	private final long maxStocks;
 
 	private int nextSweep = FIRST_SWEEP;
 
@@ -92,6 +110,11 @@ public final class RateLimiter {
 	 * @param budget limits the number of names
 	 */
 	public RateLimiter(Atomix atomix, Rate rate, NameBudget budget) {
+		this(atomix, rate, budget, Runtime.getRuntime().maxMemory() / HEAP_PER_STOCK);
+	}
+
+	RateLimiter(Atomix atomix, Rate rate, NameBudget budget, long maxStocks) {
+		this.maxStocks = maxStocks;
 		this.scheduler = Schedulers.of(atomix);
 		this.swept = this.scheduler.nanoTime();
 		this.window = new SlidingWindow(atomix, rate, budget);
@@ -163,7 +186,7 @@ public final class RateLimiter {
 		long key = this.window.key(name);
 		synchronized (this.stocks) {
 			Stock stock = this.stocks.get(key);
-			if (stock != null && !stock.refilling && stock.permits < this.blockSize && hasRoomForPermits()) {
+			if (stock != null && !stock.refilling && stock.permits < this.blockSize) {
 				stock.permits++;
 			}
 		}
@@ -177,8 +200,10 @@ public final class RateLimiter {
 		return this.scheduler.nanoTime() - stock.refilled;
 	}
 
-	private boolean hasRoomForPermits() {
-		return this.stocks.size() <= MAX_STOCKS_WITH_PERMITS;
+	int stockCount() {
+		synchronized (this.stocks) {
+			return this.stocks.size();
+		}
 	}
 
 	// From now on the call is one without a wait: only the cluster can reject it.
@@ -197,31 +222,64 @@ public final class RateLimiter {
 	// Names that are made from arguments come and go without end.
 	private void sweep() {
 		if (this.stocks.size() >= this.nextSweep
-				|| (!hasRoomForPermits() && this.scheduler.nanoTime() - this.swept > MAX_PAUSE)) {
+				|| (this.stocks.size() > FEW_NAMES && this.scheduler.nanoTime() - this.swept > BUSY_INTERVAL)) {
+			long now = this.scheduler.nanoTime();
 			this.stocks.values()
-				.removeIf((stock) -> !stock.refilling && (stock.permits == 0 || age(stock) > this.period));
-			this.nextSweep = Math.max(FIRST_SWEEP, 2 * this.stocks.size());
-			this.swept = this.scheduler.nanoTime();
+				.removeIf((stock) -> !stock.refilling && !stock.isBusy(now)
+						&& (stock.permits == 0 || now - stock.refilled > this.period));
+			evictLeastRecentlyUsed();
+			this.nextSweep = Math.max(FIRST_SWEEP, this.stocks.size() + this.stocks.size() / 4);
+			this.swept = now;
+		}
+	}
+
+	// The permits of an evicted stock still count in the cluster. The oldest are spared,
+	// so that a flood of names does not take the blocks of callers who seldom call.
+	private void evictLeastRecentlyUsed() {
+		int spared = 0;
+		Iterator<Stock> oldestFirst = this.stocks.values().iterator();
+		while (this.stocks.size() > this.maxStocks && oldestFirst.hasNext()) {
+			Stock stock = oldestFirst.next();
+			if (stock.permits > 0 && spared < FEW_NAMES) {
+				spared++;
+			}
+			else if (!stock.refilling) {
+				oldestFirst.remove();
+			}
 		}
 	}
 
 	private void refill(String name, Stock stock) {
-		CompletableFuture.completedFuture(name)
-			.thenCompose((limit) -> this.window.take(limit, wanted()))
-			.whenComplete((block, ex) -> {
-				if (ex != null) {
-					fail(stock, AtomixException.unwrap(ex));
-				}
-				else {
-					distribute(name, stock, block);
-				}
-			});
+		CompletableFuture.completedFuture(name).thenCompose((limit) -> take(limit, stock)).whenComplete((block, ex) -> {
+			if (ex != null) {
+				fail(stock, AtomixException.unwrap(ex));
+			}
+			else {
+				distribute(name, stock, block);
+			}
+		});
 	}
 
-	private int wanted() {
+	private CompletableFuture<SlidingWindow.Block> take(String name, Stock stock) {
+		int wanted;
+		boolean exhausted;
 		synchronized (this.stocks) {
-			return (hasRoomForPermits()) ? this.blockSize : 1;
+			if (!stock.isBusy(this.scheduler.nanoTime())) {
+				stock.demand = 0;
+			}
+			wanted = nextBlockSize(stock.demand);
+			exhausted = !stock.decision.isPermitted() && age(stock) < stock.decision.retryAfter().toNanos();
 		}
+		return this.window.take(name, wanted, exhausted);
+	}
+
+	// Other instances cannot use what is left of a block, and an eviction loses it.
+	private int nextBlockSize(int demand) {
+		if (this.stocks.size() <= FEW_NAMES) {
+			return this.blockSize;
+		}
+		long growth = (this.stocks.size() < this.maxStocks) ? GROWTH : 1;
+		return (demand <= 1) ? 1 : (int) Math.min(this.blockSize, growth * demand);
 	}
 
 	private void distribute(String name, Stock stock, SlidingWindow.Block block) {
@@ -229,6 +287,7 @@ public final class RateLimiter {
 		boolean more;
 		synchronized (this.stocks) {
 			stock.permits = block.permits();
+			stock.demand = Math.min(this.blockSize, stock.demand + block.permits());
 			stock.decision = block.decision();
 			stock.refilled = this.scheduler.nanoTime();
 			stock.waiters.removeIf((waiter) -> waiter.answer.isDone());
@@ -269,12 +328,19 @@ public final class RateLimiter {
 
 		private int permits;
 
+		/** The permits that were fetched since the name became busy, up to one block. */
+		private int demand;
+
 		private boolean refilling;
 
 		/** The last answer of the cluster. */
 		private RateDecision decision = RateDecision.PERMITTED;
 
 		private long refilled;
+
+		boolean isBusy(long now) {
+			return now - this.refilled <= BUSY_INTERVAL * Math.max(1, Math.min(this.demand, MAX_BUSY_INTERVALS));
+		}
 
 	}
 

@@ -25,25 +25,31 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.PermitSource;
+import io.github.atomixspring.internal.runtime.RateSlots;
 import io.github.atomixspring.internal.runtime.Sha256;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.legacy.LegacyWindow;
 import io.github.atomixspring.map.AsyncDistributedMap;
+import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.InsufficientMemoryException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The permits that the cluster has handed out. A name has one entry with its
- * {@link Slots}, which nodes change by compare-and-set, and which expires one period
- * after its last permit. Earlier permits come back by {@link WindowTimers}. So the only
- * clock is the replicated time, which never runs faster than real time.
+ * {@link RateSlots}, which expires one period after its last permit. Earlier permits come
+ * back by {@link WindowTimers}. So the only clock is the replicated time, which never
+ * runs faster than real time.
+ * <p>
+ * Permits are normally taken with one command. Where that is not possible, the node reads
+ * the entry and changes it by compare-and-set, as earlier releases do.
  * <p>
  * The key is a hash of the name: it is small whatever callers send, and keeps personal
  * data out of the cluster. The entry does not depend on the limit, so a changed limit
  * applies to the permits that were already taken.
  */
 final class SlidingWindow {
-
-	static final int SLOTS = 20;
 
 	static final String MAP = "atomix:rate-windows";
 
@@ -66,13 +72,6 @@ final class SlidingWindow {
 	}
 
 	/**
-	 * Returns how many permits fill a slot.
-	 */
-	static int capacity(int limit) {
-		return limit / SLOTS + ((limit % SLOTS > 0) ? 1 : 0);
-	}
-
-	/**
 	 * Returns the key of the entry of a name.
 	 * @return a negative number
 	 */
@@ -85,34 +84,54 @@ final class SlidingWindow {
 	 * Takes permits.
 	 * @param name the name of the limit
 	 * @param wanted the most permits to take
+	 * @param exhausted whether the name probably has no permits
 	 * @return the permits, or why there are none
 	 */
-	CompletableFuture<Block> take(String name, int wanted) {
+	CompletableFuture<Block> take(String name, int wanted, boolean exhausted) {
+		// A flood of rejected calls must not be written to the log and the database.
+		boolean rejectionLikely = exhausted || this.budget.wasRecentlyFull();
+		long period = this.rate.period().toMillis();
+		if (rejectionLikely || !this.rate.period().equals(Duration.ofMillis(period))
+				|| !(windows() instanceof PermitSource source) || !source.canTakePermits() || !this.legacy.isUnused()) {
+			return readAndTake(name, wanted);
+		}
+		return source
+			.takePermits(key(name), wanted, this.rate.limit(), period, this.budget.maxNames(),
+					Schedulers.of(this.atomix).wallMillis())
+			// A shortage of heap is like a full budget: only a read tells whether the
+			// name is new.
+			.exceptionallyCompose((ex) -> (AtomixException.unwrap(ex) instanceof InsufficientMemoryException)
+					? CompletableFuture.completedFuture(0L) : CompletableFuture.failedFuture(ex))
+			.thenCompose((answer) -> (answer != 0) ? CompletableFuture.completedFuture(Block.ofAnswer(answer))
+					: readAndTake(name, wanted));
+	}
+
+	private CompletableFuture<Block> readAndTake(String name, int wanted) {
 		long key = key(name);
 		return this.timers.read(key)
 			.thenCombine(this.legacy.read(name), (stored, taken) -> new Usage(key, stored.orElse(null), taken))
 			.thenCompose((usage) -> take(usage, wanted))
 			.thenCompose((block) -> (block != Block.CONFLICT) ? CompletableFuture.completedFuture(block)
-					: take(name, wanted));
+					: readAndTake(name, wanted));
 	}
 
 	private CompletableFuture<Block> take(Usage usage, int wanted) {
-		Slots stored = Slots.decode(usage.stored());
+		RateSlots stored = RateSlots.decode(usage.stored());
 		// Expired permits only matter when they are in the way.
 		if (stored.total() == 0 || (room(usage, stored) > 0 && !usage.legacy().required())) {
 			return take(usage, stored, Map.of(), wanted);
 		}
 		return this.timers.running(stored.timers())
-			.thenCompose((running) -> take(usage, stored.withoutExpired(running.keySet()), running, wanted));
+			.thenCompose((running) -> take(usage, stored.withoutExpired(running::containsKey), running, wanted));
 	}
 
-	private CompletableFuture<Block> take(Usage usage, Slots slots, Map<Integer, Duration> running, int wanted) {
+	private CompletableFuture<Block> take(Usage usage, RateSlots slots, Map<Integer, Duration> running, int wanted) {
 		if (usage.legacy().required() && slots.total() > 0 && usage.legacy().total() < this.rate.limit()) {
 			return moveToLegacy(usage, slots);
 		}
 		long room = room(usage, slots);
 		if (room <= 0) {
-			List<Slots.Slot> next = slots.minus(-room).list();
+			List<RateSlots.Slot> next = slots.minus(-room).list();
 			return CompletableFuture.completedFuture(Block.none(RateDecision.Outcome.LIMIT_REACHED, (next.isEmpty())
 					? this.rate.period() : running.getOrDefault(next.get(0).timer(), this.rate.period())));
 		}
@@ -129,26 +148,26 @@ final class SlidingWindow {
 						: Block.none(RateDecision.Outcome.TOO_MANY_NAMES, this.rate.period()));
 	}
 
-	private long room(Usage usage, Slots slots) {
+	private long room(Usage usage, RateSlots slots) {
 		return this.rate.limit() - slots.total() - usage.legacy().total();
 	}
 
-	private CompletableFuture<Block> add(Usage usage, Slots slots, int permits) {
+	private CompletableFuture<Block> add(Usage usage, RateSlots slots, int permits) {
 		return this.timers.current()
-			.thenCompose((timer) -> write(usage, slots.plus(permits, timer, capacity(this.rate.limit()))))
+			.thenCompose((timer) -> write(usage, slots.plus(permits, timer, RateSlots.capacity(this.rate.limit()))))
 			.thenApply((won) -> (won) ? Block.of(permits) : Block.CONFLICT);
 	}
 
 	// After a rollback. The permits are added there before they are removed here, so a
 	// conflict or a crash counts them twice rather than not at all.
-	private CompletableFuture<Block> moveToLegacy(Usage usage, Slots slots) {
+	private CompletableFuture<Block> moveToLegacy(Usage usage, RateSlots slots) {
 		return this.legacy.take(usage.legacy(), slots.total())
 			.thenCompose((moved) -> (moved > 0) ? write(usage, slots.minus(moved))
 					: CompletableFuture.completedFuture(false))
 			.thenApply((won) -> Block.CONFLICT);
 	}
 
-	private CompletableFuture<Boolean> write(Usage usage, Slots slots) {
+	private CompletableFuture<Boolean> write(Usage usage, RateSlots slots) {
 		// Replicated time is rounded down to milliseconds.
 		Duration life = this.rate.period().plusMillis(1);
 		byte[] stored = usage.stored();
@@ -160,7 +179,11 @@ final class SlidingWindow {
 	}
 
 	private AsyncDistributedMap<Long, byte[]> map() {
-		return this.atomix.map(MAP, Long.class, byte[].class).async();
+		return windows().async();
+	}
+
+	private DistributedMap<Long, byte[]> windows() {
+		return this.atomix.map(MAP, Long.class, byte[].class);
 	}
 
 	/**
@@ -176,6 +199,11 @@ final class SlidingWindow {
 
 		static Block of(int permits) {
 			return new Block(permits, RateDecision.PERMITTED);
+		}
+
+		static Block ofAnswer(long answer) {
+			return (answer > 0) ? of((int) answer)
+					: none(RateDecision.Outcome.LIMIT_REACHED, Duration.ofMillis(-answer));
 		}
 
 		static Block none(RateDecision.Outcome outcome, Duration retryAfter) {

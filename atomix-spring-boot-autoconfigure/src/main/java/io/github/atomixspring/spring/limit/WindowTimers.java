@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.RateSlots;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import org.jspecify.annotations.Nullable;
@@ -39,12 +40,6 @@ import org.jspecify.annotations.Nullable;
  * one, so permits may come back late, but never early.
  */
 final class WindowTimers {
-
-	private static final int ID_BITS = Character.SIZE;
-
-	private static final int TIMERS_PER_PERIOD = 100;
-
-	private static final long MIN_REUSE_MILLIS = 25;
 
 	private final Supplier<AsyncDistributedMap<Long, byte[]>> map;
 
@@ -61,7 +56,7 @@ final class WindowTimers {
 		this.scheduler = scheduler;
 		this.map = map;
 		this.period = period;
-		this.reuse = Duration.ofMillis(Math.max(MIN_REUSE_MILLIS, period.toMillis() / TIMERS_PER_PERIOD));
+		this.reuse = Duration.ofMillis(RateSlots.timerReuse(period.toMillis()));
 	}
 
 	/**
@@ -71,7 +66,7 @@ final class WindowTimers {
 	synchronized CompletableFuture<Integer> current() {
 		Timer timer = reusable();
 		if (timer == null) {
-			int id = this.scheduler.random().nextInt(1 << ID_BITS);
+			int id = this.scheduler.random().nextInt(RateSlots.TIMER_IDS);
 			// Replicated time is rounded down to milliseconds.
 			Duration life = this.period.plus(this.reuse).plusMillis(1);
 			byte[] end = ByteBuffer.allocate(Long.BYTES).putLong(this.scheduler.wallMillis() + life.toMillis()).array();
@@ -135,9 +130,8 @@ final class WindowTimers {
 		});
 	}
 
-	// Positive, while the keys of names are negative.
 	private long key(int id) {
-		return (this.period.toMillis() << ID_BITS) | id;
+		return RateSlots.timerKey(this.period.toMillis(), id);
 	}
 
 	private record Timer(int id, long started, CompletableFuture<Integer> written) {

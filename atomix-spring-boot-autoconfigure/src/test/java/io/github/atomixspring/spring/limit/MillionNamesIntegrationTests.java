@@ -32,6 +32,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
+import io.github.atomixspring.internal.runtime.RateSlots;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.annotation.Locked;
@@ -138,8 +139,8 @@ class MillionNamesIntegrationTests {
 
 		// As after an hour of steady calls, with each entry written more than once.
 		private static long fill(DistributedMap<Long, byte[]> map) {
-			Slots slots = Slots.decode(null);
-			for (int timer = 0; timer < SlidingWindow.SLOTS; timer++) {
+			RateSlots slots = RateSlots.decode(null);
+			for (int timer = 0; timer < RateSlots.SLOTS; timer++) {
 				slots = slots.plus(50, timer, 50);
 			}
 			Map<Long, byte[]> entries = new HashMap<>();

@@ -121,7 +121,8 @@ class SlidingWindowTests {
 		RateLimiter limiter = new RateLimiter(this.atomix, Rate.of(1, Duration.ofHours(1)));
 		assertThat(permitted(limiter, "a", 1)).isOne();
 		long timer = Collections.max(this.windows.keySet());
-		this.windows.put(timer, ByteBuffer.allocate(8).putLong(Instant.now().plusSeconds(600).toEpochMilli()).array());
+		this.windows.put(timer, ByteBuffer.allocate(8).putLong(Instant.now().plusSeconds(600).toEpochMilli()).array(),
+				Duration.ofSeconds(600));
 		assertThat(limiter.decide("a", Duration.ZERO).join().retryAfter()).isBetween(Duration.ofMinutes(5),
 				Duration.ofMinutes(10));
 	}

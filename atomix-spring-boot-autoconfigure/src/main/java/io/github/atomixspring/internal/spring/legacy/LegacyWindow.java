@@ -49,6 +49,9 @@ public final class LegacyWindow {
 
 	private static final long MAX_SURVEY_AGE = TimeUnit.MILLISECONDS.toNanos(250);
 
+	/** Only a rollback brings this format back into use. */
+	private static final long MAX_SURVEY_AGE_WHILE_UNUSED = TimeUnit.SECONDS.toNanos(5);
+
 	private final Atomix atomix;
 
 	private final Scheduler scheduler;
@@ -63,6 +66,8 @@ public final class LegacyWindow {
 
 	private long surveyed;
 
+	private volatile boolean unused;
+
 	/**
 	 * Creates the window of one rate.
 	 * @param hasRoom tells whether a map with that many entries has room for a name of
@@ -76,9 +81,18 @@ public final class LegacyWindow {
 		this.hasRoom = hasRoom;
 	}
 
+	/**
+	 * Returns whether the last survey found neither entries nor an earlier release. An
+	 * old survey is repeated in the background, so that no call waits for it.
+	 */
+	public boolean isUnused() {
+		survey(MAX_SURVEY_AGE_WHILE_UNUSED);
+		return this.unused;
+	}
+
 	public CompletableFuture<Taken> read(String name) {
-		return survey().thenCompose((survey) -> {
-			if (!survey.earlierRelease() && survey.entries() == 0) {
+		return survey(MAX_SURVEY_AGE).thenCompose((survey) -> {
+			if (survey.isUnused()) {
 				return CompletableFuture.completedFuture(new Taken(List.of(), Map.of(), false));
 			}
 			List<String> keys = IntStream.range(0, SLOTS)
@@ -89,14 +103,14 @@ public final class LegacyWindow {
 		});
 	}
 
-	private synchronized CompletableFuture<Survey> survey() {
+	private synchronized CompletableFuture<Survey> survey(long maxAge) {
 		CompletableFuture<Survey> latest = this.survey;
 		long now = this.scheduler.nanoTime();
-		if (latest == null || latest.isCompletedExceptionally()
-				|| (latest.isDone() && now - this.surveyed > MAX_SURVEY_AGE)) {
+		if (latest == null || latest.isCompletedExceptionally() || (latest.isDone() && now - this.surveyed > maxAge)) {
 			latest = map().size()
 				.thenCombine(this.atomix.lowestRevision(),
-						(entries, revision) -> new Survey(revision < PRESENT_REVISION, entries));
+						(entries, revision) -> new Survey(revision < PRESENT_REVISION, entries))
+				.whenComplete((found, ex) -> this.unused = ex == null && found.isUnused());
 			this.survey = latest;
 			this.surveyed = now;
 		}
@@ -160,6 +174,10 @@ public final class LegacyWindow {
 	}
 
 	private record Survey(boolean earlierRelease, int entries) {
+
+		boolean isUnused() {
+			return !this.earlierRelease && this.entries == 0;
+		}
 
 	}
 

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.limit;
+package io.github.atomixspring.internal.runtime;
 
 import java.util.Set;
 
@@ -25,24 +25,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Slots}.
+ * Tests for {@link RateSlots}.
  */
-class SlotsTests {
+class RateSlotsTests {
 
-	private final Slots empty = Slots.decode(null);
+	private final RateSlots empty = RateSlots.decode(null);
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 127, 128, 16_384, Integer.MAX_VALUE })
 	void slotsAreReadAsWritten(int permits) {
-		Slots slots = this.empty.plus(permits, 65_535, 1).plus(1, 0, 1);
-		assertThat(Slots.decode(slots.encode())).isEqualTo(slots);
+		RateSlots slots = this.empty.plus(permits, 65_535, 1).plus(1, 0, 1);
+		assertThat(RateSlots.decode(slots.encode())).isEqualTo(slots);
 	}
 
 	@Test
 	void limitOfAThousandTakesSixtyBytes() {
-		Slots slots = this.empty;
+		RateSlots slots = this.empty;
 		for (int timer = 0; timer < 1000; timer++) {
-			slots = slots.plus(1, timer, SlidingWindow.capacity(1000));
+			slots = slots.plus(1, timer, RateSlots.capacity(1000));
 		}
 		assertThat(slots.total()).isEqualTo(1000);
 		assertThat(slots.encode()).hasSize(60);
@@ -50,10 +50,10 @@ class SlotsTests {
 
 	@Test
 	void oldestPermitsGoFirst() {
-		Slots slots = this.empty.plus(2, 7, 1).plus(3, 8, 1).plus(4, 9, 1);
-		assertThat(slots.minus(3).list()).containsExactly(new Slots.Slot(8, 2), new Slots.Slot(9, 4));
-		assertThat(slots.withoutExpired(Set.of(7, 8, 9))).isEqualTo(slots);
-		assertThat(slots.withoutExpired(Set.of(7, 9)).list()).containsExactly(new Slots.Slot(9, 4));
+		RateSlots slots = this.empty.plus(2, 7, 1).plus(3, 8, 1).plus(4, 9, 1);
+		assertThat(slots.minus(3).list()).containsExactly(new RateSlots.Slot(8, 2), new RateSlots.Slot(9, 4));
+		assertThat(slots.withoutExpired(Set.of(7, 8, 9)::contains)).isEqualTo(slots);
+		assertThat(slots.withoutExpired(Set.of(7, 9)::contains).list()).containsExactly(new RateSlots.Slot(9, 4));
 	}
 
 }

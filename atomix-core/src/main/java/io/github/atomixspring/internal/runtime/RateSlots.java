@@ -14,22 +14,34 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.limit;
+package io.github.atomixspring.internal.runtime;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
+import java.util.function.IntPredicate;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * The permits that one name has taken, oldest first. A slot collects a twentieth of the
- * limit, and refers to the {@link WindowTimers timer} of its last permit. In most limits
- * it takes three bytes.
+ * The permits that one name of a rate limit has taken, oldest first. A slot collects a
+ * twentieth of the limit, and refers to the timer of its last permit. In most limits it
+ * takes three bytes.
+ * <p>
+ * The state machine uses this class, so a change of its results needs a feature level.
  */
-record Slots(List<Slot> list) {
+public record RateSlots(List<Slot> list) {
+
+	/** Into how many slots a limit is divided. */
+	public static final int SLOTS = 20;
+
+	/** How many ids of timers there are. */
+	public static final int TIMER_IDS = 1 << Character.SIZE;
+
+	private static final int TIMERS_PER_PERIOD = 100;
+
+	private static final long MIN_TIMER_REUSE = 25;
 
 	private static final int MAX_SLOT_BYTES = 7;
 
@@ -37,23 +49,51 @@ record Slots(List<Slot> list) {
 
 	private static final int MORE_DIGITS = 1 << DIGIT_BITS;
 
-	static Slots decode(byte @Nullable [] bytes) {
+	/**
+	 * Returns how many permits fill a slot.
+	 */
+	public static int capacity(int limit) {
+		return limit / SLOTS + ((limit % SLOTS > 0) ? 1 : 0);
+	}
+
+	/**
+	 * Returns for how many milliseconds a timer is used for new permits.
+	 */
+	public static long timerReuse(long periodMillis) {
+		return Math.max(MIN_TIMER_REUSE, periodMillis / TIMERS_PER_PERIOD);
+	}
+
+	/**
+	 * Returns the key of a timer. It is positive, while the keys of names are negative.
+	 */
+	public static long timerKey(long periodMillis, int id) {
+		return periodMillis * TIMER_IDS + id;
+	}
+
+	public static RateSlots decode(byte @Nullable [] bytes) {
 		List<Slot> slots = new ArrayList<>();
 		ByteBuffer buffer = ByteBuffer.wrap((bytes != null) ? bytes : new byte[0]);
 		while (buffer.hasRemaining()) {
-			char timer = buffer.getChar();
+			int timer = (next(buffer) << Byte.SIZE) | next(buffer);
 			int permits = 0;
 			int digit = MORE_DIGITS;
 			for (int shift = 0; digit >= MORE_DIGITS; shift += DIGIT_BITS) {
-				digit = Byte.toUnsignedInt(buffer.get());
+				digit = next(buffer);
 				permits |= (digit % MORE_DIGITS) << shift;
 			}
 			slots.add(new Slot(timer, permits));
 		}
-		return new Slots(slots);
+		return new RateSlots(slots);
 	}
 
-	byte[] encode() {
+	private static int next(ByteBuffer buffer) {
+		if (!buffer.hasRemaining()) {
+			throw new IllegalArgumentException("The entry of a rate limit ends in the middle of a slot");
+		}
+		return Byte.toUnsignedInt(buffer.get());
+	}
+
+	public byte[] encode() {
 		ByteBuffer buffer = ByteBuffer.allocate(this.list.size() * MAX_SLOT_BYTES);
 		for (Slot slot : this.list) {
 			buffer.putChar((char) slot.timer());
@@ -66,11 +106,11 @@ record Slots(List<Slot> list) {
 		return Arrays.copyOf(buffer.array(), buffer.position());
 	}
 
-	long total() {
+	public long total() {
 		return this.list.stream().mapToLong(Slot::permits).sum();
 	}
 
-	List<Integer> timers() {
+	public List<Integer> timers() {
 		return this.list.stream().map(Slot::timer).distinct().toList();
 	}
 
@@ -81,7 +121,7 @@ record Slots(List<Slot> list) {
 	 * @param capacity from how many permits on a slot is full
 	 * @return the slots with them
 	 */
-	Slots plus(int permits, int timer, int capacity) {
+	public RateSlots plus(int permits, int timer, int capacity) {
 		List<Slot> slots = new ArrayList<>(this.list);
 		Slot last = (slots.isEmpty()) ? null : slots.get(slots.size() - 1);
 		if (last != null && (last.permits() < capacity || last.timer() == timer)) {
@@ -90,7 +130,7 @@ record Slots(List<Slot> list) {
 		else {
 			slots.add(new Slot(timer, permits));
 		}
-		return new Slots(slots);
+		return new RateSlots(slots);
 	}
 
 	/**
@@ -98,7 +138,7 @@ record Slots(List<Slot> list) {
 	 * @param permits how many
 	 * @return the slots without them
 	 */
-	Slots minus(long permits) {
+	public RateSlots minus(long permits) {
 		List<Slot> slots = new ArrayList<>();
 		long counted = 0;
 		for (Slot slot : this.list) {
@@ -107,20 +147,20 @@ record Slots(List<Slot> list) {
 				slots.add(new Slot(slot.timer(), (int) Math.min(slot.permits(), counted - permits)));
 			}
 		}
-		return new Slots(slots);
+		return new RateSlots(slots);
 	}
 
 	/**
 	 * Removes the permits that are older than one period. A slot before an expired one
 	 * has expired too, even if the id of its timer is in use again.
-	 * @param running the timers that still run
+	 * @param running tells whether a timer still runs
 	 */
-	Slots withoutExpired(Set<Integer> running) {
+	public RateSlots withoutExpired(IntPredicate running) {
 		int first = this.list.size();
-		while (first > 0 && running.contains(this.list.get(first - 1).timer())) {
+		while (first > 0 && running.test(this.list.get(first - 1).timer())) {
 			first--;
 		}
-		return new Slots(this.list.subList(first, this.list.size()));
+		return new RateSlots(this.list.subList(first, this.list.size()));
 	}
 
 	/**
@@ -129,7 +169,7 @@ record Slots(List<Slot> list) {
 	 * @param timer the id of the timer at whose end they come back
 	 * @param permits how many
 	 */
-	record Slot(int timer, int permits) {
+	public record Slot(int timer, int permits) {
 
 	}
 
