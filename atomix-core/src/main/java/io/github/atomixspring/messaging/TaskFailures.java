@@ -27,9 +27,12 @@ final class TaskFailures {
 	private TaskFailures() {
 	}
 
-	static Failure describe(Throwable failure, long time) {
+	/**
+	 * Describes a failure. Only a dead task keeps a stack trace.
+	 */
+	static Failure describe(Throwable failure, boolean dead, long time) {
 		return new Failure(StackTraceText.title(failure, Failure.MAX_EXCEPTION_LENGTH),
-				StackTraceText.of(failure, Failure.MAX_STACK_TRACE_LENGTH), time);
+				dead ? StackTraceText.of(failure, Failure.MAX_STACK_TRACE_LENGTH) : "", time);
 	}
 
 }

@@ -17,13 +17,28 @@
 package io.github.atomixspring.primitive;
 
 /**
- * Thrown when the cluster rejects writes because its members are low on heap. The command
- * had no effect, so it is safe to retry: writes resume automatically when enough heap is
- * free. Meanwhile reads still work, as do operations that remove data or release locks,
- * permits and leaderships.
+ * Thrown when the cluster rejects new data because its members are low on heap. The
+ * command had no effect, so it is safe to retry: writes resume automatically when enough
+ * heap is free.
+ * <p>
+ * Tasks are rejected first, once they fill what other objects leave of
+ * {@code atomix.memory.max-heap-use} on any member. A backlog raises the limit for other
+ * data by its size, by default from 80% to at most 90%.
+ * <p>
+ * Beyond that limit, four reserves keep the cluster working. Each has 2% of the limit,
+ * from 2 to 8 MB, and one primitive can take half of it:
+ * <ul>
+ * <li>tasks for the queues that have not caused the backlog;
+ * <li>locks, permits, candidates, and members of groups that are not persistent;
+ * <li>new names of rate limits, new jobs, and the history of jobs. Without room, existing
+ * limits and jobs go on, but runs leave no history;
+ * <li>new primitives, and the details of failed tasks. Without room, only the class of an
+ * exception is kept.
+ * </ul>
  * <p>
  * Everything works that {@linkplain InsufficientStorageException works on a full disk}.
- * Data can also be removed:
+ * The value of a map entry can be replaced by one that is no larger. Data can also be
+ * removed:
  * <ul>
  * <li>{@code remove}, {@code clear}, {@code pollFirst} and similar methods, and
  * transactions that do nothing else;
@@ -44,7 +59,8 @@ package io.github.atomixspring.primitive;
  * Atomix may call {@code System.gc()}, because only a full collection shows how much of
  * the heap is garbage. By default, it does so when the heap is 85% full, including
  * garbage. That is the limit plus a quarter of the rest. It repeats this while memory is
- * short, for at most 5% of the time.
+ * short, for at most 5% of the time. It also does so when a backlog of tasks approaches
+ * the limit, and once a minute while tasks have no room.
  * <p>
  * With G1 and a large heap, {@code -XX:+ExplicitGCInvokesConcurrent} avoids a long pause.
  * With {@code -XX:+DisableExplicitGC}, Atomix has to wait for the collector, so it starts

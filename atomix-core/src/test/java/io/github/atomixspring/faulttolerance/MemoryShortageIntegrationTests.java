@@ -25,9 +25,11 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.internal.member.TestMembers;
+import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.ValueMessages;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -101,7 +103,7 @@ class MemoryShortageIntegrationTests {
 				.untilAsserted(
 						() -> assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> write(client, false))
 							.withCauseInstanceOf(InsufficientMemoryException.class)
-							.withMessageContaining("except removals")
+							.withMessageContaining("rejects new data")
 							.withMessageContaining("'" + one + "'")
 							.withMessageContaining("'" + other + "'"));
 			assertThat(
@@ -109,6 +111,29 @@ class MemoryShortageIntegrationTests {
 				.isInstanceOfSatisfying(Result.Entries.class, (found) -> assertThat(found.entries()).hasSize(1));
 			assertThat(write(client, true)).isInstanceOf(Result.Updated.class);
 			this.used.clear();
+			awaitWrites(client);
+			nodes.awaitEqualDigests();
+		}
+	}
+
+	@Test
+	void backlogHasToFitIntoTheFullestHeap() throws Exception {
+		try (Nodes nodes = Nodes.startPatient(TestMembers.withHeap((id) -> this.used.getOrDefault(id, LITTLE)))) {
+			String leader = nodes.cluster().awaitLeader();
+			String follower = nodes.others(leader).get(0);
+			this.used.put(follower, MUCH);
+			Awaitility.await()
+				.atMost(TestCluster.TIMEOUT)
+				.until(() -> nodes.cluster().status(follower).problem() != null);
+			PrimitiveSession client = nodes.session(Nodes.CLIENT);
+			Command submit = new TaskMessages.Submit(PrimitiveId.of(PrimitiveType.TASK_QUEUE, "mails"), 0, false,
+					new byte[500_000]);
+			Awaitility.await()
+				.atMost(TestCluster.TIMEOUT)
+				.untilAsserted(() -> assertThatExceptionOfType(ExecutionException.class)
+					.isThrownBy(() -> client.submit(submit).get(60, TimeUnit.SECONDS))
+					.withCauseInstanceOf(InsufficientMemoryException.class)
+					.withMessageContainingAll("'mails'", "'" + follower + "'"));
 			awaitWrites(client);
 			nodes.awaitEqualDigests();
 		}

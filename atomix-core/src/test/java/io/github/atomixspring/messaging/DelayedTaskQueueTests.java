@@ -190,7 +190,8 @@ class DelayedTaskQueueTests {
 		for (int i = 0; i < 20; i++) {
 			failure = new IllegalStateException("x" + "\uD83D\uDE00".repeat(1_000), failure);
 		}
-		TaskMessages.Failure described = TaskFailures.describe(failure, 1);
+		assertThat(TaskFailures.describe(failure, false, 1).stackTrace()).isEmpty();
+		TaskMessages.Failure described = TaskFailures.describe(failure, true, 1);
 		assertThat(described.exception()).startsWith("java.lang.IllegalStateException: x")
 			.hasSizeLessThanOrEqualTo(TaskMessages.Failure.MAX_EXCEPTION_LENGTH);
 		assertThat(described.stackTrace()).contains("the root cause")

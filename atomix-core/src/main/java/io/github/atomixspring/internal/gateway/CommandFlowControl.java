@@ -61,11 +61,13 @@ final class CommandFlowControl {
 	synchronized void submit(Submission submission, long first) {
 		if (this.deferred) {
 			this.firstDropped = Math.min(this.firstDropped, first);
+			submission.abandon();
 			return;
 		}
 		if (mayEnter(submission) && this.gateway.batcher().submit(submission)) {
 			return;
 		}
+		submission.abandon();
 		this.deferred = true;
 		this.firstDropped = first;
 		if (!this.gateway.batcher().defer(this)) {

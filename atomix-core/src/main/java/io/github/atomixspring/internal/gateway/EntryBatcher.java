@@ -189,6 +189,10 @@ final class EntryBatcher {
 		}
 	}
 
+	long queuedBytes() {
+		return this.queue.bytes();
+	}
+
 	boolean hasRoomForBulk() {
 		return this.queue.hasRoomForBulk();
 	}

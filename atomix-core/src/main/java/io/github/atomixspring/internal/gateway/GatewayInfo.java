@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
 import io.github.atomixspring.internal.peer.Admission;
+import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +94,20 @@ public interface GatewayInfo {
 	 * Returns which commands the free disk space and memory of the members allow.
 	 */
 	Admission admission();
+
+	/**
+	 * Returns what the heaps of the members have room for.
+	 */
+	default HeapBudget heapBudget() {
+		return HeapBudget.UNLIMITED;
+	}
+
+	/**
+	 * Returns the estimated heap of the tasks in all partitions.
+	 */
+	default long taskFootprint() {
+		return 0;
+	}
 
 	/**
 	 * Returns the next bootstrap item, which must be in the log before anything that

@@ -36,6 +36,7 @@ import io.github.atomixspring.internal.net.calls.DescribeRequest;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.net.tls.PeerProblemException;
+import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.registry.RegistryNodeStatus;
@@ -174,6 +175,10 @@ final class MemberView {
 		return new NodeStatus(this.config.cluster(), metadata.clusterId(), this.config.self().id(), current.state(),
 				problems.text(), this.memberList.members(), partitions, this.headroom.storage(),
 				this.headroom.memory());
+	}
+
+	HeapBudget heapBudget() {
+		return this.headroom.ownBudget();
 	}
 
 	private static PartitionStatus status(int partition, EngineStatus engineStatus, @Nullable Consensus server,

@@ -89,7 +89,7 @@ final class PeerRequestHandler implements NodeService.Handler {
 		RaftStatus status = this.view.raftStatus(0);
 		List<PeerInfo> peers = (status != null) ? status.peers() : List.of();
 		return NodeDescription.of(metadata, (peers.isEmpty()) ? metadata.peers() : peers, this.config.listed(),
-				this.view.status(), this.levels.offeredLevel());
+				this.view.status(), this.view.heapBudget(), this.levels.offeredLevel());
 	}
 
 	@Override

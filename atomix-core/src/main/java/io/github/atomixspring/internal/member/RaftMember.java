@@ -130,7 +130,7 @@ public final class RaftMember implements AutoCloseable {
 		try {
 			if (this.running == null) {
 				RunningMember run = new RunningMember(this.config, this.engines, this.filter, this.metrics,
-						new Headroom(this.config, this.space, this.heap));
+						new Headroom(this.config, this.space, this.heap, this::taskFootprint));
 				this.lastRun = run;
 				run.start();
 				this.running = run;
@@ -139,6 +139,14 @@ public final class RaftMember implements AutoCloseable {
 		finally {
 			this.lock.unlock();
 		}
+	}
+
+	private long taskFootprint() {
+		long bytes = 0;
+		for (Engine engine : this.engines) {
+			bytes += engine.ownTaskFootprint();
+		}
+		return bytes;
 	}
 
 	/**

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -28,6 +30,7 @@ import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.Admission;
+import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.runtime.Interval;
@@ -43,6 +46,9 @@ import org.slf4j.LoggerFactory;
  * without room does no harm, and a leader without room transfers its leadership to a
  * voter that has some. When the voters with room are no majority, the leader refuses
  * writes, since a voter that then ran out of room would stop the whole cluster.
+ * <p>
+ * A backlog of tasks can wait outside the cluster, so it has to fit into the heap of
+ * every member.
  */
 final class SpaceMonitor {
 
@@ -71,6 +77,11 @@ final class SpaceMonitor {
 
 	private final AtomicBoolean hasNews = new AtomicBoolean();
 
+	/**
+	 * The last budget of each other peer. One with a full heap may be slow to answer.
+	 */
+	private final Map<String, HeapBudget> budgets = new TreeMap<>();
+
 	private boolean allHaveRoom;
 
 	SpaceMonitor(MemberContext context, Headroom headroom, PeerMonitor peers, FeatureLevelUpgrader levels) {
@@ -95,6 +106,7 @@ final class SpaceMonitor {
 		RaftStatus status = (!led.isEmpty()) ? server.status(led.get(0)) : null;
 		if (status == null) {
 			this.headroom.others(Admission.ALL);
+			updateBudget(List.of(), Map.of());
 			return;
 		}
 		String self = status.self();
@@ -102,13 +114,22 @@ final class SpaceMonitor {
 			.stream()
 			.filter((peer) -> !peer.listener() && !peer.id().equals(self))
 			.toList();
-		if (this.headroom.admission().isRestricted()) {
+		if (this.headroom.problem() != null) {
 			led.forEach(this::allowRefusals);
 		}
-		if (!others.isEmpty()) {
-			long pause = (this.allHaveRoom && this.headroom.shortage() == null) ? RELAXED_PAUSE : 0;
-			decide(server, led, others, this.peers.poll(this.view.requestWithoutMembers(), pause));
-		}
+		long pause = (others.isEmpty() || (this.allHaveRoom && this.headroom.shortage() == null)) ? RELAXED_PAUSE : 0;
+		Map<String, NodeDescription> answers = (status.peers().size() > 1)
+				? this.peers.poll(this.view.requestWithoutMembers(), pause) : Map.of();
+		updateBudget(status.peers(), answers);
+		decide(server, led, others, answers);
+	}
+
+	private void updateBudget(List<PeerInfo> members, Map<String, NodeDescription> answers) {
+		answers.values()
+			.forEach((answer) -> this.budgets.put(answer.peer(),
+					Objects.requireNonNullElse(answer.heapBudget(), HeapBudget.UNLIMITED)));
+		this.budgets.keySet().retainAll(members.stream().map(PeerInfo::id).toList());
+		this.headroom.budgetOfOthers(this.budgets.values().stream().reduce(HeapBudget.UNLIMITED, HeapBudget::and));
 	}
 
 	/**

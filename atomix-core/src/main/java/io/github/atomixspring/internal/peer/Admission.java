@@ -46,7 +46,7 @@ public record Admission(Level level, String reason) {
 	 */
 	public static Admission during(Level level, String shortage) {
 		return new Admission(level,
-				((level == Level.REMOVALS) ? "The cluster rejects all writes except removals until more heap is free: "
+				((level == Level.REMOVALS) ? "The cluster rejects new data until more heap is free: "
 						: "The cluster rejects writes until more disk space is free: ") + shortage);
 	}
 
@@ -112,7 +112,8 @@ public record Admission(Level level, String reason) {
 		ALL,
 
 		/**
-		 * Commands that remove or release something. A log entry refuses the others.
+		 * Commands that remove or release something, and those for which the gateway has
+		 * a reserve of heap. A log entry refuses the others.
 		 */
 		REMOVALS,
 

@@ -153,6 +153,11 @@ public final class FeatureLevel {
 	public static final int TASK_CONTROL = 5;
 
 	/**
+	 * The refusal of a full task queue names the ordering key that a dead task blocks.
+	 */
+	public static final int BLOCKED_KEY_NAMES = 6;
+
+	/**
 	 * The permits of a rate limit can be taken with one command.
 	 */
 	public static final int RATE_PERMITS = 6;

@@ -380,6 +380,9 @@ public final class TaskMessages {
 
 		public Failure {
 			RequiredFields.check(exception, stackTrace);
+			// In an outage, a whole backlog fails with the same text.
+			exception = exception.intern();
+			stackTrace = stackTrace.isEmpty() ? "" : stackTrace;
 		}
 
 		public Failure withoutStackTrace() {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps commands from leaving for a moment after the cluster has refused one for lack of
- * room or memory: each refusal has a place in the log, and a caller that tries again and
+ * disk space: each refusal has a place in the log, and a caller that tries again and
  * again would fill the rest of the disk with them. Guarded by the lock of the session.
  */
 final class RefusalPause {
@@ -47,7 +47,7 @@ final class RefusalPause {
 	 */
 	void answered(List<NumberedResult> results, long now) {
 		for (NumberedResult result : results) {
-			if (result.result() instanceof Result.Failure failure && isShortage(failure)) {
+			if (result.result() instanceof Result.Failure failure && failure.code() == ErrorCode.STORAGE.code()) {
 				this.refusal = failure;
 				this.end = now + PAUSE;
 			}
@@ -61,21 +61,13 @@ final class RefusalPause {
 	 */
 	void check(Command command, long now) {
 		Result.Failure current = this.refusal;
-		if (current == null || isTaken(command, current)) {
+		if (current == null || command instanceof Releasing) {
 			return;
 		}
 		if (now - this.end < 0) {
 			throw Failures.toException(current);
 		}
 		this.refusal = null;
-	}
-
-	private static boolean isShortage(Result.Failure failure) {
-		return failure.code() == ErrorCode.STORAGE.code() || failure.code() == ErrorCode.MEMORY.code();
-	}
-
-	private static boolean isTaken(Command command, Result.Failure refusal) {
-		return (refusal.code() == ErrorCode.MEMORY.code()) ? command.shrinks() : command instanceof Releasing;
 	}
 
 }

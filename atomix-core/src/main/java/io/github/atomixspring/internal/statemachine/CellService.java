@@ -107,6 +107,11 @@ abstract class CellService extends Service {
 	}
 
 	@Override
+	final long footprint() {
+		return this.cells.footprint();
+	}
+
+	@Override
 	final boolean isEmpty() {
 		return this.cells.map().isEmpty();
 	}

@@ -52,12 +52,22 @@ final class Cells {
 
 	private final KeyFormIndex index = new KeyFormIndex();
 
+	private long footprint;
+
 	Cells(Service service) {
 		this.service = service;
 	}
 
 	NavigableMap<Bytes, Cell> map() {
 		return this.cells;
+	}
+
+	long footprint() {
+		return this.footprint;
+	}
+
+	private static long footprint(@Nullable Cell cell) {
+		return (cell != null) ? Footprint.ENTRY + cell.key.length() + cell.value.length : 0;
 	}
 
 	Bytes resolve(KeyForm asked) {
@@ -69,6 +79,7 @@ final class Cells {
 	 */
 	private void store(Cell cell) {
 		Cell old = this.cells.put(cell.key, cell);
+		this.footprint += footprint(cell) - footprint(old);
 		if (old == null) {
 			this.index.add(cell.key.form());
 		}
@@ -145,6 +156,7 @@ final class Cells {
 			return new Cell((present != null) ? present.key : key, value, version, deadline);
 		}));
 		Cell old = replaced[0];
+		this.footprint += footprint(cell) - footprint(old);
 		if (old == null) {
 			this.index.add(key.form());
 		}
@@ -157,6 +169,7 @@ final class Cells {
 
 	void remove(Bytes key, int kind, Context context) {
 		Cell old = this.cells.remove(key);
+		this.footprint -= footprint(old);
 		if (old != null) {
 			this.index.remove(old.key.form());
 			this.service.stopTimer(key, old.deadline, context);
@@ -190,7 +203,7 @@ final class Cells {
 			// It may be that of another key.
 			return;
 		}
-		this.cells.remove(former);
+		this.footprint -= footprint(this.cells.remove(former));
 		this.index.remove(old.key.form());
 		forget(old, context);
 		// After the other: the key is there all the time.

@@ -62,7 +62,7 @@ final class CommitCheck {
 				}
 				plain = migrate.command();
 			}
-			Result refusal = services.apply(plain.target()).refusal(plain);
+			Result refusal = services.apply(plain.target()).refusal(plain, context);
 			if (refusal != null) {
 				return refusal;
 			}

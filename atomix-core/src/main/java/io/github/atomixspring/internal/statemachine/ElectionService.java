@@ -210,6 +210,11 @@ final class ElectionService extends Service {
 	}
 
 	@Override
+	long footprint() {
+		return (long) Footprint.ENTRY * this.candidates.size();
+	}
+
+	@Override
 	boolean isEmpty() {
 		return this.candidates.isEmpty() && this.term == 0;
 	}

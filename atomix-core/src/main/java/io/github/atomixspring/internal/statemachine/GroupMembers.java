@@ -77,6 +77,10 @@ final class GroupMembers {
 		this.service = service;
 	}
 
+	long footprint() {
+		return this.weight + (long) Footprint.ENTRY * this.members.size();
+	}
+
 	@Nullable Member get(String id) {
 		return this.members.get(id);
 	}

@@ -133,6 +133,11 @@ final class GroupService extends Service {
 	}
 
 	@Override
+	long footprint() {
+		return this.members.footprint();
+	}
+
+	@Override
 	boolean isEmpty() {
 		return this.members.isEmpty() && this.mail.isEmpty();
 	}

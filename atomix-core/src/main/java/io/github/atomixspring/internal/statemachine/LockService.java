@@ -199,6 +199,11 @@ final class LockService extends Service {
 	}
 
 	@Override
+	long footprint() {
+		return (long) Footprint.ENTRY * this.waiters.size();
+	}
+
+	@Override
 	boolean isEmpty() {
 		return this.holder == null;
 	}

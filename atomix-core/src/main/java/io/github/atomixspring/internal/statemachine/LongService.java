@@ -52,7 +52,7 @@ final class LongService extends Service {
 			return new LongMessages.Updated(true, old, this.value);
 		}
 		if (command instanceof LongMessages.Set set) {
-			Result.Failure refusal = refusal(set);
+			Result.Failure refusal = refusal(set, context);
 			if (refusal != null) {
 				return refusal;
 			}
@@ -72,11 +72,11 @@ final class LongService extends Service {
 	}
 
 	@Override
-	Result.@Nullable Failure refusal(Command write) {
+	Result.@Nullable Failure refusal(Command write, Context context) {
 		if (write instanceof LongMessages.Set set) {
 			return Cells.refusal(set.timeToLive());
 		}
-		return (write instanceof LongMessages.Add) ? null : super.refusal(write);
+		return (write instanceof LongMessages.Add) ? null : super.refusal(write, context);
 	}
 
 	@Override

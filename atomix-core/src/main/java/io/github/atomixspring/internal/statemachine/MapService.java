@@ -75,9 +75,9 @@ class MapService extends CellService {
 	}
 
 	@Override
-	Result.@Nullable Failure refusal(Command write) {
+	Result.@Nullable Failure refusal(Command write, Context context) {
 		return (write instanceof MapMessages.Update update) ? Cells.refusal(update.timeToLive(), update.condition())
-				: super.refusal(write);
+				: super.refusal(write, context);
 	}
 
 	@Override

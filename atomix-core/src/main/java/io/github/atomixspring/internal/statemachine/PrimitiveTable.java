@@ -64,6 +64,8 @@ final class PrimitiveTable {
 
 	private final AccessListener accesses;
 
+	private long taskFootprint;
+
 	/**
 	 * Creates an empty table.
 	 * @param sessions the open sessions
@@ -302,13 +304,29 @@ final class PrimitiveTable {
 		}
 		service.destroy(this.context);
 		this.services.remove(service.id());
+		this.taskFootprint -= (service instanceof TaskService) ? service.footprint() : 0;
 		service.listeners().forEach((session) -> revise(service.id(), session));
 		service.holders().forEach((session) -> revise(service.id(), session));
 		service.chosenLimits().sessions().forEach((session) -> revise(service.id(), session));
 		return new Result.Flag(true);
 	}
 
+	private void countTasks(Service service) {
+		if (service instanceof TaskService queue) {
+			this.taskFootprint += queue.takeGrowth();
+		}
+	}
+
+	long taskFootprint() {
+		return this.taskFootprint;
+	}
+
+	@Nullable Service get(PrimitiveId id) {
+		return this.services.get(id);
+	}
+
 	private void dispose(Service service) {
+		countTasks(service);
 		if (service.isDisposable()) {
 			this.services.remove(service.id(), service);
 		}
@@ -414,6 +432,7 @@ final class PrimitiveTable {
 
 	void resume(LogEntry.Downtime downtime) {
 		this.services.values().forEach((service) -> service.resume(downtime, this.context));
+		this.services.values().forEach(this::countTasks);
 	}
 
 	int size() {
@@ -427,6 +446,7 @@ final class PrimitiveTable {
 	void replaceBy(PrimitiveTable other) {
 		this.services.clear();
 		this.services.putAll(other.services);
+		this.taskFootprint = other.taskFootprint;
 		this.marks.replaceBy(other.marks);
 	}
 
@@ -463,9 +483,10 @@ final class PrimitiveTable {
 	}
 
 	/**
-	 * Tells the sessions which primitives their end concerns, when all are restored.
+	 * Counts the tasks, and tells the sessions which primitives their end concerns.
 	 */
-	void restoreInterests() {
+	void finishRestore() {
+		this.services.values().forEach(this::countTasks);
 		this.services.values().forEach(this::restoreInterests);
 	}
 

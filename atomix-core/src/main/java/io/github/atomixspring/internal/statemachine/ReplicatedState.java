@@ -517,6 +517,28 @@ public final class ReplicatedState {
 	}
 
 	/**
+	 * Returns the {@link Footprint} of the tasks of all queues.
+	 */
+	public long taskFootprint() {
+		return this.primitives.taskFootprint();
+	}
+
+	/**
+	 * Returns the {@link Footprint} of a primitive, or zero if it does not exist.
+	 */
+	public long footprint(PrimitiveId primitive) {
+		Service service = this.primitives.get(primitive);
+		return (service != null) ? Footprint.PRIMITIVE + primitive.name().length() + service.footprint() : 0;
+	}
+
+	/**
+	 * Returns {@link TaskAdmission#describeBlockedKey()} for a queue.
+	 */
+	public String describeBlockedKey(PrimitiveId queue) {
+		return (this.primitives.get(queue) instanceof TaskService tasks) ? tasks.describeBlockedKey() : "";
+	}
+
+	/**
 	 * Returns whether a session is open.
 	 * @param session the id
 	 */
@@ -669,7 +691,7 @@ public final class ReplicatedState {
 				service.restore(part, state.context);
 			}
 		}
-		state.primitives.restoreInterests();
+		state.primitives.finishRestore();
 		return state;
 	}
 

@@ -244,6 +244,11 @@ final class SemaphoreService extends Service {
 	}
 
 	@Override
+	long footprint() {
+		return (long) Footprint.ENTRY * (this.acquisitions + this.waiters.size());
+	}
+
+	@Override
 	boolean isEmpty() {
 		return this.holdings.isEmpty() && this.waiters.isEmpty();
 	}

@@ -98,7 +98,7 @@ abstract class Service {
 	 * {@link #apply} carries out whatever the writes of the transaction before it did.
 	 * @return why it is refused, or null if it is not
 	 */
-	Result.@Nullable Failure refusal(Command write) {
+	Result.@Nullable Failure refusal(Command write, Context context) {
 		return ErrorCode.ILLEGAL
 			.failure(write.getClass().getSimpleName() + " of " + describe() + " cannot be part of a transaction");
 	}
@@ -173,6 +173,14 @@ abstract class Service {
 	 * Returns whether the service has no state worth keeping but its listeners.
 	 */
 	abstract boolean isEmpty();
+
+	/**
+	 * Returns the {@link Footprint} of the content, in constant time. Only the types that
+	 * may grow during a heap shortage count it.
+	 */
+	long footprint() {
+		return 0;
+	}
 
 	/**
 	 * Returns the sessions that hold something here, beside the listeners.

@@ -64,11 +64,11 @@ final class SetService extends CellService {
 	}
 
 	@Override
-	Result.@Nullable Failure refusal(Command write) {
+	Result.@Nullable Failure refusal(Command write, Context context) {
 		if (write instanceof SetMessages.Add add) {
 			return Cells.refusal(add.timeToLive());
 		}
-		return (write instanceof SetMessages.Remove) ? null : super.refusal(write);
+		return (write instanceof SetMessages.Remove) ? null : super.refusal(write, context);
 	}
 
 	private List<Bytes> resolve(List<byte[]> elements, @Nullable KeyForms forms, Context context) {

@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.OutboxMessages.Call;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TaskMessages;
@@ -52,7 +53,7 @@ final class TaskAdmission {
 	/**
 	 * Returns why one of the calls would fail if all were made in order, or null.
 	 */
-	Result.@Nullable Failure refusal(List<Call> calls) {
+	Result.@Nullable Failure refusal(List<Call> calls, Context context) {
 		long size = this.backlog.size();
 		// Whether the calls so far leave a task under each key that they have changed.
 		Map<String, Boolean> changed = new TreeMap<>();
@@ -73,7 +74,7 @@ final class TaskAdmission {
 				size -= replaces ? 1 : 0;
 			}
 			else if (!replaces && size++ >= this.capacity.getAsLong()) {
-				return full();
+				return full(context);
 			}
 		}
 		return null;
@@ -88,7 +89,7 @@ final class TaskAdmission {
 		return ErrorCode.ILLEGAL.failure("The delay of a task is negative, or its key is too long");
 	}
 
-	Result.Failure full() {
+	Result.Failure full(Context context) {
 		String queue = "The task queue '" + this.name + "' has ";
 		if (this.backlog.size() == this.backlog.pendingCount()) {
 			// Results are part of the state, so this must stay the text of earlier
@@ -97,7 +98,19 @@ final class TaskAdmission {
 		}
 		return ErrorCode.LIMIT.failure(queue + "reached its capacity of " + this.capacity.getAsLong() + " tasks, with "
 				+ this.backlog.pendingCount() + " pending, " + this.backlog.delayed().size() + " delayed and "
-				+ this.backlog.dead().size() + " dead ones. Retry or delete dead tasks, or submit fewer tasks");
+				+ this.backlog.dead().size() + " dead ones. Retry or delete dead tasks, or submit fewer tasks"
+				+ ((context.level() >= FeatureLevel.BLOCKED_KEY_NAMES) ? describeBlockedKey() : ""));
+	}
+
+	/**
+	 * Names the ordering key that holds back the most tasks behind a dead one.
+	 * @return a sentence to append to another one, or an empty string
+	 */
+	String describeBlockedKey() {
+		String key = this.backlog.lines().longestBlocked();
+		int waiting = (key != null) ? this.backlog.lines().length(key) : 0;
+		return (waiting > 0) ? ". The dead task of the ordering key '" + key + "' holds back " + waiting
+				+ " of the tasks until it is retried or deleted" : "";
 	}
 
 }

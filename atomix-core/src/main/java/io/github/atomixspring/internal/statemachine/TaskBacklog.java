@@ -67,7 +67,7 @@ final class TaskBacklog {
 
 	private final TaskLines lines = new TaskLines();
 
-	private int blockedKeys;
+	private long footprint;
 
 	/**
 	 * The deadline of the timer, or null if there is none.
@@ -83,6 +83,7 @@ final class TaskBacklog {
 	}
 
 	void add(QueuedTask task, Context context) {
+		this.footprint += Footprint.of(task);
 		if (task.key() != null) {
 			this.keys.put(task.key(), task);
 		}
@@ -91,7 +92,7 @@ final class TaskBacklog {
 		}
 		if (task.dead()) {
 			this.dead.put(task.id(), task);
-			this.blockedKeys += task.isInLine() ? 1 : 0;
+			this.lines.block(task);
 		}
 		else if (task.delay() != null) {
 			this.delayed.add(task);
@@ -150,9 +151,10 @@ final class TaskBacklog {
 	 * Removes a task that changes its state, and so keeps its ordering key.
 	 */
 	void remove(QueuedTask task, Context context) {
+		this.footprint -= Footprint.of(task);
 		if (task.dead()) {
 			this.dead.remove(task.id());
-			this.blockedKeys -= task.isInLine() ? 1 : 0;
+			this.lines.unblock(task);
 		}
 		else if (task.delay() != null) {
 			this.delayed.remove(task);
@@ -279,7 +281,11 @@ final class TaskBacklog {
 	 * Returns how many ordering keys are held by dead tasks.
 	 */
 	int blockedKeys() {
-		return this.blockedKeys;
+		return this.lines.blockedKeys();
+	}
+
+	long footprint() {
+		return this.footprint;
 	}
 
 	Collection<QueuedTask> delayed() {

@@ -20,7 +20,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 import io.github.atomixspring.internal.statemachine.QueuedTask.Place;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,17 @@ final class TaskLines {
 			Comparator.comparing(Place::key).thenComparingLong(Place::number));
 
 	/**
+	 * How many tasks wait for each key, if any do.
+	 */
+	private final Map<String, Integer> lengths = new TreeMap<>();
+
+	/**
+	 * The keys that dead tasks hold, with the longest line last.
+	 */
+	private final TreeSet<String> blocked = new TreeSet<>(
+			Comparator.comparingInt(this::length).thenComparing(Comparator.naturalOrder()));
+
+	/**
 	 * Gives a task its key, or keeps the task until its turn.
 	 * @return false if it has to wait
 	 */
@@ -51,6 +64,7 @@ final class TaskLines {
 			return true;
 		}
 		this.waiting.put(task.place(), task);
+		resize(Objects.requireNonNull(task.orderingKey()), 1);
 		return false;
 	}
 
@@ -64,7 +78,9 @@ final class TaskLines {
 			return null;
 		}
 		if (!this.holders.remove(place.key(), task.id())) {
-			this.waiting.remove(place);
+			if (this.waiting.remove(place) != null) {
+				resize(place.key(), -1);
+			}
 			return null;
 		}
 		Map.Entry<Place, QueuedTask> next = this.waiting.higherEntry(place);
@@ -72,7 +88,44 @@ final class TaskLines {
 			return null;
 		}
 		this.holders.put(place.key(), next.getValue().id());
+		resize(place.key(), -1);
 		return this.waiting.remove(next.getKey());
+	}
+
+	private void resize(String key, int change) {
+		// The length decides the place of a key in the set.
+		boolean wasBlocked = this.blocked.remove(key);
+		this.lengths.merge(key, change, (length, more) -> (length + more != 0) ? length + more : null);
+		if (wasBlocked) {
+			this.blocked.add(key);
+		}
+	}
+
+	int length(String key) {
+		return this.lengths.getOrDefault(key, 0);
+	}
+
+	void block(QueuedTask dead) {
+		if (dead.isInLine()) {
+			this.blocked.add(dead.orderingKey());
+		}
+	}
+
+	void unblock(QueuedTask dead) {
+		if (dead.isInLine()) {
+			this.blocked.remove(dead.orderingKey());
+		}
+	}
+
+	int blockedKeys() {
+		return this.blocked.size();
+	}
+
+	/**
+	 * Returns the key that has the most tasks behind a dead one, or null.
+	 */
+	@Nullable String longestBlocked() {
+		return this.blocked.isEmpty() ? null : this.blocked.last();
 	}
 
 	boolean isHeld(String key) {

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -110,6 +111,10 @@ final class TaskService extends Service {
 	private long completed;
 
 	private boolean paused;
+
+	private long runningFootprint;
+
+	private long reportedFootprint;
 
 	/**
 	 * The smallest limit that a consumer has set for the running tasks, or zero.
@@ -214,7 +219,7 @@ final class TaskService extends Service {
 			return awaited;
 		}
 		if (this.backlog.size() >= capacity()) {
-			return this.admission.full();
+			return this.admission.full(context);
 		}
 		if (submit.awaited() && this.receipts.isFull()) {
 			return ErrorCode.LIMIT
@@ -241,7 +246,7 @@ final class TaskService extends Service {
 			return new Result.Flag(false);
 		}
 		if (this.backlog.size() >= capacity() && !replaces) {
-			return this.admission.full();
+			return this.admission.full(context);
 		}
 		if (key != null) {
 			withdraw(key, context);
@@ -263,7 +268,7 @@ final class TaskService extends Service {
 		List<Call> calls = tasks.stream().map(WholeTask::call).toList();
 		Result refusal = calls.stream().anyMatch((call) -> call.task() == null || call.ifAbsent())
 				? ErrorCode.ILLEGAL.failure("An imported task needs content, and cannot be conditional")
-				: this.admission.refusal(calls);
+				: this.admission.refusal(calls, context);
 		if (refusal != null) {
 			return refusal;
 		}
@@ -289,7 +294,7 @@ final class TaskService extends Service {
 	}
 
 	private Result forward(OutboxMessages.Forward forward, long session, Context context) {
-		Result refusal = refusal(forward);
+		Result refusal = refusal(forward, context);
 		if (refusal != null) {
 			return refusal;
 		}
@@ -298,9 +303,9 @@ final class TaskService extends Service {
 	}
 
 	@Override
-	Result.@Nullable Failure refusal(Command write) {
-		return (write instanceof OutboxMessages.Forward forward) ? this.admission.refusal(forward.calls())
-				: super.refusal(write);
+	Result.@Nullable Failure refusal(Command write, Context context) {
+		return (write instanceof OutboxMessages.Forward forward) ? this.admission.refusal(forward.calls(), context)
+				: super.refusal(write, context);
 	}
 
 	/**
@@ -521,6 +526,7 @@ final class TaskService extends Service {
 		Running assigned = running(token);
 		boolean wanted = !isWithdrawn(token, assigned.task());
 		this.running.remove(token);
+		this.runningFootprint -= Footprint.of(assigned.task());
 		if (!wanted) {
 			this.backlog.releaseKey(assigned.task());
 		}
@@ -623,6 +629,7 @@ final class TaskService extends Service {
 
 	private void start(long token, Running assigned, Consumer consumer, boolean withdrawn) {
 		this.running.put(token, assigned);
+		this.runningFootprint += Footprint.of(assigned.task());
 		consumer.tokens.add(token);
 		if (assigned.task().suspicion() != null) {
 			consumer.suspects.add(token);
@@ -729,6 +736,24 @@ final class TaskService extends Service {
 	}
 
 	@Override
+	long footprint() {
+		return this.backlog.footprint() + this.runningFootprint;
+	}
+
+	/**
+	 * Returns by how much the footprint has changed since the last call.
+	 */
+	long takeGrowth() {
+		long before = this.reportedFootprint;
+		this.reportedFootprint = footprint();
+		return this.reportedFootprint - before;
+	}
+
+	String describeBlockedKey() {
+		return this.admission.describeBlockedKey();
+	}
+
+	@Override
 	boolean isEmpty() {
 		return this.backlog.size() == 0 && this.running.isEmpty() && this.consumers.isEmpty() && !this.paused;
 	}
@@ -752,18 +777,28 @@ final class TaskService extends Service {
 				(request, consumer) -> entries.add(new ConsumerEntry(request, consumer.parallelism, consumer.limit)));
 		Part head = new Part(this.born, this.completed, entries, List.copyOf(this.ready),
 				this.paused ? new TaskSnapshot.Pause() : null);
-		List<TaskEntry> tasks = new ArrayList<>(this.backlog.size() + this.running.size());
+		List<Supplier<TaskEntry>> tasks = new ArrayList<>(this.backlog.size() + this.running.size());
 		this.running.forEach((token, assigned) -> tasks.add(entry(assigned.task(), token, assigned)));
 		this.backlog.all().forEach((task) -> tasks.add(entry(task, 0, null)));
-		return new SnapshotChunks<>(head, tasks, TaskEntry::size, Tasks::new);
+		return new SnapshotChunks<>(head, tasks, (task) -> task.get().size(),
+				(part) -> new Tasks(part.stream().map(Supplier::get).toList()));
 	}
 
-	private TaskEntry entry(QueuedTask task, long token, @Nullable Running assigned) {
+	/**
+	 * Captures a task. Its entry is only made when it is written, because the entries of
+	 * a large backlog would take a tenth of the heap.
+	 */
+	private Supplier<TaskEntry> entry(QueuedTask task, long token, @Nullable Running assigned) {
+		boolean awaited = this.receipts.isAwaited(task.request(), task.id());
+		boolean withdrawn = assigned != null && isWithdrawn(token, task);
+		return () -> entry(task, token, assigned, awaited, withdrawn);
+	}
+
+	private static TaskEntry entry(QueuedTask task, long token, @Nullable Running assigned, boolean awaited,
+			boolean withdrawn) {
 		Request request = task.request();
-		boolean awaited = this.receipts.isAwaited(request, task.id());
-		Details details = new Details(task.key(), task.delay(), task.failure(), task.dead(),
-				assigned != null && isWithdrawn(token, task), assigned != null && assigned.doubtful(),
-				Attempt.of(task, assigned != null && assigned.announced()));
+		Details details = new Details(task.key(), task.delay(), task.failure(), task.dead(), withdrawn,
+				assigned != null && assigned.doubtful(), Attempt.of(task, assigned != null && assigned.announced()));
 		return new TaskEntry(task.id(), task.position(), task.deliveries(), awaited ? request : null, task.content(),
 				token, (assigned != null) ? assigned.consumer() : null, details.equals(Details.NONE) ? null : details);
 	}

@@ -44,9 +44,9 @@ final class ValueService extends CellService {
 	}
 
 	@Override
-	Result.@Nullable Failure refusal(Command write) {
+	Result.@Nullable Failure refusal(Command write, Context context) {
 		return (write instanceof ValueMessages.Update update) ? Cells.refusal(update.timeToLive(), update.condition())
-				: super.refusal(write);
+				: super.refusal(write, context);
 	}
 
 	@Override

@@ -17,10 +17,12 @@
 package io.github.atomixspring.internal.storage;
 
 import java.io.IOException;
+import java.util.function.LongSupplier;
 
 import io.github.atomixspring.cluster.MemoryStatus;
 import io.github.atomixspring.cluster.StorageStatus;
 import io.github.atomixspring.internal.peer.Admission;
+import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.runtime.Problems;
 import org.jspecify.annotations.Nullable;
@@ -39,12 +41,23 @@ public final class Headroom implements FreeSpace {
 
 	private final MemoryGuard heap;
 
+	private final LongSupplier tasks;
+
 	/**
 	 * Restricted if the other members with room are too few for a majority.
 	 */
 	private volatile Admission others = Admission.ALL;
 
-	public Headroom(MemberConfig config, SpaceProbe space, HeapProbe heap) {
+	private volatile HeapBudget budgetOfOthers = HeapBudget.UNLIMITED;
+
+	private volatile @Nullable String backlog;
+
+	/**
+	 * Creates the headroom of a member.
+	 * @param tasks returns the estimated heap of the tasks in all partitions
+	 */
+	public Headroom(MemberConfig config, SpaceProbe space, HeapProbe heap, LongSupplier tasks) {
+		this.tasks = tasks;
 		this.disk = new StorageGuard(config, space);
 		this.heap = new MemoryGuard(config, heap, config.scheduler()::nanoTime);
 	}
@@ -54,7 +67,43 @@ public final class Headroom implements FreeSpace {
 	 */
 	public void measure() {
 		this.disk.measure();
-		this.heap.measure();
+		long taskBytes = taskFootprint();
+		this.heap.measure(taskBytes);
+		reportBacklog(taskBytes, budget());
+	}
+
+	private void reportBacklog(long taskBytes, HeapBudget budget) {
+		// A queue that is refilled as it drains stays just below the budget.
+		if (this.backlog == null && taskBytes >= budget.tasks()) {
+			this.backlog = budget.describe();
+			logger.warn(budget.describe());
+		}
+		else if (this.backlog != null && taskBytes < budget.tasks() - budget.tasks() / 10) {
+			this.backlog = null;
+			logger.info("The heap has room for tasks again: they take {}", StorageGuard.megabytes(taskBytes));
+		}
+	}
+
+	public long taskFootprint() {
+		return this.tasks.getAsLong();
+	}
+
+	/**
+	 * Returns the budget of this member alone.
+	 */
+	public HeapBudget ownBudget() {
+		return this.heap.budget();
+	}
+
+	/**
+	 * Returns the budget of all members, as far as this one knows them.
+	 */
+	public HeapBudget budget() {
+		return ownBudget().and(this.budgetOfOthers);
+	}
+
+	public void budgetOfOthers(HeapBudget budget) {
+		this.budgetOfOthers = budget;
 	}
 
 	/**
@@ -88,7 +137,7 @@ public final class Headroom implements FreeSpace {
 	 */
 	public @Nullable String problem() {
 		Admission known = this.others;
-		return Problems.join(shortage(), (known.isRestricted()) ? known.reason() : null);
+		return Problems.join(shortage(), (known.isRestricted()) ? known.reason() : null, this.backlog);
 	}
 
 	public StorageStatus storage() {

@@ -21,6 +21,7 @@ import java.util.function.LongSupplier;
 
 import io.github.atomixspring.cluster.MemoryStatus;
 import io.github.atomixspring.internal.peer.Admission;
+import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,10 @@ import org.slf4j.LoggerFactory;
  * collection: at once when the use exceeds the limit by a quarter of the space above it,
  * and during a shortage whenever none has happened by itself, but for at most a twentieth
  * of the time.
+ * <p>
+ * Tasks may take what all other objects leave of the limit. They are counted, so a queue
+ * that drains has room again without a collection. The limit for other data rises with a
+ * backlog, so that the backlog does not cause a shortage.
  * <p>
  * A shortage ends well below the limit at which it began, so that it does not flap. One
  * thread measures periodically, and any thread may read.
@@ -54,6 +59,11 @@ class MemoryGuard {
 	 */
 	private static final int PAUSE_FACTOR = 20;
 
+	/**
+	 * How often the other objects are measured again while tasks have no room.
+	 */
+	private static final long BACKLOG_PAUSE = TimeUnit.MINUTES.toNanos(1);
+
 	private final String node;
 
 	private final int percent;
@@ -65,6 +75,26 @@ class MemoryGuard {
 	private volatile MemoryStatus status = new MemoryStatus(0, 0, null);
 
 	private volatile Admission admission = Admission.ALL;
+
+	private volatile HeapBudget budget = HeapBudget.UNLIMITED;
+
+	private long tasks;
+
+	private long tasksAtCollection;
+
+	/**
+	 * The fewest bytes that tasks have taken since the last requested collection.
+	 */
+	private long fewestTasks;
+
+	/**
+	 * The live bytes that are not tasks.
+	 */
+	private long otherObjects;
+
+	private boolean requested;
+
+	private long nextBacklogCollection;
 
 	private long lastCollected;
 
@@ -78,16 +108,23 @@ class MemoryGuard {
 		this.probe = probe;
 		this.nanoClock = nanoClock;
 		this.nextCollection = nanoClock.getAsLong();
+		this.nextBacklogCollection = this.nextCollection;
 	}
 
-	void measure() {
+	/**
+	 * Measures the heap.
+	 * @param taskBytes the estimated heap of all tasks
+	 */
+	void measure(long taskBytes) {
 		if (this.percent == 0 || this.percent == ALL_PERCENT) {
 			return;
 		}
-		HeapUse use = this.probe.use();
+		this.tasks = taskBytes;
+		this.fewestTasks = Math.min(this.fewestTasks, taskBytes);
+		HeapUse use = read();
 		if (isCollectionDue(use)) {
 			collect();
-			use = this.probe.use();
+			use = read();
 		}
 		updateStatus(use);
 	}
@@ -96,27 +133,61 @@ class MemoryGuard {
 		return (long) (use.max() * (this.percent / (double) ALL_PERCENT));
 	}
 
+	private HeapUse read() {
+		HeapUse use = this.probe.use();
+		if (use.collected() != this.lastCollected) {
+			this.lastCollected = use.collected();
+			this.nextCollection = this.nanoClock.getAsLong() + this.pause;
+			this.tasksAtCollection = this.tasks;
+			// A collection that was not requested may have left garbage behind.
+			long others = use.collected() - this.tasks;
+			this.otherObjects = this.requested ? others : Math.min(this.otherObjects, others);
+			this.requested = false;
+		}
+		return use;
+	}
+
+	/**
+	 * Returns by how much a backlog can raise the limit for other data.
+	 */
+	private long margin(HeapUse use) {
+		return Math.min(limit(use) / 8, (use.max() - limit(use)) / 2);
+	}
+
+	private long ceiling(HeapUse use) {
+		return limit(use) + Math.min(margin(use), Math.max(this.tasks, this.tasksAtCollection));
+	}
+
+	private long taskBudget(HeapUse use) {
+		return Math.max(margin(use) / 2, limit(use) - this.otherObjects);
+	}
+
 	private long bound(HeapUse use) {
 		long limit = limit(use);
-		return this.admission.isRestricted() ? limit - limit / 10 : limit;
+		long ceiling = ceiling(use);
+		// A shortage must be able to end while tasks fill the heap up to the limit.
+		return this.admission.isRestricted() ? ceiling - Math.max(limit / 10 - (ceiling - limit), margin(use) / 4)
+				: ceiling;
 	}
 
 	private boolean isCollectionDue(HeapUse use) {
-		long now = this.nanoClock.getAsLong();
-		if (use.collected() != this.lastCollected) {
-			this.lastCollected = use.collected();
-			this.nextCollection = now + this.pause;
-		}
 		if (use.max() == 0) {
 			return false;
 		}
+		long now = this.nanoClock.getAsLong();
 		if (this.admission.isRestricted()) {
 			// Removed data only shows as free after a collection.
 			return use.used() > bound(use) && now - this.nextCollection >= 0;
 		}
 		// Below this threshold, the collector may still run by itself.
-		long limit = limit(use);
-		return use.used() > limit + (use.max() - limit) / 4;
+		long ceiling = ceiling(use);
+		return use.used() > ceiling + (use.max() - ceiling) / 4 || isBudgetInDoubt(use, now);
+	}
+
+	private boolean isBudgetInDoubt(HeapUse use, long now) {
+		boolean grown = this.tasks - this.fewestTasks > margin(use) / 2;
+		boolean nearLimit = Math.max(use.used(), this.otherObjects + this.tasks) > limit(use) - margin(use) / 2;
+		return (grown && nearLimit) || (this.tasks >= taskBudget(use) && now - this.nextBacklogCollection >= 0);
 	}
 
 	private void collect() {
@@ -124,6 +195,11 @@ class MemoryGuard {
 		this.probe.collect();
 		long end = this.nanoClock.getAsLong();
 		this.pause = Math.max(MIN_PAUSE, (end - start) * PAUSE_FACTOR);
+		this.requested = true;
+		// If the JVM ignores the request, this is the best figure until it collects.
+		this.otherObjects = this.lastCollected - this.tasksAtCollection;
+		this.fewestTasks = this.tasks;
+		this.nextBacklogCollection = end + Math.max(BACKLOG_PAUSE, this.pause);
 		this.nextCollection = end + this.pause;
 		logger.debug("Node '{}' has asked for a collection of garbage, which took {} ms", this.node,
 				TimeUnit.NANOSECONDS.toMillis(end - start));
@@ -133,10 +209,11 @@ class MemoryGuard {
 		boolean before = this.admission.isRestricted();
 		boolean tooMuch = use.max() > 0 && use.live() > bound(use);
 		String shortage = tooMuch ? describe(use) : null;
-		this.status = new MemoryStatus(use.live(), limit(use), shortage);
+		this.status = new MemoryStatus(use.live(), ceiling(use), shortage);
+		this.budget = (use.max() > 0) ? new HeapBudget(this.node, taskBudget(use), limit(use)) : HeapBudget.UNLIMITED;
 		this.admission = (shortage != null) ? Admission.during(Admission.Level.REMOVALS, shortage) : Admission.ALL;
 		if (shortage != null && !before) {
-			logger.warn("{}: it rejects all writes except removals until more heap is free", shortage);
+			logger.warn("{}: it rejects new data until more heap is free", shortage);
 		}
 		else if (shortage == null && before) {
 			logger.info("Node '{}' has enough free heap again: long-lived objects use {}", this.node,
@@ -153,6 +230,10 @@ class MemoryGuard {
 
 	Admission admission() {
 		return this.admission;
+	}
+
+	HeapBudget budget() {
+		return this.budget;
 	}
 
 	MemoryStatus status() {

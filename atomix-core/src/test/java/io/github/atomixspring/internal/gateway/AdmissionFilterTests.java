@@ -75,7 +75,7 @@ class AdmissionFilterTests {
 	@Test
 	void commandsKeepTheirOrder() {
 		AdmissionFilter.Filtered filtered = AdmissionFilter.filter(
-				batch(5, ADD, ADD, RELEASE, DESTROY, new byte[] { 1 }, ADD, RELEASE), FULL, false,
+				batch(5, ADD, ADD, RELEASE, DESTROY, new byte[] { 1 }, ADD, RELEASE), FULL, null, false,
 				(sequence, command) -> null);
 		assertThat(filtered.refused()).isEqualTo(4);
 		assertThat(filtered.items()).hasSize(4);
@@ -97,22 +97,23 @@ class AdmissionFilterTests {
 	@Test
 	void removalsAreTakenWhileThereIsRoomOnTheDisks() {
 		Admission removals = new Admission(Admission.Level.REMOVALS, "much");
-		AdmissionFilter.Filtered filtered = AdmissionFilter.filter(batch(1, PUT, REMOVE, RELEASE, ADD), removals, false,
-				(sequence, command) -> null);
+		AdmissionFilter.Filtered filtered = AdmissionFilter.filter(batch(1, PUT, REMOVE, RELEASE, ADD), removals, null,
+				false, (sequence, command) -> null);
 		assertThat(filtered.items()).hasSize(3);
 		assertThat(filtered.items().get(0))
 			.isEqualTo(new LogEntry.Refusal(9, 3, 4, 1, 1, ErrorCode.MEMORY.code(), "much"));
 		assertBatch(filtered.items().get(1), 2L, 3L);
 		assertThat(filtered.items().get(2))
 			.isEqualTo(new LogEntry.Refusal(9, 3, 4, 4, 4, ErrorCode.MEMORY.code(), "much"));
-		assertThat(AdmissionFilter.filter(batch(1, PUT, REMOVE), FULL, false, (sequence, command) -> null).items())
+		assertThat(
+				AdmissionFilter.filter(batch(1, PUT, REMOVE), FULL, null, false, (sequence, command) -> null).items())
 			.containsExactly(refusal(1, 2));
 	}
 
 	@Test
 	void aGapIsKept() {
 		LogEntry.Batch batch = new LogEntry.Batch(9, 3, 4, List.of(new Sequenced(5, ADD), new Sequenced(7, ADD)));
-		assertThat(AdmissionFilter.filter(batch, FULL, false, (sequence, command) -> null).items())
+		assertThat(AdmissionFilter.filter(batch, FULL, null, false, (sequence, command) -> null).items())
 			.containsExactly(refusal(5, 5), refusal(7, 7));
 	}
 
@@ -120,7 +121,7 @@ class AdmissionFilterTests {
 	void manyCommandsAreDivided() {
 		byte[][] commands = new byte[LogEntry.Refusal.MAX_COMMANDS + 1][];
 		Arrays.fill(commands, ADD);
-		assertThat(AdmissionFilter.filter(batch(1, commands), FULL, false, (sequence, command) -> null).items())
+		assertThat(AdmissionFilter.filter(batch(1, commands), FULL, null, false, (sequence, command) -> null).items())
 			.containsExactly(refusal(1, LogEntry.Refusal.MAX_COMMANDS),
 					refusal(LogEntry.Refusal.MAX_COMMANDS + 1, LogEntry.Refusal.MAX_COMMANDS + 1));
 	}

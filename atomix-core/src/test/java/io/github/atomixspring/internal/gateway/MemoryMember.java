@@ -29,6 +29,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
 
 import io.github.atomixspring.internal.peer.Admission;
+import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MessageCodec;
@@ -78,6 +79,8 @@ public class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	private volatile Admission admission = Admission.ALL;
 
 	private volatile ServingLease servingLease = ServingLease.UNLIMITED;
+
+	private volatile HeapBudget heapBudget = HeapBudget.UNLIMITED;
 
 	private volatile boolean holding;
 
@@ -385,6 +388,20 @@ public class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	@Override
 	public Admission admission() {
 		return this.admission;
+	}
+
+	@Override
+	public HeapBudget heapBudget() {
+		return this.heapBudget;
+	}
+
+	void heapBudget(HeapBudget budget) {
+		this.heapBudget = budget;
+	}
+
+	@Override
+	public long taskFootprint() {
+		return this.gateway.taskFootprint();
 	}
 
 	void admission(Admission newAdmission) {

@@ -33,6 +33,7 @@ import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.net.calls.DescribeRequest;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
+import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.ratis.Transports;
@@ -92,7 +93,7 @@ class PeerMonitorTests {
 		this.client = Transports.calls("a", null, Scheduler.system("a"));
 		MemberList memberList = new MemberList(config, this.storage);
 		MemberView view = new MemberView(config, List.of(), this.storage, memberList, this.client,
-				new Headroom(config, SpaceProbe.FILE_STORE, new OldGenerationProbe()));
+				new Headroom(config, SpaceProbe.FILE_STORE, new OldGenerationProbe(), () -> 0));
 		this.monitor = new PeerMonitor(memberList, view, (member, request, timeout) -> describe(member, request),
 				config.scheduler());
 	}
@@ -192,8 +193,9 @@ class PeerMonitorTests {
 		}
 		NodeStatus status = new NodeStatus("shop", null, member.id(), NodeState.RUNNING, null, Role.FOLLOWER, null, 1,
 				1, 1, 1, -1, null, MEMBERS);
-		return CompletableFuture.completedFuture(NodeDescription
-			.of(NodeMetadata.create("shop", member.id(), member.id() + "@1", 1), List.of(), MEMBERS, status, 1));
+		return CompletableFuture
+			.completedFuture(NodeDescription.of(NodeMetadata.create("shop", member.id(), member.id() + "@1", 1),
+					List.of(), MEMBERS, status, HeapBudget.UNLIMITED, 1));
 	}
 
 }

@@ -28,7 +28,6 @@ import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ValueMessages;
-import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.InsufficientStorageException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -83,13 +82,11 @@ class RefusalPauseTests {
 	}
 
 	@Test
-	void whatRemovesMayLeaveUnlessItIsTheDisk() {
+	void onlyTheLeaderKnowsWhatAShortageOfHeapAllows() {
 		answered(ErrorCode.MEMORY.failure("much"), 0);
 		assertThatNoException().isThrownBy(() -> this.pause.check(REMOVE, 1));
 		assertThatNoException().isThrownBy(() -> this.pause.check(RELEASE, 1));
-		assertThatExceptionOfType(InsufficientMemoryException.class).isThrownBy(() -> this.pause.check(ADD, 1))
-			.withMessage("much")
-			.isInstanceOf(UnavailableException.class);
+		assertThatNoException().isThrownBy(() -> this.pause.check(ADD, 1));
 		answered(ErrorCode.STORAGE.failure("full"), 0);
 		assertThatExceptionOfType(InsufficientStorageException.class).isThrownBy(() -> this.pause.check(REMOVE, 1))
 			.withMessage("full");

@@ -22,6 +22,7 @@ import java.util.List;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.peer.Admission;
+import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.InsufficientStorageException;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,8 @@ class HeadroomTests {
 	private long free = 1000;
 
 	private long used;
+
+	private long tasks;
 
 	private final Headroom headroom = new Headroom(
 			TestConfig.of("c", "n1", List.of(new Member("n1", "127.0.0.1", 5001)), Path.of("data"))
@@ -52,7 +55,7 @@ class HeadroomTests {
 				public void collect() {
 				}
 
-			});
+			}, () -> this.tasks);
 
 	private Admission.Level levelAt(long bytes, long percent) {
 		this.free = bytes;
@@ -73,6 +76,21 @@ class HeadroomTests {
 			.contains("; ")
 			.contains("atomix.memory.max-heap-use");
 		assertThat(levelAt(0, 81)).isEqualTo(Admission.Level.NONE);
+	}
+
+	@Test
+	void backlogIsAProblemUntilItIsWellBelowTheSmallestBudget() {
+		this.headroom.budgetOfOthers(new HeapBudget("n2", 40, 50));
+		this.tasks = 40;
+		assertThat(levelAt(1000, 50)).isEqualTo(Admission.Level.ALL);
+		assertThat(this.headroom.problem()).contains("tasks", "'n2'", "atomix.memory.max-heap-use");
+		assertThat(this.headroom.shortage()).isNull();
+		this.tasks = 36;
+		levelAt(1000, 50);
+		assertThat(this.headroom.problem()).isNotNull();
+		this.tasks = 35;
+		levelAt(1000, 50);
+		assertThat(this.headroom.problem()).isNull();
 	}
 
 	@Test

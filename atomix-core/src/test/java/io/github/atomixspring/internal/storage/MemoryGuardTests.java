@@ -41,6 +41,8 @@ class MemoryGuardTests {
 
 	private long now;
 
+	private long tasks;
+
 	private final MemoryGuard guard = guard(80);
 
 	private MemoryGuard guard(int percent) {
@@ -51,7 +53,7 @@ class MemoryGuardTests {
 	}
 
 	private Admission.Level level() {
-		this.guard.measure();
+		this.guard.measure(this.tasks);
 		return this.guard.admission().level();
 	}
 
@@ -80,7 +82,7 @@ class MemoryGuardTests {
 			.contains("remove data")
 			.contains("-Xmx");
 		assertThat(this.guard.status().hasRoom()).isFalse();
-		assertThat(this.guard.admission().reason()).contains("except removals").contains(shortage);
+		assertThat(this.guard.admission().reason()).contains("rejects new data").contains(shortage);
 	}
 
 	@Test
@@ -89,6 +91,48 @@ class MemoryGuardTests {
 		assertThat(levelAt(721)).isEqualTo(Admission.Level.REMOVALS);
 		assertThat(levelAt(720)).isEqualTo(Admission.Level.ALL);
 		assertThat(levelAt(800)).isEqualTo(Admission.Level.ALL);
+	}
+
+	private void fillWithTasks() {
+		do {
+			this.tasks += 10;
+			this.heap.live += 10;
+			assertThat(level()).isEqualTo(Admission.Level.ALL);
+		}
+		while (this.tasks < this.guard.budget().tasks());
+	}
+
+	@Test
+	void tasksFillTheHeapUpToTheLimitAndLeaveRoomForOtherData() {
+		this.heap.live = 200;
+		fillWithTasks();
+		assertThat(this.tasks).isEqualTo(600);
+		assertThat(this.heap.collections).isOne();
+		assertThat(levelAt(900)).isEqualTo(Admission.Level.ALL);
+		assertThat(levelAt(901)).isEqualTo(Admission.Level.REMOVALS);
+		assertThat(levelAt(870)).isEqualTo(Admission.Level.ALL);
+	}
+
+	@Test
+	void drainedTasksMakeRoomBeforeTheyAreCollected() {
+		this.heap.live = 200;
+		fillWithTasks();
+		this.tasks = 300;
+		this.heap.collected = 790;
+		assertThat(level()).isEqualTo(Admission.Level.ALL);
+		assertThat(this.guard.budget().tasks()).isEqualTo(600);
+		assertThat(this.heap.collections).isOne();
+	}
+
+	@Test
+	void tasksGetTheRoomThatTheApplicationFrees() {
+		this.heap.live = 500;
+		fillWithTasks();
+		this.heap.live -= 400;
+		this.heap.garbage = 400;
+		this.now += 60 * SECOND;
+		level();
+		assertThat(this.guard.budget().tasks()).isEqualTo(700);
 	}
 
 	@Test
@@ -192,7 +236,7 @@ class MemoryGuardTests {
 		for (int percent : new int[] { 0, 100 }) {
 			MemoryGuard unlimited = guard(percent);
 			this.heap.live = 1000;
-			unlimited.measure();
+			unlimited.measure(0);
 			assertThat(unlimited.admission()).isEqualTo(Admission.ALL);
 			assertThat(unlimited.status().limit()).isZero();
 		}

@@ -33,6 +33,7 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.registry.PersistenceStatus;
@@ -177,6 +178,31 @@ final class JobStore {
 	 * @param change the change, which may be repeated
 	 */
 	void update(String job, @Nullable LockHandle guard, Supplier<Instant> clock, Change change) {
+		try {
+			update(job, guard, clock, change, true);
+		}
+		catch (InsufficientMemoryException ex) {
+			// The run matters more than its record. Health already shows the shortage.
+			update(job, guard, clock, keepingStackTraces(job, change), false);
+		}
+	}
+
+	private Change keepingStackTraces(String job, Change change) {
+		return (state, step, transaction) -> {
+			TransactionalMap<String, StackTraces> traces = transaction.map(stackTraces());
+			StackTraces before = traces.get(job);
+			change.apply(state, step, transaction);
+			if (before == null) {
+				traces.remove(job);
+			}
+			else if (!before.equals(traces.get(job))) {
+				traces.put(job, before);
+			}
+		};
+	}
+
+	private void update(String job, @Nullable LockHandle guard, Supplier<Instant> clock, Change change,
+			boolean mayGrow) {
 		Map<Long, JobExecution> doubtful = this.unconfirmed.getOrDefault(job, Map.of());
 		Map<Long, JobExecution> written = new TreeMap<>();
 		JobState changed;
@@ -187,8 +213,9 @@ final class JobStore {
 					transaction.requireLock(lock(job), guard.fencingToken());
 				}
 				JobState state = require(job, transaction.map(states()).get(job));
-				new History(job, transaction.map(executions()), written).confirm(doubtful);
-				apply(job, state, change, clock.get(), transaction, written);
+				History history = new History(job, transaction.map(executions()), written, mayGrow);
+				history.confirm(doubtful);
+				apply(job, state, change, clock.get(), transaction, history);
 				return state;
 			});
 		}
@@ -209,8 +236,7 @@ final class JobStore {
 	}
 
 	private void apply(String job, JobState state, Change change, Instant now, Transaction transaction,
-			Map<Long, JobExecution> written) {
-		JobHistory history = new History(job, transaction.map(executions()), written);
+			JobHistory history) {
 		change.apply(state, new JobState.Step(node(), now, history), transaction);
 		state.trim((state.handler() != null) ? Math.min(this.historySize, StoredSchedule.MAX_HISTORY_SIZE)
 				: this.historySize, history);
@@ -243,7 +269,8 @@ final class JobStore {
 			// A schedule that exists may have had ticks since then.
 			Instant since = (state != null) ? now : now.minus(age);
 			apply(job, (state != null) ? state : JobState.create(stored.settings(), since),
-					(current, step, same) -> current.store(stored, step), since, transaction, written);
+					(current, step, same) -> current.store(stored, step), since, transaction,
+					new History(job, transaction.map(executions()), written, true));
 		}
 		return () -> written.values().forEach((execution) -> this.recorded.recorded(job, stored.handler(), execution));
 	}
@@ -286,7 +313,7 @@ final class JobStore {
 		JobState state = transaction.map(states()).get(job);
 		if (state != null) {
 			Assert.state(!onlyStored || state.handler() != null, () -> describeDeclared(job));
-			state.trim(0, new History(job, transaction.map(executions()), Map.of()));
+			state.trim(0, new History(job, transaction.map(executions()), Map.of(), false));
 			if (state.entriesNewestFirst().findAny().isPresent()) {
 				transaction.map(states()).put(job, state);
 				return Deletion.PARTIAL;
@@ -343,8 +370,8 @@ final class JobStore {
 
 	}
 
-	private record History(String job, TransactionalMap<String, JobExecution> map,
-			Map<Long, JobExecution> written) implements JobHistory {
+	private record History(String job, TransactionalMap<String, JobExecution> map, Map<Long, JobExecution> written,
+			boolean mayGrow) implements JobHistory {
 
 		/**
 		 * Counts those entries as written that have reached the history.
@@ -367,7 +394,9 @@ final class JobStore {
 
 		@Override
 		public void put(long entry, JobExecution execution) {
-			this.map.put(key(this.job, entry), execution);
+			if (this.mayGrow || get(entry) != null) {
+				this.map.put(key(this.job, entry), execution);
+			}
 			this.written.put(entry, execution);
 		}
 

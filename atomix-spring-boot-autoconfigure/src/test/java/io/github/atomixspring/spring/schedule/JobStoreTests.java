@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.transaction.TransactionNotCommittedException;
 import io.github.atomixspring.transaction.TransactionService;
@@ -43,6 +44,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.BDDMockito.willReturn;
+import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -123,6 +125,24 @@ class JobStoreTests {
 			update(grant, pause);
 			assertThat(this.recorded).extracting(JobExecution::fencingToken).containsExactly(grant.fencingToken());
 		}
+	}
+
+	@Test
+	void runIsClaimedWithoutItsRecordIfTheHeapHasNoRoomForThat() {
+		willThrow(new InsufficientMemoryException("full"))
+			.will(AdditionalAnswers.delegatesTo(SingleMember.atomix().transactions()))
+			.given(this.transactions)
+			.execute(anyInt(), any());
+		try (LockHandle grant = lock()) {
+			update(grant, (state, step, transaction) -> {
+				claim(grant).apply(state, step, transaction);
+				this.store.addStackTrace(JOB, state, grant.fencingToken(), "trace", transaction);
+			});
+		}
+		assertThat(this.store.require(JOB).entriesNewestFirst()).hasSize(1);
+		assertThat(this.recorded).hasSize(1);
+		assertThat(this.store.history(JOB)).isEmpty();
+		assertThat(this.store.stackTraces().get(JOB)).isNull();
 	}
 
 	private LockHandle lock() {

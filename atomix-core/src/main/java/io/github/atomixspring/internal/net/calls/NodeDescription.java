@@ -29,10 +29,12 @@ import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.cluster.StorageStatus;
 import io.github.atomixspring.internal.peer.Admission;
+import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.peer.PeerText;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.OmitIfNull;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,13 +62,14 @@ import org.jspecify.annotations.Nullable;
  * @param usedMemory how many bytes of its heap hold long-lived objects
  * @param memoryLimit up to how many such bytes it accepts writes, or 0
  * @param memoryShortage why it refuses writes for lack of memory, or null
+ * @param heapBudget what its heap has room for, or null from an earlier release
  */
 public record NodeDescription(int version, String cluster, @Nullable String clusterId, String node, String peer,
 		String phase, List<PeerInfo> peers, List<String> members, String state, @Nullable String problem, String role,
 		@Nullable String leader, long term, long lastIndex, long commitIndex, long appliedIndex, long snapshotIndex,
 		long digestIndex, @Nullable String digest, int partitions, @Nullable List<PartitionDescription> more, int level,
 		long freeSpace, long requiredSpace, @Nullable String shortage, long usedMemory, long memoryLimit,
-		@Nullable String memoryShortage) {
+		@Nullable String memoryShortage, @OmitIfNull @Nullable HeapBudget heapBudget) {
 
 	/**
 	 * The version of the protocol between members.
@@ -97,7 +100,7 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 	 * @param level the greatest feature level that this software supports
 	 */
 	public static NodeDescription of(NodeMetadata metadata, List<PeerInfo> peers, List<Member> members,
-			NodeStatus status, int level) {
+			NodeStatus status, HeapBudget heapBudget, int level) {
 		StateDigest digest = status.digest();
 		StorageStatus storage = status.storage();
 		MemoryStatus memory = status.memory();
@@ -109,7 +112,7 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 				status.partitions().stream().skip(1).map(PartitionDescription::of).toList(), level,
 				(storage != null) ? storage.free() : -1, (storage != null) ? storage.required() : 0,
 				(storage != null) ? storage.shortage() : null, (memory != null) ? memory.used() : 0,
-				(memory != null) ? memory.limit() : 0, (memory != null) ? memory.shortage() : null);
+				(memory != null) ? memory.limit() : 0, (memory != null) ? memory.shortage() : null, heapBudget);
 	}
 
 	/**

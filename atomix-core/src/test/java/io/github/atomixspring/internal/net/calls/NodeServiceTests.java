@@ -45,7 +45,7 @@ class NodeServiceTests {
 		NodeDescription description = new NodeDescription(1, "c", "id", "n1", "n1@1", NodeMetadata.Phase.FORMED.name(),
 				List.of(new PeerInfo("n1@1", "127.0.0.1:5001")), NodeDescription.describe(members),
 				NodeState.RUNNING.name(), null, Role.FOLLOWER.name(), null, 1, 1, 1, 1, -1, -1, null, 1, null, 0, -1, 0,
-				null, 0, 0, null);
+				null, 0, 0, null, null);
 		MessageCodec<NodeDescription> wire = NodeService.DESCRIPTION;
 		assertThat(wire.decode(wire.encode(description))).isEqualTo(description);
 		assertThat(description.toStatus(members).state()).isEqualTo(NodeState.RUNNING);
