@@ -96,7 +96,7 @@ class ArchitectureTests {
 			.consideringOnlyDependenciesInAnyPackage(BASE + "..")
 			.layer("basics")
 			.definedBy(BASE + ".primitive", BASE + ".cluster", BASE + ".metrics", BASE + ".registry",
-					INTERNAL + ".runtime", INTERNAL + ".settings")
+					INTERNAL + ".runtime", INTERNAL + ".task", INTERNAL + ".settings")
 			.layer("messages")
 			.definedBy(BASE + ".codec", INTERNAL + ".protocol", INTERNAL + ".net", INTERNAL + ".keyform")
 			.layer("engine")

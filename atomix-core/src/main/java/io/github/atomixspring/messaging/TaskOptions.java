@@ -117,8 +117,8 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 	 * <li><b>Several calls use one key:</b> The later call wins, also on another
 	 * instance. If the transactions of two threads overlap, either may win.</li>
 	 * <li><b>A task falls due while its cancellation is still in the outbox:</b> A
-	 * {@code @TaskListener} has the outbox forwarded before it begins a task with a key,
-	 * so the task does not run. It waits for up to ten seconds if the database is
+	 * {@code @TaskListener} looks for such a row before it begins a task with a key, so
+	 * the task does not run. It waits for up to ten seconds if the database is
 	 * unreachable.</li>
 	 * </ul>
 	 * <p>

@@ -28,8 +28,9 @@ import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.runtime.TaskDelivery;
-import io.github.atomixspring.internal.runtime.TaskHeaders;
 import io.github.atomixspring.internal.runtime.TaskTransfer;
+import io.github.atomixspring.internal.task.CallerContext;
+import io.github.atomixspring.internal.task.TaskHeaders;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.Registration;
@@ -153,8 +154,8 @@ class TaskControlTests {
 		this.queue.consume(EXPLICIT, this.received::add);
 		this.session.dropEvents();
 		long now = this.session.scheduler().wallMillis();
-		Registration headers = TaskHeaders.register(this.session.scheduler(),
-				(name) -> Map.of("queue", name, "long", "x".repeat(TaskHeaders.MAX_LENGTH), "broken", "a\nb"));
+		Registration headers = CallerContext.of(this.session)
+			.setHeaders((name) -> Map.of("queue", name, "long", "x".repeat(TaskHeaders.MAX_LENGTH), "broken", "a\nb"));
 		try (headers) {
 			this.queue.submit("plain");
 			this.queue.inOrder("a").submit("delayed", TaskOptions.after(MINUTE).withKey("key"));

@@ -31,13 +31,15 @@ public final class SessionConfigs {
 	public static SessionConfig withCloseTimeout(SessionConfig config, Duration closeTimeout) {
 		return new SessionConfig(config.cluster(), config.node(), config.timeout(), config.operationTimeout(),
 				closeTimeout, config.maxBatchesInFlight(), config.maxBytesInFlight(), config.maxCommandBytes(),
-				config.callbackExecutor(), config.partitions(), config.scheduler(), config.archiveLimits());
+				config.callbackExecutor(), config.partitions(), config.scheduler(), config.archiveLimits(),
+				config.callerContext());
 	}
 
 	public static SessionConfig withByteLimits(SessionConfig config, int maxBytesInFlight, int maxCommandBytes) {
 		return new SessionConfig(config.cluster(), config.node(), config.timeout(), config.operationTimeout(),
 				config.closeTimeout(), config.maxBatchesInFlight(), maxBytesInFlight, maxCommandBytes,
-				config.callbackExecutor(), config.partitions(), config.scheduler(), config.archiveLimits());
+				config.callbackExecutor(), config.partitions(), config.scheduler(), config.archiveLimits(),
+				config.callerContext());
 	}
 
 }

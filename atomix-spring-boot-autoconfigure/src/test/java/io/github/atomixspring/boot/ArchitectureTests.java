@@ -345,7 +345,7 @@ class ArchitectureTests {
 		noClasses().should()
 			.dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(INTERNAL + "..", "org.apache.ratis..")
 				.and(JavaClass.Predicates.resideOutsideOfPackages(INTERNAL + ".spring..", INTERNAL + ".runtime",
-						INTERNAL + ".keyform", INTERNAL + ".settings")))
+						INTERNAL + ".task", INTERNAL + ".keyform", INTERNAL + ".settings")))
 			.check(CLASSES);
 	}
 

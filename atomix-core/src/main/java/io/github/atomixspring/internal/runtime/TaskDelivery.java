@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 public interface TaskDelivery {
 
 	/**
-	 * Returns what {@link TaskHeaders} attached to the task when it was submitted.
+	 * Returns what the {@code CallerContext} attached to the task when it was submitted.
 	 */
 	Map<String, String> headers();
 

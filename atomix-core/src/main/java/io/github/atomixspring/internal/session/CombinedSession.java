@@ -25,6 +25,7 @@ import java.util.concurrent.Executor;
 import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;
@@ -35,7 +36,7 @@ import io.github.atomixspring.session.SessionState;
  * What stands for the sessions of a node with several partitions: its state is the worst
  * of theirs, and its id that of the session with the first partition.
  */
-final class CombinedSession implements Session, SchedulerProvider, KeptProperties.Provider {
+final class CombinedSession implements Session, SchedulerProvider, KeptProperties.Provider, CallerContext.Provider {
 
 	private final List<SessionClient> sessions;
 
@@ -87,6 +88,11 @@ final class CombinedSession implements Session, SchedulerProvider, KeptPropertie
 	@Override
 	public Duration operationTimeout() {
 		return first().operationTimeout();
+	}
+
+	@Override
+	public CallerContext callerContext() {
+		return first().callerContext();
 	}
 
 	@Override

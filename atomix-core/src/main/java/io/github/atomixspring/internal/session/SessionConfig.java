@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.task.CallerContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,10 +41,12 @@ import org.jspecify.annotations.Nullable;
  * @param partitions the number of partitions of the cluster, each with a session
  * @param scheduler the scheduler of the node
  * @param archiveLimits the limits on waiting for the archive
+ * @param callerContext is shared by all sessions of the node
  */
 public record SessionConfig(String cluster, String node, Duration timeout, Duration operationTimeout,
 		Duration closeTimeout, int maxBatchesInFlight, int maxBytesInFlight, int maxCommandBytes,
-		@Nullable Executor callbackExecutor, int partitions, Scheduler scheduler, ArchiveLimits archiveLimits) {
+		@Nullable Executor callbackExecutor, int partitions, Scheduler scheduler, ArchiveLimits archiveLimits,
+		CallerContext callerContext) {
 
 	/**
 	 * The shortest timeout of a session: below it the margin of the lease eats it up.
@@ -96,7 +99,8 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	 */
 	public static SessionConfig of(String cluster, String node, Scheduler scheduler) {
 		return new SessionConfig(cluster, node, DEFAULT_TIMEOUT, DEFAULT_OPERATION_TIMEOUT, DEFAULT_CLOSE_TIMEOUT, 2,
-				DEFAULT_MAX_BYTES_IN_FLIGHT, DEFAULT_MAX_COMMAND_BYTES, null, 1, scheduler, ArchiveLimits.DEFAULTS);
+				DEFAULT_MAX_BYTES_IN_FLIGHT, DEFAULT_MAX_COMMAND_BYTES, null, 1, scheduler, ArchiveLimits.DEFAULTS,
+				new CallerContext());
 	}
 
 	/**
@@ -105,7 +109,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withTimeout(Duration timeout) {
 		return new SessionConfig(this.cluster, this.node, timeout, this.operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
-				this.partitions, this.scheduler, this.archiveLimits);
+				this.partitions, this.scheduler, this.archiveLimits, this.callerContext);
 	}
 
 	/**
@@ -114,7 +118,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withOperationTimeout(Duration operationTimeout) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
-				this.partitions, this.scheduler, this.archiveLimits);
+				this.partitions, this.scheduler, this.archiveLimits, this.callerContext);
 	}
 
 	/**
@@ -124,7 +128,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withCallbackExecutor(@Nullable Executor callbackExecutor) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, callbackExecutor, this.partitions,
-				this.scheduler, this.archiveLimits);
+				this.scheduler, this.archiveLimits, this.callerContext);
 	}
 
 	/**
@@ -134,7 +138,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withPartitions(int partitions) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor, partitions,
-				this.scheduler, this.archiveLimits);
+				this.scheduler, this.archiveLimits, this.callerContext);
 	}
 
 	/**
@@ -143,7 +147,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withArchiveLimits(ArchiveLimits limits) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
-				this.partitions, this.scheduler, limits);
+				this.partitions, this.scheduler, limits, this.callerContext);
 	}
 
 	/**

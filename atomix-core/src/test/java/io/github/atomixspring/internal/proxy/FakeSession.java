@@ -44,6 +44,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.internal.session.EventHandler;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
@@ -60,9 +61,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A session on a {@link FakeCluster} whose link, answers and states a test decides.
  */
-public final class FakeSession implements PrimitiveSession, KeptProperties.Provider {
+public final class FakeSession implements PrimitiveSession, KeptProperties.Provider, CallerContext.Provider {
 
 	private final KeptProperties keptProperties = new KeptProperties();
+
+	private final CallerContext callerContext = new CallerContext();
 
 	private final FakeCluster cluster;
 
@@ -533,6 +536,11 @@ public final class FakeSession implements PrimitiveSession, KeptProperties.Provi
 			tasks.add(task);
 			this.callbackExecutor.execute(() -> serial.execute(() -> tasks.remove().run()));
 		};
+	}
+
+	@Override
+	public CallerContext callerContext() {
+		return this.callerContext;
 	}
 
 	@Override

@@ -18,6 +18,7 @@ package io.github.atomixspring.boot.autoconfigure;
 
 import io.github.atomixspring.internal.spring.NonTransactionalEvents;
 import io.github.atomixspring.internal.spring.VirtualThreads;
+import io.github.atomixspring.internal.spring.outbox.AfterCommitCalls;
 import io.github.atomixspring.internal.spring.work.StatementCancellation;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ class AtomixRuntimeHints implements RuntimeHintsRegistrar {
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		BindableRuntimeHintsRegistrar.forTypes(PrimitivesProperties.class).registerHints(hints, classLoader);
 		VirtualThreads.registerHints(hints.reflection());
+		hints.reflection().registerType(AfterCommitCalls.class, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
 		NonTransactionalEvents.registerHints(hints.reflection(), classLoader);
 		if (ClassUtils.isPresent("org.springframework.jdbc.datasource.ConnectionHolder", classLoader)) {
 			StatementCancellation.registerHints(hints.reflection(), classLoader);

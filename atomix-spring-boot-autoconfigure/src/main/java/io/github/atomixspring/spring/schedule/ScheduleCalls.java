@@ -26,16 +26,16 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.internal.runtime.CallerTransaction;
-import io.github.atomixspring.internal.runtime.OutboxCall;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.outbox.AfterCommitCalls;
-import io.github.atomixspring.internal.spring.outbox.SpringCallerTransaction;
+import io.github.atomixspring.internal.task.CallerTransaction.WaitPolicy;
+import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.transaction.Transaction;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
@@ -51,8 +51,6 @@ final class ScheduleCalls {
 
 	private static final Supplier<Codec<StoredSchedule>> codec = SingletonSupplier
 		.of(() -> Codecs.forType(StoredSchedule.class));
-
-	private final CallerTransaction transaction = new SpringCallerTransaction();
 
 	private final JobStore store;
 
@@ -80,7 +78,7 @@ final class ScheduleCalls {
 		this.node = Schedulers.of(session);
 		this.clock = clock;
 		this.saved = saved;
-		AfterCommitCalls.of(this.node).addDestination(DESTINATION, this::applyRow);
+		AfterCommitCalls.of(session).addDestination(DESTINATION, this::applyRow);
 	}
 
 	/**
@@ -111,12 +109,16 @@ final class ScheduleCalls {
 		}
 	}
 
+	private AfterCommitCalls transaction() {
+		return AfterCommitCalls.of(this.session);
+	}
+
 	private boolean defer(OutboxCall call, boolean requested) {
-		return AfterCommitCalls.of(this.node).defer(this.session, call, requested, () -> sendFromMemory(call)) != null;
+		return transaction().defer(this.session, call, requested, () -> sendFromMemory(call)) != null;
 	}
 
 	private synchronized CompletableFuture<?> sendFromMemory(OutboxCall call) {
-		CompletableFuture<?> outcome = earlierCalls()
+		CompletableFuture<?> outcome = earlierCalls(call.key())
 			.thenCompose((ended) -> this.store.transactAsync((cluster) -> apply(call, cluster)))
 			.thenAccept(Runnable::run);
 		// The caller reports the failure.
@@ -124,8 +126,9 @@ final class ScheduleCalls {
 		return outcome;
 	}
 
-	private synchronized CompletableFuture<Void> earlierCalls() {
-		return this.last.thenCompose((ended) -> this.transaction.flush(this.node, DESTINATION));
+	private synchronized CompletableFuture<?> earlierCalls(@Nullable String job) {
+		return this.last
+			.thenCompose((ended) -> transaction().afterEarlierRows(DESTINATION, job, WaitPolicy.ALL_OR_OVERTAKE));
 	}
 
 	/**
@@ -133,10 +136,10 @@ final class ScheduleCalls {
 	 * @return whether one was dropped that would have saved the schedule
 	 */
 	private boolean overtake(String job) {
-		boolean dropped = this.transaction.drop(this.node, DESTINATION, job);
+		boolean dropped = transaction().drop(DESTINATION, job);
 		try {
-			earlierCalls().join();
-			this.transaction.afterEarlierCall(this.node, DESTINATION, job).join();
+			earlierCalls(job).join();
+			transaction().afterCallFromMemory(DESTINATION, job).join();
 		}
 		catch (CompletionException ex) {
 			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;

@@ -28,8 +28,8 @@ import brave.propagation.ThreadLocalCurrentTraceContext;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.observation.AtomixObservationAutoConfiguration;
-import io.github.atomixspring.internal.runtime.TaskHeaders;
-import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.task.CallerContext;
+import io.github.atomixspring.internal.task.TaskHeaders;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskOptions;
@@ -123,7 +123,7 @@ class TaskTracingTests {
 			.withBean(ObservationRegistry.class, () -> this.registry)
 			.run((context) -> {
 				String stored = Observation.createNotStarted("request", this.registry)
-					.observe(() -> TaskHeaders.capture(Schedulers.of(context.getBean(Atomix.class)), "mails"));
+					.observe(() -> CallerContext.of(context.getBean(Atomix.class).session()).headers("mails"));
 				assertThat(TaskHeaders.decode(stored)).isEqualTo(expected);
 			});
 	}

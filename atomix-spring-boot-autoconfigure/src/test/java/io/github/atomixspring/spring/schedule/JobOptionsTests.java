@@ -25,6 +25,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.session.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -150,8 +151,9 @@ class JobOptionsTests {
 	}
 
 	private Atomix node() {
-		Session session = mock(Session.class, withSettings().extraInterfaces(SchedulerProvider.class)
-			.defaultAnswer(AdditionalAnswers.delegatesTo(SingleMember.atomix().session())));
+		Session session = mock(Session.class,
+				withSettings().extraInterfaces(SchedulerProvider.class, CallerContext.Provider.class)
+					.defaultAnswer(AdditionalAnswers.delegatesTo(SingleMember.atomix().session())));
 		willAnswer((call) -> this.level.get()).given((SchedulerProvider) session).featureLevel();
 		Atomix node = mock(Atomix.class, AdditionalAnswers.delegatesTo(SingleMember.atomix()));
 		willReturn(session).given(node).session();

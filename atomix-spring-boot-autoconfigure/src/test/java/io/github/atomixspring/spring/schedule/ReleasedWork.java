@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -34,9 +35,9 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
-import io.github.atomixspring.internal.runtime.TaskHeaders;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.TaskOptions;
@@ -49,8 +50,10 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
 
 import static org.awaitility.Awaitility.await;
 
@@ -162,8 +165,7 @@ public final class ReleasedWork implements AutoCloseable {
 
 	private void writeTasks() {
 		TaskOptions overdue = TaskOptions.at(Instant.parse("2020-01-01T00:00:00Z"));
-		TaskHeaders.register(Schedulers.of(this.node),
-				(queue) -> queue.equals(ORDERED_QUEUE) ? Map.of("trace", "17") : Map.of());
+		setHeaders((queue) -> queue.equals(ORDERED_QUEUE) ? Map.of("trace", "17") : Map.of());
 		List.of("canceled", "replaced", "kept").forEach((key) -> queue(QUEUE).submit(key, overdue.withKey(key)));
 		List.of("deposit", "withdrawal")
 			.forEach((task) -> queue(ORDERED_QUEUE).inOrder("account").submit(task, overdue));
@@ -208,6 +210,18 @@ public final class ReleasedWork implements AutoCloseable {
 
 	DistributedTaskQueue<String> queue(String name) {
 		return this.node.taskQueue(name, String.class);
+	}
+
+	private void setHeaders(Function<String, Map<String, String>> source) {
+		// Only the release 32aff2fa has this class.
+		String former = "io.github.atomixspring.internal.runtime.TaskHeaders";
+		if (ClassUtils.isPresent(former, null)) {
+			ReflectionTestUtils.invokeMethod(ClassUtils.resolveClassName(former, null), "register",
+					Schedulers.of(this.node), source);
+		}
+		else {
+			CallerContext.of(this.node.session()).setHeaders(source);
+		}
 	}
 
 	@Override

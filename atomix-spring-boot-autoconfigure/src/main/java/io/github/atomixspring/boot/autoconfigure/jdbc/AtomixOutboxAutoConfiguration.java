@@ -27,7 +27,10 @@ import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixConnectionDetails;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.internal.spring.AfterCommit;
+import io.github.atomixspring.internal.spring.outbox.CallsFromMemory;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
@@ -41,6 +44,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -88,14 +92,14 @@ public final class AtomixOutboxAutoConfiguration {
 		@Bean
 		PrimaryOutboxSource atomixOutboxSource(AtomixOutboxProperties outbox, AtomixProperties properties,
 				AtomixConnectionDetails details, ObjectProvider<DataSource> dataSources, ResourceLoader resources,
-				Atomix atomix) {
+				ObjectProvider<DataSourcePoolMetadataProvider> pools, Atomix atomix) {
 			String cluster = Objects.requireNonNullElse(details.getClusterName(), properties.getCluster().getName())
 				.strip();
 			// A laptop or a test that runs alone must not take the rows of the real
 			// cluster.
 			boolean alone = atomix.registryStatus().isEmpty() && details.getMembers().isEmpty();
-			return new PrimaryOutboxSource(dataSources, outbox.getTableName().strip(),
-					alone ? cluster + " (alone)" : cluster, Objects.requireNonNullElse(outbox.getInitializeSchema(),
+			return new PrimaryOutboxSource(dataSources, pools, outbox, alone ? cluster + " (alone)" : cluster,
+					Objects.requireNonNullElse(outbox.getInitializeSchema(),
 							properties.getRegistry().getJdbc().getInitializeSchema()),
 					resources);
 		}
@@ -112,11 +116,21 @@ public final class AtomixOutboxAutoConfiguration {
 
 		@Bean
 		MeterBinder atomixOutboxMetrics(OutboxLifecycle outbox) {
-			return (registry) -> TimeGauge
-				.builder("atomix.outbox.oldest", outbox, TimeUnit.MILLISECONDS,
-						(own) -> Objects.requireNonNullElse(own.oldest(), Duration.ZERO).toMillis())
-				.description("The age of the oldest committed call that this instance has yet to forward")
-				.register(registry);
+			return (registry) -> {
+				TimeGauge
+					.builder("atomix.outbox.oldest", outbox, TimeUnit.MILLISECONDS,
+							(own) -> Objects.requireNonNullElse(own.oldest(), Duration.ZERO).toMillis())
+					.description("The age of the oldest committed call that this instance has yet to forward")
+					.register(registry);
+				FunctionCounter.builder("atomix.outbox.bypassed", outbox.callsFromMemory(), CallsFromMemory::total)
+					.description(
+							"The committed calls that were sent from memory, because no row could be written to the outbox")
+					.register(registry);
+				Gauge.builder("atomix.outbox.memory", outbox.callsFromMemory(), CallsFromMemory::waiting)
+					.description(
+							"The committed calls that wait in the memory of this instance, where a kill would lose them")
+					.register(registry);
+			};
 		}
 
 	}

@@ -28,6 +28,8 @@ import io.github.atomixspring.internal.spring.outbox.OutboxSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -42,6 +44,10 @@ final class PrimaryOutboxSource implements OutboxSource {
 
 	private final ObjectProvider<DataSource> dataSources;
 
+	private final ObjectProvider<DataSourcePoolMetadataProvider> pools;
+
+	private final boolean required;
+
 	private final String table;
 
 	private final String cluster;
@@ -50,13 +56,17 @@ final class PrimaryOutboxSource implements OutboxSource {
 
 	private final ResourceLoader resources;
 
-	PrimaryOutboxSource(ObjectProvider<DataSource> dataSources, String table, String cluster,
-			SchemaInitialization initialization, ResourceLoader resources) {
+	PrimaryOutboxSource(ObjectProvider<DataSource> dataSources, ObjectProvider<DataSourcePoolMetadataProvider> pools,
+			AtomixOutboxProperties properties, String cluster, SchemaInitialization initialization,
+			ResourceLoader resources) {
+		String table = properties.getTableName().strip();
 		if (!TABLE.matcher(table).matches()) {
 			throw new InvalidConfigurationException("atomix.outbox.table-name", table,
 					"it must be a name of letters, digits and underscores", "Correct the name or leave it out");
 		}
 		this.dataSources = dataSources;
+		this.pools = pools;
+		this.required = Boolean.TRUE.equals(properties.getSubmitAfterCommit());
 		this.table = table;
 		this.cluster = cluster;
 		this.initialization = initialization;
@@ -76,8 +86,7 @@ final class PrimaryOutboxSource implements OutboxSource {
 				? "the DataSource routes to several databases, so that a row could not be found again" : null;
 	}
 
-	@Override
-	public DataSource dataSource() {
+	private DataSource dataSource() {
 		DataSource source = this.dataSources.getObject();
 		// Transaction managers bind their connections to the target.
 		return (source instanceof TransactionAwareDataSourceProxy proxy)
@@ -85,16 +94,22 @@ final class PrimaryOutboxSource implements OutboxSource {
 	}
 
 	@Override
-	public Connections connect(DataSource dataSource) {
-		RegistryDatabase database = RegistryDatabase.forOutbox(dataSource);
-		return new Connections(database.dataSource(), database::close);
+	public Connections connections() {
+		return new OutboxConnections(dataSource(),
+				new CompositeDataSourcePoolMetadataProvider(this.pools.orderedStream().toList()));
 	}
 
 	@Override
-	public void initializeSchema(DataSource connections) {
+	public boolean isRequired() {
+		return this.required;
+	}
+
+	@Override
+	public boolean initializeSchema(DataSource connections) {
 		RegistryProperties.Jdbc properties = new RegistryProperties.Jdbc();
 		properties.setInitializeSchema(this.initialization);
-		RegistrySchema.ofOutbox(RegistryDatabase.of(connections), properties, this.resources, this.table).initialize();
+		return RegistrySchema.ofOutbox(RegistryDatabase.of(connections), properties, this.resources, this.table)
+			.initialize();
 	}
 
 	@Override

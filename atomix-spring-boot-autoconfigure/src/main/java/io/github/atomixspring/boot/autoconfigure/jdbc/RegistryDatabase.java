@@ -24,6 +24,7 @@ import java.util.function.Function;
 
 import javax.sql.DataSource;
 
+import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import com.zaxxer.hikari.util.DriverDataSource;
@@ -37,6 +38,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.jdbc.DataSourceBuilder;
+import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -131,15 +133,20 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	}
 
 	/**
-	 * Uses the database of the application for the outbox, if possible without its pool.
-	 * Threads that wait for the outbox in a transaction may hold all connections of that.
+	 * Returns the pool behind any wrappers if it can be copied, or else null.
 	 */
-	static RegistryDatabase forOutbox(DataSource dataSource) {
-		DataSource target = withoutProxies(dataSource);
-		return (target.getClass().getName().equals(HIKARI)) ? Hikari.copyForOutbox(target) : of(target);
+	static @Nullable DataSource copyablePoolOf(DataSource dataSource) {
+		return ClassUtils.isPresent(HIKARI, RegistryDatabase.class.getClassLoader()) ? Hikari.unwrap(dataSource) : null;
 	}
 
-	private static DataSource withoutProxies(DataSource dataSource) {
+	/**
+	 * Copies such a pool for the outbox.
+	 */
+	static RegistryDatabase forOutbox(DataSource pool) {
+		return Hikari.copyForOutbox(pool);
+	}
+
+	static DataSource withoutProxies(DataSource dataSource) {
 		DataSource target = (dataSource instanceof LazyConnectionDataSourceProxy
 				|| dataSource instanceof TransactionAwareDataSourceProxy)
 						? ((DelegatingDataSource) dataSource).getTargetDataSource() : null;
@@ -248,6 +255,12 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 				pool.setCredentialsProvider(original::getCredentials);
 			}
 			return new RegistryDatabase(pool, pool::close, false);
+		}
+
+		static @Nullable DataSource unwrap(DataSource dataSource) {
+			HikariDataSource pool = DataSourceUnwrapper.unwrap(dataSource, HikariConfigMXBean.class,
+					HikariDataSource.class);
+			return (pool != null && pool.getClass() == HikariDataSource.class) ? pool : null;
 		}
 
 		static RegistryDatabase copyForOutbox(DataSource dataSource) {

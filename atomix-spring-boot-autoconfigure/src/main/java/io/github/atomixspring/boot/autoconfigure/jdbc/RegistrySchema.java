@@ -104,11 +104,12 @@ final class RegistrySchema {
 
 	/**
 	 * Creates the table if it is missing and the properties say so.
+	 * @return whether they say so
 	 * @throws InvalidConfigurationException if it cannot be created
 	 */
-	void initialize() {
+	boolean initialize() {
 		if (TrainingRun.isActive()) {
-			return;
+			return false;
 		}
 		boolean wanted = switch (this.properties.getInitializeSchema()) {
 			case ALWAYS -> true;
@@ -119,6 +120,7 @@ final class RegistrySchema {
 			if (wanted && this.database.withAutoCommit(this::createIfMissing)) {
 				logger.debug("Initialized the table " + this.table.name() + " of the " + this.table.purpose());
 			}
+			return wanted;
 		}
 		catch (SQLException ex) {
 			throw notCreated(new CannotGetJdbcConnectionException("Failed to obtain JDBC Connection", ex),

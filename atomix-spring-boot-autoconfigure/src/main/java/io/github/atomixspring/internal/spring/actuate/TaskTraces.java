@@ -20,8 +20,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.runtime.TaskHeaders;
-import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.primitive.Registration;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -53,7 +52,7 @@ public final class TaskTraces implements SmartInitializingSingleton, DisposableB
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.registration = TaskHeaders.register(Schedulers.of(this.atomix), this::headers);
+		this.registration = CallerContext.of(this.atomix.session()).setHeaders(this::headers);
 	}
 
 	private Map<String, String> headers(String queue) {

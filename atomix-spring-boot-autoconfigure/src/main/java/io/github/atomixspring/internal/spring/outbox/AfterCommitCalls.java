@@ -16,20 +16,17 @@
 
 package io.github.atomixspring.internal.spring.outbox;
 
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.runtime.OutboxCall;
-import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.AfterCommit;
-import io.github.atomixspring.internal.spring.NodeProblem;
-import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.UnknownOutcomeException;
+import io.github.atomixspring.internal.task.CallerContext;
+import io.github.atomixspring.internal.task.CallerTransaction;
+import io.github.atomixspring.internal.task.CallerTransaction.WaitPolicy;
+import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.session.Session;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -42,7 +39,7 @@ import org.springframework.util.ClassUtils;
  * goes through the outbox if it can, and is otherwise sent from memory. Nothing waits for
  * the cluster after a commit, because the thread then still holds its connection.
  */
-public final class AfterCommitCalls {
+public final class AfterCommitCalls implements CallerTransaction {
 
 	/**
 	 * The destination of the calls for stored schedules.
@@ -57,63 +54,58 @@ public final class AfterCommitCalls {
 	private static final boolean REACTIVE_PRESENT = TRANSACTIONS_PRESENT
 			&& ClassUtils.isPresent("reactor.core.publisher.Mono", AfterCommitCalls.class.getClassLoader());
 
-	private static final int MAX_WARNINGS = 20;
-
-	private static final Map<Scheduler, AfterCommitCalls> nodes = new ConcurrentHashMap<>();
-
-	private static final AfterCommitCalls unmanaged = new AfterCommitCalls(() -> null, null);
-
+	/** Static, since Reactor's hook is one for the whole JVM. */
 	private static volatile boolean expected;
-
-	private final Map<String, OutboxDestination> destinations = new ConcurrentHashMap<>();
-
-	private final Set<CompletableFuture<?>> sending = ConcurrentHashMap.newKeySet();
 
 	private final RepeatedCalls repeated = new RepeatedCalls();
 
-	private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+	private final Set<String> hints = ConcurrentHashMap.newKeySet();
 
 	private final Supplier<@Nullable Boolean> always;
 
-	private final @Nullable OutboxLifecycle outbox;
+	private final @Nullable OutboxProvider outboxes;
+
+	private final CallsFromMemory fromMemory;
+
+	/**
+	 * Creates the calls of a node that has no outbox, because it is not the primary one
+	 * of an application context. {@link CallerContext} calls this by reflection.
+	 */
+	public AfterCommitCalls() {
+		this(() -> false, null, new CallsFromMemory());
+	}
 
 	/**
 	 * Creates an instance.
 	 * @param always tells whether all submissions wait for the commit, or null if the
 	 * configuration does not say
-	 * @param outbox null for the nodes that no application context manages
 	 */
-	AfterCommitCalls(Supplier<@Nullable Boolean> always, @Nullable OutboxLifecycle outbox) {
+	AfterCommitCalls(Supplier<@Nullable Boolean> always, @Nullable OutboxProvider outboxes,
+			CallsFromMemory fromMemory) {
 		this.always = always;
-		this.outbox = outbox;
+		this.outboxes = outboxes;
+		this.fromMemory = fromMemory;
 	}
 
 	/**
-	 * Returns the calls of the node that has a scheduler.
+	 * Returns the calls of the node that a session belongs to.
 	 */
-	public static AfterCommitCalls of(Scheduler node) {
-		return nodes.getOrDefault(node, unmanaged);
+	public static AfterCommitCalls of(Session session) {
+		return (CallerContext.of(session).transaction() instanceof AfterCommitCalls calls) ? calls
+				: new AfterCommitCalls();
 	}
 
-	/**
-	 * Notes that the application has a task queue, which makes it worth following
-	 * reactive operators.
-	 */
-	public static void expect() {
+	@Override
+	public void expectCalls() {
 		expected = true;
 	}
 
+	/**
+	 * Returns whether the application has a task queue, which makes it worth following
+	 * reactive operators.
+	 */
 	static boolean areExpected() {
 		return expected;
-	}
-
-	void register(Scheduler node) {
-		nodes.put(node, this);
-	}
-
-	void unregister(Scheduler node) {
-		nodes.remove(node, this);
-		this.repeated.giveUp();
 	}
 
 	/**
@@ -127,28 +119,29 @@ public final class AfterCommitCalls {
 	 * Says how the rows of a destination that is not a task queue are applied.
 	 */
 	public void addDestination(String name, OutboxDestination destination) {
-		if (this != unmanaged) {
-			this.destinations.put(name, destination);
+		if (this.outboxes != null) {
+			this.outboxes.addDestination(name, destination);
 		}
 	}
 
-	Map<String, OutboxDestination> destinations() {
-		return this.destinations;
+	@Override
+	public @Nullable CompletableFuture<?> defer(SchedulerProvider session, OutboxCall call, boolean requested,
+			Supplier<CompletableFuture<?>> attempt) {
+		return defer((Session) session, call, requested, attempt);
 	}
 
 	/**
-	 * Does what {@link SpringCallerTransaction#defer} does.
+	 * Does the same for a session as applications see it.
 	 */
 	public @Nullable CompletableFuture<?> defer(Session session, OutboxCall call, boolean requested,
 			Supplier<CompletableFuture<?>> attempt) {
-		Scheduler node = Schedulers.of(session);
 		Supplier<CompletableFuture<?>> send = () -> this.repeated.send(session, call.destination(), call.key(),
 				(call.content() != null) ? call.content().length : 0, attempt);
 		if (!TRANSACTIONS_PRESENT || !AfterCommit.isTransactionActive()) {
-			if (writeAfterCompletion(node, call, requested)) {
+			if (writeAfterCompletion(call, requested)) {
 				return CompletableFuture.completedFuture(null);
 			}
-			return REACTIVE_PRESENT ? deferReactive(node, call, requested, send) : null;
+			return REACTIVE_PRESENT ? deferReactive(call, requested, send) : null;
 		}
 		if (!(requested || isConfiguredToWait(call, ThreadTransaction.isReadOnly()))) {
 			return null;
@@ -158,10 +151,7 @@ public final class AfterCommitCalls {
 			return null;
 		}
 		ThreadTransaction transaction = ThreadTransaction.current();
-		PendingCalls.Delivery row = write(call, transaction);
-		CompletableFuture<?> outcome = transaction.calls()
-			.add(new PendingCalls.Key(node, call.destination(), call.key()), call,
-					(row != null) ? row : () -> sendFromMemory(call, send));
+		CompletableFuture<?> outcome = transaction.calls().add(keyOf(call), call, write(call, transaction, send));
 		// A caller that has not asked for this may wait for the future before it commits.
 		return requested ? outcome : CompletableFuture.completedFuture(null);
 	}
@@ -169,32 +159,30 @@ public final class AfterCommitCalls {
 	// Spring only logs the failure of a @TransactionalEventListener, so a call that the
 	// cluster refuses would be lost. The caller of submitIfAbsent gets a true answer
 	// here.
-	private boolean writeAfterCompletion(Scheduler node, OutboxCall call, boolean requested) {
+	private boolean writeAfterCompletion(OutboxCall call, boolean requested) {
 		Outbox current = outboxAfterCompletion(requested);
 		if (current == null || call.ifAbsent()) {
 			return false;
 		}
 		boolean written = current.writeAndCommit(call);
 		if (written && call.key() != null) {
-			ThreadTransaction.drop(new PendingCalls.Key(node, call.destination(), call.key()));
+			ThreadTransaction.drop(keyOf(call));
 		}
 		return written;
 	}
 
 	private @Nullable Outbox outboxAfterCompletion(boolean requested) {
-		Outbox current = (this.outbox != null && (requested || alwaysWaits())) ? this.outbox.current() : null;
+		Outbox current = (this.outboxes != null && (requested || alwaysWaits())) ? this.outboxes.current() : null;
 		return (current != null && current.isAfterCommit() && !ThreadTransaction.isReadOnly()) ? current : null;
 	}
 
-	private @Nullable CompletableFuture<?> deferReactive(Scheduler node, OutboxCall call, boolean requested,
+	private @Nullable CompletableFuture<?> deferReactive(OutboxCall call, boolean requested,
 			Supplier<CompletableFuture<?>> send) {
 		ReactiveTransaction transaction = ReactiveScope.transaction();
 		if (transaction == null || !(requested || isConfiguredToWait(call, false))) {
 			return null;
 		}
-		allowFromMemory(call, "the transaction is reactive");
-		transaction.add(new PendingCalls.Key(node, call.destination(), call.key()), call,
-				() -> sendFromMemory(call, send));
+		transaction.add(keyOf(call), call, this.fromMemory.delivery(call, "the transaction is reactive", send));
 		// The caller may make this a step of the transaction, which could then never
 		// commit.
 		return CompletableFuture.completedFuture(null);
@@ -203,11 +191,12 @@ public final class AfterCommitCalls {
 	/**
 	 * Returns whether all calls in a transaction wait for its commit.
 	 */
-	boolean alwaysWaits() {
+	private boolean alwaysWaits() {
 		return Boolean.TRUE.equals(this.always.get());
 	}
 
-	boolean writesRow(boolean requested) {
+	@Override
+	public boolean writesRow(boolean requested) {
 		if (!TRANSACTIONS_PRESENT || !AfterCommit.isTransactionActive()) {
 			return outboxAfterCompletion(requested) != null;
 		}
@@ -216,7 +205,7 @@ public final class AfterCommitCalls {
 
 	private boolean isConfiguredToWait(OutboxCall call, boolean readOnly) {
 		Boolean configured = this.always.get();
-		if (configured == null && !readOnly && this != unmanaged && isFirst("hint")) {
+		if (configured == null && !readOnly && this.hints.add("hint")) {
 			logger.warn("The " + call + " was made in a database transaction, but takes effect at once, even if that "
 					+ "is rolled back. Set atomix.outbox.submit-after-commit=true so that such calls commit with their "
 					+ "transaction, or set it to false to keep this behavior without this hint");
@@ -224,107 +213,52 @@ public final class AfterCommitCalls {
 		return Boolean.TRUE.equals(configured);
 	}
 
-	private PendingCalls.@Nullable Delivery write(OutboxCall call, ThreadTransaction transaction) {
-		Consumer<String> refusal = (reason) -> allowFromMemory(call, reason);
-		if (this.outbox == null || ThreadTransaction.isReadOnly()) {
-			refusal.accept((this.outbox != null) ? "the transaction is read-only"
-					: "the node is not the primary Atomix bean of an application context");
-			return null;
+	private PendingCalls.Delivery write(OutboxCall call, ThreadTransaction transaction,
+			Supplier<CompletableFuture<?>> send) {
+		if (this.outboxes == null) {
+			return this.fromMemory.delivery(call, "the node is not the primary Atomix bean of an application context",
+					send);
 		}
-		Outbox current = this.outbox.obtain(refusal);
-		return (current != null) ? current.write(call, transaction.isForeign(), refusal) : null;
-	}
-
-	private void allowFromMemory(OutboxCall call, String reason) {
-		if (call.needsOrder()) {
-			throw new IllegalStateException("The " + call + " cannot be written to the outbox, because " + reason
-					+ ". Only the outbox keeps the order that "
-					+ (call.ifAbsent() ? "submitIfAbsent" : "an ordering key")
-					+ " needs. Remove that cause, or submit the task outside the transaction");
+		if (ThreadTransaction.isReadOnly()) {
+			return this.fromMemory.delivery(call, "the transaction is read-only", send);
 		}
-		if (isFirst(reason)) {
-			logger.warn(describeRisk("The " + call, reason));
+		try {
+			return this.outboxes.require().write(call, transaction.isForeign());
+		}
+		catch (NoRowException ex) {
+			return this.fromMemory.delivery(call, ex.reason(), send);
 		}
 	}
 
-	/**
-	 * Reports a missing table before the first call, if the application relies on it.
-	 */
-	void reportMissingTable(NodeProblem problem, String reason) {
-		if (alwaysWaits() && isFirst(reason)) {
-			problem.report(describeRisk("Each task or schedule of a transaction", reason));
-		}
+	private PendingCalls.Key keyOf(OutboxCall call) {
+		return new PendingCalls.Key(this, call.destination(), call.key());
 	}
 
-	/**
-	 * Reports an outbox that cannot open yet, if the application relies on it.
-	 */
-	void reportClosedOutbox(NodeProblem problem, String reason) {
-		if (alwaysWaits()) {
-			problem.report("This instance forwards no rows of the outbox yet, and keeps trying, because " + reason);
-		}
-	}
-
-	private static String describeRisk(String subject, String reason) {
-		return subject + " is sent from memory after the commit. Such a call is lost if the instance is killed, the "
-				+ "queue is full, or the cluster stays unavailable for atomix.session.operation-timeout. It is not "
-				+ "written to the outbox, because " + reason;
-	}
-
-	private boolean isFirst(String warning) {
-		return this.warnings.size() < MAX_WARNINGS && this.warnings.add(warning);
-	}
-
-	private CompletableFuture<?> sendFromMemory(OutboxCall call, Supplier<CompletableFuture<?>> send) {
-		CompletableFuture<?> outcome = CompletableFuture.completedFuture(call)
-			.thenCompose((committed) -> send.get())
-			.whenComplete((result, failure) -> {
-				if (failure != null) {
-					Throwable reason = AtomixException.unwrap(failure);
-					logger.error(
-							"A transaction was committed, but its " + call
-									+ ((reason instanceof UnknownOutcomeException) ? " may be lost" : " is lost"),
-							reason);
-				}
-			});
-		this.sending.add(outcome);
-		outcome.whenComplete((result, failure) -> this.sending.remove(outcome));
-		return outcome;
-	}
-
-	boolean drop(Scheduler node, String destination, String key) {
-		if (TRANSACTIONS_PRESENT && AfterCommit.isTransactionActive() && alwaysWaits() && isFirst("cancel")) {
+	@Override
+	public boolean drop(String destination, String key) {
+		if (TRANSACTIONS_PRESENT && AfterCommit.isTransactionActive() && alwaysWaits() && this.hints.add("cancel")) {
 			logger.warn("The " + OutboxCall.cancellation(destination, key) + " was made in a database transaction, but "
 					+ "takes effect at once, even if that is rolled back. Use cancelAfterCommit to make it part of the transaction");
 		}
-		PendingCalls.Key dropped = new PendingCalls.Key(node, destination, key);
+		PendingCalls.Key dropped = new PendingCalls.Key(this, destination, key);
 		boolean reactive = REACTIVE_PRESENT && ReactiveScope.drop(dropped);
 		return (TRANSACTIONS_PRESENT && ThreadTransaction.drop(dropped)) || reactive;
 	}
 
-	boolean awaitRows(String destination) {
-		Outbox current = (this.outbox != null) ? this.outbox.current() : null;
-		return current != null && current.awaitRows(destination);
-	}
-
-	CompletableFuture<Void> drain(String destination) {
+	@Override
+	public CompletableFuture<Boolean> afterEarlierRows(String destination, @Nullable String key, WaitPolicy policy) {
+		if (this.outboxes == null) {
+			return CompletableFuture.completedFuture(false);
+		}
 		// A bean may submit before the context starts, when other instances have rows.
-		Outbox current = (this.outbox != null) ? this.outbox.obtain(logger::trace) : null;
-		return (current != null) ? current.drain(destination) : CompletableFuture.completedFuture(null);
+		Outbox outbox = (policy == WaitPolicy.ALL_OR_FAIL) ? this.outboxes.obtain() : this.outboxes.current();
+		return (outbox != null) ? outbox.afterEarlierRows(destination, key, policy)
+				: CompletableFuture.completedFuture(false);
 	}
 
-	CompletableFuture<Void> flush(String destination) {
-		Outbox current = (this.outbox != null) ? this.outbox.current() : null;
-		return (current != null) ? current.flush(destination) : CompletableFuture.completedFuture(null);
-	}
-
-	/**
-	 * Returns a future that completes when the calls that are being sent from memory have
-	 * ended.
-	 */
-	CompletableFuture<Void> sent() {
-		// Each failure has been logged.
-		return CompletableFuture.allOf(this.sending.toArray(new CompletableFuture<?>[0])).exceptionally((ex) -> null);
+	@Override
+	public CompletableFuture<Void> afterCallFromMemory(String destination, String key) {
+		return this.repeated.lastAttempt(destination, key);
 	}
 
 }

@@ -20,7 +20,11 @@ import java.sql.SQLException;
 
 import io.github.atomixspring.internal.runtime.Texts;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.InsufficientMemoryException;
+import io.github.atomixspring.primitive.InsufficientStorageException;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessResourceFailureException;
@@ -39,7 +43,7 @@ final class Failures {
 	 * Describes a failure in one line, without the statement or a URL, which may have a
 	 * password in it.
 	 */
-	static String reason(Exception failure) {
+	static String reason(Throwable failure) {
 		Throwable cause = failure;
 		while (!(cause instanceof AtomixException || cause instanceof IllegalStateException)
 				&& cause.getCause() instanceof SQLException next) {
@@ -48,25 +52,29 @@ final class Failures {
 		return Texts.withoutSql(cause);
 	}
 
-	/**
-	 * Returns the failure of a call that must not overtake the rows of its destination.
-	 */
-	static UnavailableException behindRows(String destination, String reason, @Nullable Throwable cause) {
-		return new UnavailableException("The call was not made, because earlier calls for '" + destination
-				+ "' may still be in the outbox: " + reason, cause);
+	static RuntimeException stopping() {
+		return new IllegalStateException("this instance is stopping");
 	}
 
 	/**
-	 * Returns whether a call is {@linkplain #behindRows behind rows} because the database
-	 * has not answered, and not because it has refused a statement.
+	 * Returns whether the cluster works, but refuses to store more.
 	 */
-	static boolean isStall(Throwable failure) {
-		if (!(AtomixException.unwrap(failure) instanceof UnavailableException behind)) {
-			return false;
-		}
-		Throwable cause = behind.getCause();
-		return cause == null || cause instanceof DataAccessResourceFailureException
-				|| cause instanceof TransientDataAccessException || cause instanceof RecoverableDataAccessException;
+	static boolean isLackOfRoom(@Nullable Throwable failure) {
+		return failure instanceof LimitExceededException || failure instanceof InsufficientMemoryException
+				|| failure instanceof InsufficientStorageException;
+	}
+
+	static boolean isOutageOfCluster(@Nullable Throwable failure) {
+		return (failure instanceof UnavailableException && !isLackOfRoom(failure))
+				|| failure instanceof UnknownOutcomeException;
+	}
+
+	/**
+	 * Returns whether the database has not answered, as opposed to refusing a statement.
+	 */
+	static boolean isStallOfDatabase(Throwable failure) {
+		return failure instanceof DataAccessResourceFailureException || failure instanceof TransientDataAccessException
+				|| failure instanceof RecoverableDataAccessException;
 	}
 
 }

@@ -31,9 +31,7 @@ import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.primitive.LimitExceededException;
-import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.primitive.UnknownOutcomeException;
+import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +41,6 @@ import org.jspecify.annotations.Nullable;
  * and each has its own pauses, so that a full queue holds up no other.
  */
 final class Forwarder {
-
-	private static final int MAX_CANCELLATIONS = 50;
 
 	private static final Log logger = LogFactory.getLog(Forwarder.class);
 
@@ -57,13 +53,15 @@ final class Forwarder {
 	/** Longer than an attempt can take. */
 	static final Duration PROBLEM_LIFETIME = Duration.ofMinutes(1);
 
-	private static final String STOPPING = "this instance is stopping";
+	private static final long SEARCH_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
 	private final Map<String, Backlog> backlogs = new HashMap<>();
 
 	private final Atomix atomix;
 
-	private final Transfer transfer;
+	private final RowMover mover;
+
+	private final Withdrawals withdrawals;
 
 	private final OutboxTable table;
 
@@ -73,9 +71,10 @@ final class Forwarder {
 
 	private boolean stopped;
 
-	Forwarder(Atomix atomix, Transfer transfer, OutboxTable table, EventLoop loop) {
+	Forwarder(Atomix atomix, RowMover mover, OutboxTable table, EventLoop loop) {
 		this.atomix = atomix;
-		this.transfer = transfer;
+		this.mover = mover;
+		this.withdrawals = new Withdrawals(mover, table, loop);
 		this.table = table;
 		this.clock = Schedulers.of(atomix);
 		this.loop = loop;
@@ -84,60 +83,53 @@ final class Forwarder {
 	/**
 	 * Forwards the rows of a destination, and keeps trying until none is left.
 	 * @param age the milliseconds that a row is known to have waited
-	 * @return completes when the rows that are committed by now are forwarded, or have to
-	 * wait. It fails if the cluster is the reason
 	 */
-	synchronized CompletableFuture<Void> forward(String destination, long age) {
+	synchronized void forward(String destination, long age) {
 		Backlog backlog = backlog(destination);
 		backlog.added = true;
 		long written = this.clock.nanoTime() - TimeUnit.MILLISECONDS.toNanos(age);
 		if (backlog.since == null || written - backlog.since < 0) {
 			backlog.since = written;
 		}
-		return request(backlog);
 	}
 
 	/**
-	 * Like {@link #forward}, for a destination that may have no rows at all.
+	 * Forwards a row that this instance has just committed.
+	 * @param canceledKey the key, if the row is a cancellation
+	 * @return as for {@link #forwardUnlessBlocked}
 	 */
-	synchronized CompletableFuture<Void> flush(String destination) {
-		return request(backlog(destination));
-	}
-
-	/**
-	 * Waits for the next attempt, even if the last one has failed.
-	 * @return whether no committed cancellation is left to wait for. It fails if the
-	 * cluster is unavailable
-	 */
-	synchronized CompletableFuture<Boolean> attempt(String destination) {
-		if (this.stopped) {
-			return CompletableFuture.completedFuture(true);
-		}
-		Backlog backlog = backlog(destination);
-		return backlog.request()
-			.thenApply((done) -> backlog.failure == null || backlog.failure instanceof LimitExceededException);
+	synchronized CompletableFuture<Void> committed(String destination, @Nullable String canceledKey) {
+		forward(destination, 0);
+		return forwardUnlessBlocked(destination, canceledKey);
 	}
 
 	/**
 	 * Waits for the next attempt, and fails unless that has forwarded all rows that are
 	 * committed by now.
 	 */
-	synchronized CompletableFuture<Void> drain(String destination) {
-		if (this.stopped) {
-			return CompletableFuture.failedFuture(Failures.behindRows(destination, STOPPING, null));
-		}
-		Backlog backlog = backlog(destination);
-		return backlog.request().thenRun(() -> requireDrained(backlog));
+	synchronized CompletableFuture<Void> forwardAll(String destination) {
+		return this.stopped ? CompletableFuture.failedFuture(Failures.stopping()) : backlog(destination).request();
 	}
 
-	private synchronized void requireDrained(Backlog backlog) {
-		RuntimeException failure = backlog.failure;
-		if (failure instanceof LimitExceededException) {
-			throw failure;
-		}
-		if (failure != null || this.stopped) {
-			throw Failures.behindRows(backlog.name, (failure != null) ? Failures.reason(failure) : STOPPING, failure);
-		}
+	/**
+	 * Like {@link #forwardAll}, but does not wait for a full destination, or for a
+	 * database that has just failed.
+	 * @param key if the destination is full, the withdrawals of this key go ahead
+	 */
+	synchronized CompletableFuture<Void> forwardUnlessBlocked(String destination, @Nullable String key) {
+		RuntimeException last = this.stopped ? null : backlog(destination).failure;
+		CompletableFuture<Void> all = (last != null && !Failures.isOutageOfCluster(last))
+				? CompletableFuture.failedFuture(last) : forwardAll(destination);
+		return all.exceptionallyCompose(
+				(failure) -> (key != null && Failures.isLackOfRoom(failure)) ? withdraw(destination, key) : all);
+	}
+
+	/**
+	 * Applies the committed withdrawals of a key, ahead of all other rows.
+	 */
+	synchronized CompletableFuture<Void> withdraw(String destination, String key) {
+		return this.stopped ? CompletableFuture.failedFuture(Failures.stopping())
+				: this.withdrawals.apply(destination, key);
 	}
 
 	private Backlog backlog(String destination) {
@@ -146,18 +138,6 @@ final class Forwarder {
 			this.loop.execute(BackgroundWork.of(() -> takeTurn(backlog)));
 			return backlog;
 		});
-	}
-
-	// Nobody waits for a full queue or for a database that has just failed.
-	private CompletableFuture<Void> request(Backlog backlog) {
-		if (this.stopped || (backlog.failure != null && !needsCluster(backlog.failure))) {
-			return CompletableFuture.completedFuture(null);
-		}
-		return backlog.request();
-	}
-
-	private static boolean needsCluster(RuntimeException failure) {
-		return failure instanceof UnavailableException || failure instanceof UnknownOutcomeException;
 	}
 
 	private void takeTurn(Backlog backlog) {
@@ -173,9 +153,8 @@ final class Forwarder {
 			failure = ex;
 		}
 		for (CompletableFuture<Void> request : endTurn(backlog, done, failure)) {
-			if (failure != null && needsCluster(failure)) {
-				request.completeExceptionally(
-						Failures.behindRows(backlog.name, String.valueOf(failure.getMessage()), failure));
+			if (failure != null) {
+				request.completeExceptionally(failure);
 			}
 			request.complete(null);
 		}
@@ -183,24 +162,37 @@ final class Forwarder {
 
 	private boolean forwardBatch(Backlog backlog) {
 		try {
-			boolean done = this.transfer.forward(backlog.name, () -> read(backlog));
+			boolean done = this.mover.move(backlog.name, () -> read(backlog));
 			backlog.limit = Math.min(Ledger.LARGE_BATCH, 2 * backlog.limit);
 			return done;
 		}
-		catch (LimitExceededException ex) {
+		catch (AtomixException ex) {
+			if (!Failures.isLackOfRoom(ex)) {
+				throw ex;
+			}
 			if (backlog.limit > 1) {
 				// There may be room for fewer.
 				backlog.limit /= 2;
 				return false;
 			}
-			// A task that waits in the full queue must not run after its cancellation.
-			this.transfer.forward(backlog.name, () -> this.table.read(backlog.name, MAX_CANCELLATIONS, true));
+			searchCancellations(backlog);
 			throw ex;
 		}
 	}
 
+	// The writer of a cancellation may have died before it could apply it. No index has
+	// the cancellations, so the search goes round the rows, a few at a time.
+	private void searchCancellations(Backlog backlog) {
+		long now = this.clock.nanoTime();
+		if (backlog.lastSearch == null || now - backlog.lastSearch >= SEARCH_INTERVAL) {
+			backlog.lastSearch = now;
+			backlog.searchedUpTo = this.table.findCancellations(backlog.name, backlog.searchedUpTo,
+					(key) -> withdraw(backlog.name, key));
+		}
+	}
+
 	private OutboxTable.Page read(Backlog backlog) {
-		OutboxTable.Page page = this.table.read(backlog.name, backlog.limit, false);
+		OutboxTable.Page page = this.table.read(backlog.name, backlog.limit);
 		if (!page.rows().isEmpty()) {
 			synchronized (this) {
 				backlog.since = this.clock.nanoTime() - TimeUnit.MILLISECONDS.toNanos(page.rows().get(0).age());
@@ -225,7 +217,7 @@ final class Forwarder {
 			backlog.since = null;
 		}
 		if ((done && backlog.next == null && !backlog.added)
-				|| (failure != null && needsCluster(failure) && backlog.since == null)) {
+				|| (Failures.isOutageOfCluster(failure) && backlog.since == null)) {
 			this.backlogs.remove(backlog.name);
 		}
 		else {
@@ -265,6 +257,10 @@ final class Forwarder {
 		return Duration.ofNanos(this.backlogs.values().stream().mapToLong(this::age).max().orElse(0));
 	}
 
+	synchronized boolean isIdle() {
+		return this.backlogs.values().stream().allMatch((backlog) -> backlog.since == null);
+	}
+
 	/**
 	 * Waits for the rows that can be forwarded, and leaves the others in the table.
 	 * @param worthwhile tells whether the cluster can take rows at all
@@ -287,7 +283,8 @@ final class Forwarder {
 				}
 			});
 		}
-		requests.forEach((request) -> request.complete(null));
+		requests.addAll(this.withdrawals.takeRequests());
+		requests.forEach((request) -> request.completeExceptionally(Failures.stopping()));
 	}
 
 	/**
@@ -314,6 +311,10 @@ final class Forwarder {
 		private int limit = Ledger.LARGE_BATCH;
 
 		private long pause;
+
+		private @Nullable Long lastSearch;
+
+		private long searchedUpTo;
 
 		private @Nullable NodeProblem problem;
 

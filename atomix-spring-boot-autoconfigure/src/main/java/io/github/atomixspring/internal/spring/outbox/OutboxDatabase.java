@@ -77,6 +77,18 @@ final class OutboxDatabase {
 		return this.isolation.tableHint();
 	}
 
+	Sql sql(String start) {
+		return new Sql("oracle".equals(this.platform)).add(start);
+	}
+
+	String limit(int rows) {
+		return isMySql() ? " LIMIT " + rows : " OFFSET 0 ROWS FETCH FIRST " + rows + " ROWS ONLY";
+	}
+
+	boolean isPostgres() {
+		return "postgresql".equals(this.platform);
+	}
+
 	boolean isMySql() {
 		return "mysql".equals(this.platform) || "mariadb".equals(this.platform);
 	}

@@ -17,15 +17,14 @@
 package io.github.atomixspring.internal.spring.outbox;
 
 import java.time.Duration;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import javax.sql.DataSource;
-
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.runtime.SchedulerProvider;
-import io.github.atomixspring.internal.spring.Mutex;
+import io.github.atomixspring.internal.spring.ProblemRegister;
+import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.task.CallerContext;
+import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -44,17 +43,17 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-	private final Mutex lock = new Mutex();
+	private final CallsFromMemory fromMemory = new CallsFromMemory();
 
 	private final ConfigurableListableBeanFactory beans;
+
+	private final OutboxProvider outboxes;
 
 	private final AfterCommitCalls calls;
 
 	private volatile @Nullable Atomix atomix;
 
-	private volatile @Nullable Outbox outbox;
-
-	private volatile @Nullable String obstacle;
+	private volatile @Nullable Registration attachment;
 
 	private volatile boolean running;
 
@@ -66,7 +65,8 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 	 */
 	public OutboxLifecycle(ConfigurableListableBeanFactory beans, Supplier<@Nullable Boolean> submitsAfterCommit) {
 		this.beans = beans;
-		this.calls = new AfterCommitCalls(submitsAfterCommit, this);
+		this.outboxes = new OutboxProvider(beans.getBeanProvider(OutboxSource.class), this.fromMemory);
+		this.calls = new AfterCommitCalls(submitsAfterCommit, this.outboxes, this.fromMemory);
 	}
 
 	@Override
@@ -79,53 +79,20 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 	}
 
 	private void attach(Atomix node) {
-		// A mock has no scheduler.
-		if (node.session() instanceof SchedulerProvider provider) {
+		// A mock has no context.
+		if (node.session() instanceof CallerContext.Provider session) {
 			this.atomix = node;
-			this.calls.register(provider.scheduler());
+			this.outboxes.setNode(node);
+			this.attachment = session.callerContext().setTransaction(this.calls);
+			ProblemRegister.of(node).add(Topic.WARNINGS, this.fromMemory);
 		}
-	}
-
-	// Beans may use transactions before the context starts.
-	@Nullable Outbox obtain(Consumer<String> refusal) {
-		if (this.outbox == null && this.obstacle == null) {
-			open(false);
-		}
-		String reason = this.obstacle;
-		if (reason != null) {
-			refusal.accept(reason);
-		}
-		return this.outbox;
-	}
-
-	private void open(boolean again) {
-		Atomix node = this.atomix;
-		// Not under the lock, since this may create beans.
-		OutboxSource source = this.beans.getBeanProvider(OutboxSource.class).getIfAvailable();
-		String problem = (source != null) ? source.obstacle()
-				: "the application does not have Spring Boot's JDBC support";
-		DataSource dataSource = (source != null && problem == null) ? source.dataSource() : null;
-		this.lock.run(() -> {
-			Outbox before = this.outbox;
-			if (again && before != null) {
-				before.stop(Duration.ZERO);
-			}
-			this.obstacle = problem;
-			if (node != null && source != null && dataSource != null && (again || before == null)) {
-				this.outbox = new Outbox(node, source, dataSource, this.calls);
-			}
-		});
 	}
 
 	@Override
 	public void start() {
 		this.beans.getBeanProvider(Atomix.class).ifUnique(this::attach);
-		Outbox early = this.outbox;
 		// The migrations of the application may have created the table since.
-		if (early == null || !early.isOpen()) {
-			open(true);
-		}
-		Outbox current = this.outbox;
+		Outbox current = this.outboxes.renew();
 		if (current != null) {
 			current.awaitFirstAttempt();
 			if (!this.managersMarked) {
@@ -140,7 +107,7 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 	public void stop() {
 		this.running = false;
 		awaitCallsFromMemory();
-		Outbox current = this.outbox;
+		Outbox current = this.outboxes.current();
 		if (current != null) {
 			current.stop(STOP_TIMEOUT);
 		}
@@ -150,7 +117,7 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 		Atomix node = this.atomix;
 		if (node != null && node.isRunning()) {
 			Schedulers.of(node)
-				.completeOnTimeout(this.calls.sent().thenApply((sent) -> true), false, STOP_TIMEOUT.toNanos())
+				.completeOnTimeout(this.fromMemory.ended().thenApply((ended) -> true), false, STOP_TIMEOUT.toNanos())
 				.join();
 		}
 	}
@@ -168,13 +135,16 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 
 	@Override
 	public void destroy() {
-		Outbox current = this.outbox;
+		Outbox current = this.outboxes.current();
 		if (current != null) {
 			current.stop(Duration.ZERO);
 		}
 		Atomix node = this.atomix;
-		if (node != null) {
-			this.calls.unregister(Schedulers.of(node));
+		Registration attached = this.attachment;
+		if (node != null && attached != null) {
+			attached.close();
+			this.calls.repeated().giveUp();
+			ProblemRegister.of(node).remove(Topic.WARNINGS, this.fromMemory);
 		}
 	}
 
@@ -193,12 +163,21 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 	 * there is none, and null without a table.
 	 */
 	public @Nullable Duration oldest() {
-		Outbox current = this.outbox;
+		Outbox current = this.outboxes.current();
 		return (current != null) ? current.oldest() : null;
 	}
 
-	@Nullable Outbox current() {
-		return this.outbox;
+	public CallsFromMemory callsFromMemory() {
+		return this.fromMemory;
+	}
+
+	/**
+	 * Returns whether no committed call of this instance is still on its way to the
+	 * cluster.
+	 */
+	public boolean isIdle() {
+		Outbox current = this.outboxes.current();
+		return this.fromMemory.waiting() == 0 && (current == null || current.isIdle());
 	}
 
 }

@@ -31,20 +31,21 @@ public interface OutboxSource {
 	@Nullable String obstacle();
 
 	/**
-	 * Returns the data source of the application's transactions.
+	 * Returns whether all tasks and schedules of transactions are to go through the
+	 * outbox.
 	 */
-	DataSource dataSource();
+	boolean isRequired();
 
 	/**
-	 * Returns connections to the database of that data source, for which the application
-	 * does not compete if that is possible.
+	 * Returns the connections for a new outbox, without opening one.
 	 */
-	Connections connect(DataSource dataSource);
+	Connections connections();
 
 	/**
 	 * Creates the table if it is missing and the configuration says so.
+	 * @return whether it says so
 	 */
-	void initializeSchema(DataSource connections);
+	boolean initializeSchema(DataSource connections);
 
 	String table();
 
@@ -54,9 +55,30 @@ public interface OutboxSource {
 	String cluster();
 
 	/**
-	 * Connections, and what closes them.
+	 * The outbox's own connections to the database of the application. A caller can hold
+	 * a connection while it waits for the outbox, so the two must not compete for a pool.
 	 */
-	record Connections(DataSource dataSource, Runnable closer) {
+	interface Connections extends DataSource {
+
+		/**
+		 * Returns the data source of the application's transactions.
+		 */
+		DataSource application();
+
+		/**
+		 * Returns whether that data source is known to lead all callers to one database.
+		 */
+		boolean hasOneDatabase();
+
+		/**
+		 * Returns whether the application competes for these connections after all.
+		 */
+		boolean areShared();
+
+		/**
+		 * Closes the connections. The next request opens a new one.
+		 */
+		void release();
 
 	}
 

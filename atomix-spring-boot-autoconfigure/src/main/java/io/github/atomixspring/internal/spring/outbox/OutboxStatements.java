@@ -27,6 +27,7 @@ import io.github.atomixspring.internal.runtime.StatementIsolation;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
@@ -38,6 +39,11 @@ import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 final class OutboxStatements {
 
 	private static final int ATTEMPTS = 3;
+
+	/**
+	 * Before the network timeout, which would leave the statement waiting on the server.
+	 */
+	private static final int QUERY_TIMEOUT_SECONDS = 15;
 
 	private static final String SERIALIZATION_FAILURE = "40001";
 
@@ -52,29 +58,36 @@ final class OutboxStatements {
 		this.isolation = isolation;
 	}
 
-	void update(String sql) {
-		run(sql, (text) -> {
-			try (Statement statement = this.connection.createStatement()) {
-				return statement.execute(text);
-			}
-		});
+	void update(Sql sql) {
+		execute(sql, (statement, rowsComeFirst) -> true);
 	}
 
-	<T> List<T> query(String sql, RowMapper<T> mapper) {
-		return run(sql, (text) -> {
-			try (Statement statement = this.connection.createStatement()) {
-				return rows(statement, statement.execute(text), mapper);
-			}
-		});
+	<T> List<T> query(Sql sql, RowMapper<T> mapper) {
+		return execute(sql, (statement, rowsComeFirst) -> rows(statement, rowsComeFirst, mapper));
 	}
 
-	<T> List<T> query(String sql, RowMapper<T> mapper, String parameter) {
-		return run(sql, (text) -> {
+	private <T> T execute(Sql sql, ResultReader<T> reader) {
+		Object[] parameters = sql.parameters();
+		return run(sql.text(), (text) -> {
+			if (parameters.length == 0) {
+				try (Statement statement = this.connection.createStatement()) {
+					setTimeout(statement);
+					return reader.read(statement, statement.execute(text));
+				}
+			}
 			try (PreparedStatement statement = this.connection.prepareStatement(text)) {
-				statement.setString(1, parameter);
-				return rows(statement, statement.execute(), mapper);
+				new ArgumentPreparedStatementSetter(parameters).setValues(statement);
+				setTimeout(statement);
+				return reader.read(statement, statement.execute());
 			}
 		});
+	}
+
+	private void setTimeout(Statement statement) throws SQLException {
+		// H2 would keep it for the session, which the application may use next.
+		if (!"h2".equals(this.isolation.platform())) {
+			statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
+		}
 	}
 
 	private static <T> List<T> rows(Statement statement, boolean rowsComeFirst, RowMapper<T> mapper)
@@ -105,6 +118,12 @@ final class OutboxStatements {
 	private static boolean isConflict(SQLException failure) {
 		return SERIALIZATION_FAILURE.equals(failure.getSQLState())
 				|| failure.getErrorCode() == ORACLE_SERIALIZATION_FAILURE;
+	}
+
+	private interface ResultReader<T> {
+
+		T read(Statement statement, boolean rowsComeFirst) throws SQLException;
+
 	}
 
 }

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
-import io.github.atomixspring.internal.runtime.OutboxCall;
+import io.github.atomixspring.internal.task.OutboxCall;
 import org.jspecify.annotations.Nullable;
 
 /**

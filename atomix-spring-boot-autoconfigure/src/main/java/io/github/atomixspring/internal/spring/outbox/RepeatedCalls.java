@@ -26,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
@@ -49,7 +48,7 @@ public final class RepeatedCalls {
 
 	private static final int BYTES_PER_CALL = 256;
 
-	private final Map<Destination, Line> lines = new HashMap<>();
+	private final Map<String, Line> lines = new HashMap<>();
 
 	private long bytes;
 
@@ -69,7 +68,7 @@ public final class RepeatedCalls {
 		Call replaced;
 		boolean waits;
 		synchronized (this) {
-			Line line = this.lines.computeIfAbsent(new Destination(Schedulers.of(session), destination), Line::new);
+			Line line = this.lines.computeIfAbsent(destination, Line::new);
 			call = new Call(session, line, key, size + BYTES_PER_CALL, attempt);
 			Throwable refusal = line.refusal;
 			waits = refusal != null;
@@ -152,7 +151,7 @@ public final class RepeatedCalls {
 			lost.forEach(this::remove);
 			if (!line.pausing && !line.calls.isEmpty()) {
 				line.pausing = true;
-				line.destination.node().schedule(PAUSE.toNanos(), () -> retry(line));
+				Schedulers.of(call.session).schedule(PAUSE.toNanos(), () -> retry(line));
 			}
 		}
 		if (replacement != null) {
@@ -194,8 +193,8 @@ public final class RepeatedCalls {
 	 * Returns a future that completes when no call with a key can be repeated, or fails
 	 * because one has been refused.
 	 */
-	synchronized CompletableFuture<Void> lastAttempt(Scheduler node, String destination, String key) {
-		Line line = this.lines.get(new Destination(node, destination));
+	synchronized CompletableFuture<Void> lastAttempt(String destination, String key) {
+		Line line = this.lines.get(destination);
 		Call call = (line != null) ? line.byKey.get(key) : null;
 		return (call != null) ? call.lastAttempt : CompletableFuture.completedFuture(null);
 	}
@@ -212,10 +211,6 @@ public final class RepeatedCalls {
 		lost.forEach((call) -> call.follow(call.lastAttempt));
 	}
 
-	private record Destination(Scheduler node, String name) {
-
-	}
-
 	/**
 	 * The calls for a destination that have not ended, in their order.
 	 */
@@ -225,14 +220,14 @@ public final class RepeatedCalls {
 
 		private final Map<String, Call> byKey = new HashMap<>();
 
-		private final Destination destination;
+		private final String destination;
 
 		/** Why new calls wait, or null if they do not. */
 		private @Nullable Throwable refusal;
 
 		private boolean pausing;
 
-		Line(Destination destination) {
+		Line(String destination) {
 			this.destination = destination;
 		}
 
@@ -271,12 +266,12 @@ public final class RepeatedCalls {
 			this.key = key;
 			this.size = size;
 			this.attempt = attempt;
-			this.deadline = line.destination.node().nanoTime()
+			this.deadline = Schedulers.of(session).nanoTime()
 					+ ((session instanceof SchedulerProvider node) ? node.operationTimeout().toNanos() : 0);
 		}
 
 		boolean isOverdue() {
-			return this.line.destination.node().nanoTime() - this.deadline >= 0
+			return Schedulers.of(this.session).nanoTime() - this.deadline >= 0
 					|| this.session.state() == SessionState.CLOSED;
 		}
 

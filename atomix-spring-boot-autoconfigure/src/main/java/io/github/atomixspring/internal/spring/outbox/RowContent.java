@@ -24,7 +24,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 
-import io.github.atomixspring.internal.runtime.OutboxCall;
+import io.github.atomixspring.internal.task.OutboxCall;
 import org.jspecify.annotations.Nullable;
 
 /**

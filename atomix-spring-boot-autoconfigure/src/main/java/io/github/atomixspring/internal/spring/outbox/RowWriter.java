@@ -17,24 +17,27 @@
 package io.github.atomixspring.internal.spring.outbox;
 
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.internal.runtime.OutboxCall;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
+import io.github.atomixspring.internal.task.OutboxCall;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * Writes rows of the outbox, with nothing but the connection of the caller's transaction.
@@ -55,42 +58,68 @@ final class RowWriter {
 	private final List<OutboxTable> candidates;
 
 	/**
-	 * Creates a writer, with a connection of the application. Some drivers add the
-	 * settings of a pool to the URL, so the outbox's own would not do.
+	 * Creates a writer.
+	 * @param database as a connection of the application describes it. Some drivers add
+	 * the settings of a pool to the URL, so the outbox's own would not do
 	 */
-	RowWriter(DataSource dataSource, OutboxSource source, Scheduler clock) throws SQLException {
+	RowWriter(DataSource dataSource, OutboxDatabase database, OutboxSource source, Scheduler clock) {
 		this.dataSource = dataSource;
 		this.transaction = new JdbcTemplate(dataSource);
-		this.database = new OutboxDatabase(dataSource);
-		this.candidates = OutboxTable.candidates(this.database, source, clock);
+		this.database = database;
+		this.candidates = OutboxTable.candidates(database, source, clock);
 	}
 
 	/**
-	 * Returns whether the commit of a transaction on this database has begun, and the
+	 * Creates a writer for the calling thread, before the default schema is known.
+	 * @return null unless exactly one schema has the table. A row in that of a tenant
+	 * would never be found
+	 */
+	static @Nullable RowWriter ofCaller(DataSource dataSource, OutboxSource source, Scheduler clock) {
+		JdbcTemplate caller = new JdbcTemplate(dataSource);
+		ConnectionCallback<Boolean> unique = (connection) -> isUnique(connection.getMetaData(), source.table());
+		if (!source.table().contains(".") && !caller.execute(unique)) {
+			return null;
+		}
+		ConnectionCallback<OutboxDatabase> database = (connection) -> new OutboxDatabase(
+				new SingleConnectionDataSource(connection, true));
+		return new RowWriter(dataSource, caller.execute(database), source, clock);
+	}
+
+	private static boolean isUnique(DatabaseMetaData metaData, String table) throws SQLException {
+		String name = metaData.storesUpperCaseIdentifiers() ? table.toUpperCase(Locale.ROOT) : table;
+		try (ResultSet tables = metaData.getTables(null, null,
+				metaData.storesLowerCaseIdentifiers() ? name.toLowerCase(Locale.ROOT) : name, null)) {
+			return tables.next() && !tables.next();
+		}
+	}
+
+	/**
+	 * Returns whether the commit of a transaction on a database has begun, and the
 	 * calling thread still has its connection.
 	 */
-	boolean isCommitting() {
-		return WorkTransactions.committingManager().map(FenceDatabase::dataSourceOf).orElse(null) == this.dataSource;
+	static boolean isCommitting(DataSource dataSource) {
+		return WorkTransactions.committingManager().map(FenceDatabase::dataSourceOf).orElse(null) == dataSource;
 	}
 
 	/**
-	 * Returns why the caller's transaction cannot take the row of a call, or null.
+	 * Fails unless the caller's transaction can take the row of a call.
 	 */
-	@Nullable String problem(OutboxCall call) {
+	void check(OutboxCall call) throws NoRowException {
 		if (call.content() != null && call.content().length > OutboxTable.MAX_CONTENT_BYTES) {
-			return "it is larger than the " + OutboxTable.MAX_CONTENT_BYTES / 1024 + " KiB that a row may have";
-		}
-		if (!TransactionSynchronizationManager.hasResource(this.dataSource)) {
-			return OTHER_RESOURCE;
+			throw new NoRowException(
+					"it is larger than the " + OutboxTable.MAX_CONTENT_BYTES / 1024 + " KiB that a row may have");
 		}
 		String url = this.transaction
 			.execute((ConnectionCallback<String>) (connection) -> connection.getMetaData().getURL());
 		if (!withoutLogin(this.database.url()).equals(withoutLogin(String.valueOf(url)))) {
-			return "the DataSource has routed the transaction to another database, where no instance would find a row";
+			throw new NoRowException(
+					"the DataSource has routed the transaction to another database, where no instance would find a row");
 		}
 		// Hibernate restores auto-commit before the callbacks of a commit.
-		return (Boolean.TRUE.equals(this.transaction.execute(Connection::getAutoCommit)) && !isCommitting())
-				? OTHER_RESOURCE : null;
+		if (Boolean.TRUE.equals(this.transaction.execute(Connection::getAutoCommit))
+				&& !isCommitting(this.dataSource)) {
+			throw new NoRowException(OTHER_RESOURCE);
+		}
 	}
 
 	private static String withoutLogin(String url) {
@@ -121,7 +150,7 @@ final class RowWriter {
 	 * Returns whether the caller's transaction can go on after a statement has failed.
 	 */
 	boolean survivesFailures() {
-		return !"postgresql".equals(this.database.platform());
+		return !this.database.isPostgres();
 	}
 
 	/**

@@ -30,8 +30,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for rows that a dead instance has left. An election lets one instance do that for
- * all, so that an idle cluster makes few statements.
+ * Looks for the rows that a dead instance has left. An election lets one instance do that
+ * for all, so that an idle cluster makes few statements.
  */
 final class Sweeper {
 

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.spring.outbox;
 
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -27,8 +28,8 @@ import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.internal.runtime.OutboxCall;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;
@@ -52,8 +53,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.BDDMockito.then;
+import static org.mockito.BDDMockito.willReturn;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.times;
 
 /**
  * Tests that the statements of the outbox and the registry are right at each isolation
@@ -131,7 +134,7 @@ class IsolationTests {
 		this.table.insert(jdbc(this.other), OutboxCall.cancellation(QUEUE, "key"));
 		this.table.checkWritable();
 		assertThat(waiting()).containsExactly(QUEUE);
-		List<Row> rows = this.table.read(QUEUE, 10, false).rows();
+		List<Row> rows = this.table.read(QUEUE, 10).rows();
 		assertThat(rows).singleElement().extracting((row) -> row.call().content()).isEqualTo(CALL.content());
 		this.table.delete(List.of(rows.get(0).id()));
 		assertThat(waiting()).isEmpty();
@@ -153,7 +156,7 @@ class IsolationTests {
 	@MethodSource("levels")
 	void twoInstancesCanDeleteTheSameRow(int level) throws SQLException {
 		connect(level);
-		Row.Id row = this.table.read(QUEUE, 1, false).rows().get(0).id();
+		Row.Id row = this.table.read(QUEUE, 1).rows().get(0).id();
 		jdbc(this.other).execute("DELETE FROM ATOMIX_OUTBOX");
 		CompletableFuture<Void> deletion = CompletableFuture.runAsync(() -> this.table.delete(List.of(row)));
 		await().until(() -> jdbc(this.other).queryForObject(countBlockedStatements(), Integer.class) > 0);
@@ -171,6 +174,20 @@ class IsolationTests {
 		this.table.insert(jdbc(this.other), CALL);
 		this.other.commit();
 		assertThat(jdbc(this.own).queryForList("SELECT SEQ FROM ATOMIX_OUTBOX")).hasSize(1);
+	}
+
+	@Test
+	void deletionsOnOracleShareOneText() throws SQLException {
+		connect(Connection.TRANSACTION_READ_COMMITTED);
+		this.table.insert(jdbc(this.own), CALL);
+		DatabaseMetaData oracle = mock(DatabaseMetaData.class, AdditionalAnswers.delegatesTo(this.other.getMetaData()));
+		willReturn("Oracle").given(oracle).getDatabaseProductName();
+		willReturn(oracle).given(this.own).getMetaData();
+		OutboxTable onOracle = new OutboxTable(new OutboxDatabase(source(this.own)), "ATOMIX_OUTBOX", "shop",
+				Schedulers.fallback());
+		this.table.read(QUEUE, 2).rows().forEach((row) -> onOracle.delete(List.of(row.id())));
+		then(this.own).should(times(2)).prepareStatement("DELETE FROM ATOMIX_OUTBOX WHERE SEQ IN (?) AND TOKEN IN (?)");
+		assertThat(waiting()).isEmpty();
 	}
 
 	private void assertSessionIsUnchanged(int level) throws SQLException {

@@ -133,11 +133,11 @@ class RepeatedCallsTests {
 	@Test
 	void keyIsRefusedToOthersWhileItsCallWaits() {
 		send("a", "key");
-		assertRefused(this.calls.lastAttempt(this.node, "queue", "key"));
-		assertThat(this.calls.lastAttempt(this.node, "queue", "other")).isCompleted();
+		assertRefused(this.calls.lastAttempt("queue", "key"));
+		assertThat(this.calls.lastAttempt("queue", "other")).isCompleted();
 		this.failure = null;
 		pause(1);
-		assertThat(this.calls.lastAttempt(this.node, "queue", "key")).isCompleted();
+		assertThat(this.calls.lastAttempt("queue", "key")).isCompleted();
 	}
 
 	@Test

@@ -14,29 +14,10 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.runtime;
-
-import java.util.List;
-
 /**
- * What a transaction of the cluster can do for the outbox, beyond its public methods.
+ * What the Spring module and the task queues need of each other, beyond the public API.
  */
-public interface OutboxTransaction {
+@NullMarked
+package io.github.atomixspring.internal.task;
 
-	/**
-	 * Returns a tag, in braces, that puts a name into the partition of another one.
-	 */
-	String tagBeside(String name);
-
-	/**
-	 * Adds calls of one task queue to the transaction. Below the feature level of the
-	 * outbox, its commit is rejected.
-	 */
-	void add(String queue, List<OutboxCall> calls);
-
-	/**
-	 * Makes a call of a task queue at once, whatever becomes of the transaction.
-	 */
-	void sendNow(OutboxCall call);
-
-}
+import org.jspecify.annotations.NullMarked;

@@ -31,13 +31,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks the steps of {@link Transfer} in a model, in every order in which two instances
+ * Checks the steps of {@link RowMover} in a model, in every order in which two instances
  * can take them, be killed, or stall. The rows are the bits of a number. The first row
  * submits a task with a key, and the third cancels it in a later transaction. The other
  * two have no key, and commit at any time.
  */
 @Tag("full-length")
-class TransferModelTests {
+class RowMoverModelTests {
 
 	private static final int SUBMISSION = 0b0001;
 

@@ -14,17 +14,18 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.runtime;
+package io.github.atomixspring.internal.task;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database transaction of the calling thread. The core knows no transaction manager,
- * so the Spring module provides this as a {@linkplain java.util.ServiceLoader service}.
- * Each node has a scheduler of its own, which stands for the node here.
+ * The database transaction of a thread that calls a node. The core knows no transaction
+ * manager, so {@code internal.spring.outbox.AfterCommitCalls} in
+ * {@code atomix-spring-boot-autoconfigure} implements this, once for each node.
  */
 public interface CallerTransaction {
 
@@ -38,12 +39,10 @@ public interface CallerTransaction {
 	 * be written to the outbox, where the cluster could no longer refuse it.
 	 * @param requested as for {@link #defer}
 	 */
-	boolean writesRow(Scheduler node, boolean requested);
+	boolean writesRow(boolean requested);
 
 	/**
 	 * Puts off a call until the transaction has committed.
-	 * {@code internal.spring.outbox.SpringCallerTransaction} in
-	 * {@code atomix-spring-boot-autoconfigure} implements this.
 	 * @param session the session that sends the call
 	 * @param requested whether the caller has asked for that. Otherwise the configuration
 	 * decides
@@ -59,19 +58,15 @@ public interface CallerTransaction {
 	 * later call that takes effect at once.
 	 * @return whether the last of these calls would have added something
 	 */
-	boolean drop(Scheduler node, String destination, String key);
+	boolean drop(String destination, String key);
 
 	/**
-	 * Forwards what committed transactions have left in the outbox, so that it cannot
-	 * undo a later call.
-	 * @return completes when that call can be made
+	 * Waits for the rows that committed transactions have left in the outbox.
+	 * @param key the key of the call or task that waits
+	 * @return whether the node has an outbox. With any policy, it fails if the cluster is
+	 * unavailable
 	 */
-	CompletableFuture<Void> flush(Scheduler node, String destination);
-
-	/**
-	 * Like {@link #flush}, but fails if any of those rows may be left.
-	 */
-	CompletableFuture<Void> drain(Scheduler node, String destination);
+	CompletableFuture<Boolean> afterEarlierRows(String destination, @Nullable String key, WaitPolicy policy);
 
 	/**
 	 * Waits for a committed call with the same key that is being sent from memory, whose
@@ -79,14 +74,30 @@ public interface CallerTransaction {
 	 * @return completes when that call can be made, and fails while the cluster refuses
 	 * the earlier one
 	 */
-	CompletableFuture<Void> afterEarlierCall(Scheduler node, String destination, String key);
+	CompletableFuture<Void> afterCallFromMemory(String destination, String key);
 
 	/**
-	 * Like {@link #flush}, but blocks, and also waits a while for a database that is just
-	 * coming back.
-	 * @return whether the node has an outbox
-	 * @throws java.util.concurrent.CompletionException if the cluster is unavailable
+	 * Which rows to wait for, and what happens if they cannot be forwarded.
 	 */
-	boolean awaitRows(Scheduler node, String destination);
+	enum WaitPolicy {
+
+		/**
+		 * Waits for all rows until the operation timeout, and fails if one may be left.
+		 */
+		ALL_OR_FAIL,
+
+		/**
+		 * Waits briefly for all rows, and overtakes them if their destination is full or
+		 * the database fails.
+		 */
+		ALL_OR_OVERTAKE,
+
+		/**
+		 * Waits only for the rows that cancel or replace the task with the key, and
+		 * overtakes them if the database stays unreachable.
+		 */
+		WITHDRAWALS_OR_OVERTAKE
+
+	}
 
 }

@@ -22,10 +22,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.runtime.OutboxCall;
-import io.github.atomixspring.internal.runtime.OutboxTransaction;
+import io.github.atomixspring.internal.task.OutboxCall;
+import io.github.atomixspring.internal.task.OutboxTransaction;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
@@ -47,7 +48,7 @@ import org.springframework.util.Assert;
  * <li>Delete them.
  * </ol>
  */
-final class Transfer {
+final class RowMover {
 
 	private static final int ATTEMPTS = 20;
 
@@ -61,18 +62,18 @@ final class Transfer {
 
 	private Set<Row.Id> lastDeleted = Set.of();
 
-	Transfer(Atomix atomix, OutboxTable table, Map<String, OutboxDestination> destinations) {
+	RowMover(Atomix atomix, OutboxTable table, Map<String, OutboxDestination> destinations) {
 		this.atomix = atomix;
 		this.table = table;
 		this.destinations = destinations;
 	}
 
 	/**
-	 * Forwards the first rows of a destination.
+	 * Moves the next rows of a destination.
 	 * @param reader reads them
 	 * @return whether those were the last ones
 	 */
-	boolean forward(String destination, Supplier<OutboxTable.Page> reader) {
+	boolean move(String destination, Supplier<OutboxTable.Page> reader) {
 		try {
 			return commit(destination, reader, false);
 		}
@@ -103,7 +104,7 @@ final class Transfer {
 			boolean slow = separately || this.destinations.containsKey(destination);
 			OutboxTable.Page page = reader.get()
 				.first(slow ? Ledger.SMALL_BATCH : ledger.maxBatch(this.table.source()));
-			if (page.rows().isEmpty()) {
+			if (page.rows().isEmpty() && page.withdrawals().isEmpty()) {
 				return page;
 			}
 			OutboxTable.Page applied = separately ? sendSeparately(page, (OutboxTransaction) transaction)
@@ -126,7 +127,9 @@ final class Transfer {
 
 	private OutboxTable.Page apply(String name, OutboxTable.Page page, Transaction transaction,
 			List<Runnable> followUps) {
-		List<OutboxCall> calls = page.rows().stream().map(Row::call).filter(Objects::nonNull).toList();
+		List<OutboxCall> calls = Stream
+			.concat(page.withdrawals().stream(), page.rows().stream().map(Row::call).filter(Objects::nonNull))
+			.toList();
 		OutboxDestination destination = this.destinations.get(name);
 		if (destination != null) {
 			calls.forEach((call) -> followUps.add(destination.apply(call, transaction)));
@@ -139,6 +142,7 @@ final class Transfer {
 	}
 
 	private OutboxTable.Page sendSeparately(OutboxTable.Page page, OutboxTransaction transaction) {
+		page.withdrawals().forEach(transaction::sendNow);
 		for (int i = 0; i < page.rows().size(); i++) {
 			OutboxCall call = page.rows().get(i).call();
 			try {

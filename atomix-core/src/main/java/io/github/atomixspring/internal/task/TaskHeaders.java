@@ -14,15 +14,12 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.runtime;
+package io.github.atomixspring.internal.task;
 
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
-import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,26 +33,7 @@ public final class TaskHeaders {
 	 */
 	public static final int MAX_LENGTH = 1_024;
 
-	private static final Map<Scheduler, Function<String, Map<String, String>>> sources = new ConcurrentHashMap<>();
-
 	private TaskHeaders() {
-	}
-
-	/**
-	 * Sets the source of the headers for the tasks that a node submits.
-	 * @param source is called on the submitting thread, with the name of the queue
-	 */
-	public static Registration register(Scheduler node, Function<String, Map<String, String>> source) {
-		sources.put(node, source);
-		return () -> sources.remove(node, source);
-	}
-
-	/**
-	 * Returns the encoded headers for a task that the calling thread submits.
-	 */
-	public static @Nullable String capture(Scheduler node, String queue) {
-		Function<String, Map<String, String>> source = sources.get(node);
-		return (source != null) ? encode(source.apply(queue)) : null;
 	}
 
 	/**
