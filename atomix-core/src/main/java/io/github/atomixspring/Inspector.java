@@ -54,8 +54,8 @@ public interface Inspector {
 	 * Returns an {@linkplain #inventory(String, int) inventory} for people to read. It
 	 * leaves out the primitives that Atomix uses itself, unless the filter begins with
 	 * {@code atomix:} as their names do. After the primitives with the most waiters, it
-	 * prefers the task queues with the most dead tasks, and the locks that have been held
-	 * longest.
+	 * prefers the task queues with the most dead and failing tasks, and the locks that
+	 * have been held longest.
 	 * @param filter a part of the name, ignoring case, or the id of the node that holds
 	 * the lock or leadership; empty for all primitives of the application
 	 * @param limit how many primitives of each type to summarize, from 1 to 100

@@ -94,6 +94,13 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin, TaskTransfer {
 		return this.sessions.of(queue).expose(readStatus(id));
 	}
 
+	@Override
+	public CompletableFuture<TaskRetryCounts> retries(String queue) {
+		PrimitiveId id = idOf(queue);
+		return this.sessions.of(queue)
+			.expose(readCounts(id).thenApply((counts) -> new TaskRetryCounts(counts.retrying(), counts.failing())));
+	}
+
 	private CompletableFuture<TaskQueueSummary> count(PrimitiveId id) {
 		return readStatus(id).thenApply(TaskQueueStatus::summary);
 	}

@@ -30,13 +30,15 @@ import java.util.concurrent.CompletableFuture;
 public interface TaskQueueAdmin {
 
 	/**
-	 * Counts the tasks of all queues.
+	 * Counts the tasks of all queues. Prefer {@link #statuses}, which also tells what
+	 * holds them up.
 	 * @return the queues, sorted by name
 	 */
 	CompletableFuture<List<TaskQueueSummary>> queues();
 
 	/**
-	 * Counts the tasks of one queue.
+	 * Counts the tasks of one queue. Prefer {@link #status}, which also tells what holds
+	 * them up.
 	 * @param queue the name of the queue
 	 * @return the numbers
 	 */
@@ -46,7 +48,8 @@ public interface TaskQueueAdmin {
 	 * Lists tasks. Pending and delayed tasks come in the order in which they will be
 	 * delivered, running ones in the order in which they were delivered, and dead ones in
 	 * the order in which they were submitted. Tasks that wait for their ordering key come
-	 * after the other pending ones, sorted by that key.
+	 * after the other pending ones, sorted by that key. Prefer {@link #details}, which
+	 * also has the ordering keys.
 	 * @param queue the name of the queue
 	 * @param state which tasks to list
 	 * @param offset how many tasks to skip
@@ -126,6 +129,15 @@ public interface TaskQueueAdmin {
 	 */
 	default CompletableFuture<List<TaskQueueStatus>> statuses() {
 		return queues().thenApply((queues) -> queues.stream().map(TaskQueueAdmin::unrestricted).toList());
+	}
+
+	/**
+	 * Counts the tasks of a queue that are being retried.
+	 * @return the numbers, which are zero if a member of a release from before feature
+	 * level 6 answers
+	 */
+	default CompletableFuture<TaskRetryCounts> retries(String queue) {
+		return CompletableFuture.completedFuture(new TaskRetryCounts(0, 0));
 	}
 
 	private static TaskQueueStatus unrestricted(TaskQueueSummary summary) {

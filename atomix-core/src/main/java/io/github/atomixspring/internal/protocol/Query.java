@@ -113,7 +113,9 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 		public Comparator<Result.Summary> order() {
 			Comparator<Result.Summary> urgency = Comparator.comparingInt(Result.Summary::waiting);
 			if (this.overview) {
-				urgency = urgency.thenComparingLong((summary) -> summary.figure(Result.Figure.DEAD))
+				urgency = urgency
+					.thenComparingLong(
+							(summary) -> summary.figure(Result.Figure.DEAD) + summary.figure(Result.Figure.FAILING))
 					.thenComparingLong((summary) -> summary.figure(Result.Figure.HELD_MILLIS));
 			}
 			return urgency.reversed().thenComparing(Result.Summary::name);

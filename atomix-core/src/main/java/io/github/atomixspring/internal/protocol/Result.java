@@ -306,6 +306,11 @@ public sealed interface Result
 		 */
 		public static final String DEAD = "dead";
 
+		/**
+		 * The number of tasks that keep failing in a task queue.
+		 */
+		public static final String FAILING = "failing";
+
 		public Figure {
 			RequiredFields.check(name);
 		}

@@ -474,10 +474,13 @@ public final class TaskMessages {
 	 * @param completed the tasks done since the queue was created
 	 * @param clusterConcurrency how many tasks may run at a time, or zero for any number
 	 * @param blockedKeys the ordering keys that dead tasks hold
+	 * @param retrying the pending, delayed and running tasks that were attempted before
+	 * @param failing those of them that keep failing
 	 */
 	@Kind(72)
 	public record Counts(long pending, long running, long completed, int consumers, long delayed, long dead,
-			boolean paused, int clusterConcurrency, long blockedKeys, long capacity) implements Result {
+			boolean paused, int clusterConcurrency, long blockedKeys, long capacity, long retrying,
+			long failing) implements Result {
 
 	}
 

@@ -69,6 +69,8 @@ final class TaskBacklog {
 
 	private long footprint;
 
+	private final RetryCounter retries = new RetryCounter();
+
 	/**
 	 * The deadline of the timer, or null if there is none.
 	 */
@@ -84,6 +86,7 @@ final class TaskBacklog {
 
 	void add(QueuedTask task, Context context) {
 		this.footprint += Footprint.of(task);
+		this.retries.count(task, 1);
 		if (task.key() != null) {
 			this.keys.put(task.key(), task);
 		}
@@ -152,6 +155,7 @@ final class TaskBacklog {
 	 */
 	void remove(QueuedTask task, Context context) {
 		this.footprint -= Footprint.of(task);
+		this.retries.count(task, -1);
 		if (task.dead()) {
 			this.dead.remove(task.id());
 			this.lines.unblock(task);
@@ -271,6 +275,10 @@ final class TaskBacklog {
 
 	boolean hasAssignable() {
 		return !this.pending.isEmpty();
+	}
+
+	RetryCounter retries() {
+		return this.retries;
 	}
 
 	TaskLines lines() {

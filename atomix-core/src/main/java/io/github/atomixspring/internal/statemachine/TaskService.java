@@ -685,21 +685,30 @@ final class TaskService extends Service {
 
 	@Override
 	Result.Summary summary(Context context) {
+		RetryCounter retries = retries();
 		return summaryOf(0, new Result.Figure("pending", this.backlog.pendingCount()),
 				new Result.Figure("running", this.running.size()), new Result.Figure("completed", this.completed),
 				new Result.Figure("consumers", this.consumers.size()),
 				new Result.Figure("delayed", this.backlog.delayed().size()),
 				new Result.Figure("dead", this.backlog.dead().size()), new Result.Figure("paused", this.paused ? 1 : 0),
 				new Result.Figure("clusterConcurrency", this.clusterConcurrency),
-				new Result.Figure("blockedKeys", this.backlog.blockedKeys()));
+				new Result.Figure("blockedKeys", this.backlog.blockedKeys()),
+				new Result.Figure("retrying", retries.retrying()),
+				new Result.Figure(Result.Figure.FAILING, retries.failing()));
+	}
+
+	private RetryCounter retries() {
+		return this.backlog.retries().plus(this.running.values().stream().map(Running::task));
 	}
 
 	@Override
 	Result read(Query query, Context context) {
 		if (query instanceof TaskMessages.Count) {
+			RetryCounter retries = retries();
 			return new TaskMessages.Counts(this.backlog.pendingCount(), this.running.size(), this.completed,
 					this.consumers.size(), this.backlog.delayed().size(), this.backlog.dead().size(), this.paused,
-					this.clusterConcurrency, this.backlog.blockedKeys(), capacity());
+					this.clusterConcurrency, this.backlog.blockedKeys(), capacity(), retries.retrying(),
+					retries.failing());
 		}
 		if (query instanceof TaskMessages.Page page) {
 			return TaskListings.page(page, this.backlog, this.running.values().stream().map(Running::task));

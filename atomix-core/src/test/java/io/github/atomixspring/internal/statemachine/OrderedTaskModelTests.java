@@ -106,6 +106,7 @@ class OrderedTaskModelTests {
 			}
 			case 5 -> any(in(this.random.nextBoolean() ? State.DEAD : State.DELAYED)).ifPresent((task) -> {
 				send(new TaskMessages.Retry(QUEUE, task.id));
+				task.attempts = (task.state == State.DEAD) ? 0 : task.attempts;
 				makePending(task);
 			});
 			case 6 -> any(in(State.values()[this.random.nextInt(State.RUNNING.ordinal())])).ifPresent((task) -> {
@@ -148,6 +149,8 @@ class OrderedTaskModelTests {
 			this.consumers.remove(session);
 			in(State.RUNNING).stream().filter((task) -> task.session == session).forEach((task) -> {
 				task.crashed = true;
+				task.suspect = true;
+				task.attempts++;
 				giveBack(task, State.PENDING);
 			});
 			return;
@@ -176,6 +179,11 @@ class OrderedTaskModelTests {
 
 	private void end(Entry task, Command command, State next) {
 		assertThat(this.log.submit(task.session, command)).isEqualTo(new Result.Flag(true));
+		if (!(command instanceof TaskMessages.Postpone)) {
+			task.attempts++;
+			task.suspect = false;
+			task.failed |= command instanceof TaskMessages.Fail;
+		}
 		giveBack(task, next);
 	}
 
@@ -193,10 +201,15 @@ class OrderedTaskModelTests {
 	}
 
 	private void compare() {
+		List<Entry> retrying = this.tasks.values()
+			.stream()
+			.filter((task) -> task.attempts > 0 && task.state != State.DEAD)
+			.toList();
+		long failing = retrying.stream().filter((task) -> task.attempts >= 3 && (task.failed || task.suspect)).count();
 		long blocked = in(State.DEAD).stream().filter((task) -> task.line != null).count();
 		assertThat(counts()).isEqualTo(new TaskMessages.Counts(in(State.PENDING).size(), in(State.RUNNING).size(),
 				counts().completed(), this.consumers.size(), in(State.DELAYED).size(), in(State.DEAD).size(),
-				this.paused, limit(), blocked, TaskMessages.DEFAULT_CAPACITY));
+				this.paused, limit(), blocked, TaskMessages.DEFAULT_CAPACITY, retrying.size(), failing));
 		if (in(State.RUNNING).size() < PARALLELISM * this.consumers.size()) {
 			// A suspect may have to wait for another one.
 			assertThat(in(State.PENDING))
@@ -284,6 +297,12 @@ class OrderedTaskModelTests {
 		private boolean withdrawn;
 
 		private boolean crashed;
+
+		private boolean suspect;
+
+		private boolean failed;
+
+		private int attempts;
 
 		private long session;
 

@@ -160,7 +160,8 @@ class TaskServiceTests {
 				}
 			}
 			if (i % 16 == 0) {
-				assertThat(counts()).isEqualTo(model.counts());
+				// OrderedTaskModelTests has the model of the retries.
+				assertThat(counts()).isEqualTo(model.counts(counts().retrying(), counts().failing()));
 			}
 		}
 		assertThat(model.assignments).isGreaterThan(Iterations.of(20_000));
@@ -234,7 +235,7 @@ class TaskServiceTests {
 		assertThat(assigned(first).keySet()).containsExactly(4);
 		assertThat(events(producer)).containsExactly(ended(1, Receipt.DONE));
 		assertThat(counts())
-			.isEqualTo(new TaskMessages.Counts(1, 3, 1, 2, 0, 0, false, 0, 0, TaskMessages.DEFAULT_CAPACITY));
+			.isEqualTo(new TaskMessages.Counts(1, 3, 1, 2, 0, 0, false, 0, 0, TaskMessages.DEFAULT_CAPACITY, 0, 0));
 	}
 
 	@Test
@@ -363,8 +364,8 @@ class TaskServiceTests {
 		String digest = this.log.digest();
 		this.log.restart();
 		assertThat(this.log.digest()).isEqualTo(digest);
-		assertThat(counts())
-			.isEqualTo(new TaskMessages.Counts(2_480, 20, 0, 1, 0, 0, false, 0, 0, TaskMessages.DEFAULT_CAPACITY));
+		assertThat(counts()).isEqualTo(
+				new TaskMessages.Counts(2_480, 20, 0, 1, 0, 0, false, 0, 0, TaskMessages.DEFAULT_CAPACITY, 0, 0));
 	}
 
 	/**
@@ -433,9 +434,9 @@ class TaskServiceTests {
 			this.events.computeIfAbsent(session, (key) -> new ArrayList<>()).add(event);
 		}
 
-		TaskMessages.Counts counts() {
+		TaskMessages.Counts counts(long retrying, long failing) {
 			return new TaskMessages.Counts(this.waiting.size(), this.running.size(), this.completed, this.free.size(),
-					0, 0, false, 0, 0, CAPACITY);
+					0, 0, false, 0, 0, CAPACITY, retrying, failing);
 		}
 
 		Receipt submit(long session, long request, boolean awaited, byte[] content) {

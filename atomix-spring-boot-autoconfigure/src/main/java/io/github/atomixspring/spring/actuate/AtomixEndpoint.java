@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -34,11 +35,16 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.NodePersistence;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.actuate.WorkProblems;
 import io.github.atomixspring.primitive.PrimitiveInfo;
+import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.spring.schedule.ClusterJobs;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -57,7 +63,9 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * @since 0.1.0
  */
 @Endpoint(id = "atomix", defaultAccess = Access.READ_ONLY)
-public class AtomixEndpoint {
+public class AtomixEndpoint implements BeanFactoryAware {
+
+	private static final WorkProblems WORK = new WorkProblems(50);
 
 	private static final Duration OPERATION_TIMEOUT = Duration.ofSeconds(10);
 
@@ -72,6 +80,8 @@ public class AtomixEndpoint {
 	private final Duration timeout;
 
 	private final AtomixOperations operations;
+
+	private Supplier<@Nullable ClusterJobs> jobs = () -> null;
 
 	/**
 	 * Creates an endpoint.
@@ -91,6 +101,11 @@ public class AtomixEndpoint {
 		this.operations = new AtomixOperations(atomix, new BackupDirectory(backups), OPERATION_TIMEOUT);
 	}
 
+	@Override
+	public void setBeanFactory(BeanFactory beans) {
+		this.jobs = beans.getBeanProvider(ClusterJobs.class)::getIfUnique;
+	}
+
 	/**
 	 * Returns the cluster as seen from this node.
 	 */
@@ -102,9 +117,14 @@ public class AtomixEndpoint {
 		CompletableFuture<ClusterReport> report = (this.report != null) ? ask(this.report) : null;
 		CompletableFuture<List<SessionInfo>> sessions = null;
 		CompletableFuture<List<PrimitiveInfo>> primitives = null;
+		CompletableFuture<List<String>> failedJobs = null;
+		CompletableFuture<List<String>> failedTasks = null;
 		if (session.state() == SessionState.CONNECTED) {
 			sessions = ask(this.atomix::sessions);
 			primitives = ask(this.atomix::primitives);
+			failedTasks = primitives.thenCompose(this::findFailedTasks);
+			ClusterJobs all = this.jobs.get();
+			failedJobs = (all != null) ? ask(() -> WORK.ofJobs(all.find("", 0, WORK.maxNamed()))) : null;
 		}
 		else {
 			problems.add("The session of the node is " + session.state()
@@ -115,8 +135,18 @@ public class AtomixEndpoint {
 		if (members != null && members.hasDiverged()) {
 			problems.add("Members have different states at the same log index");
 		}
-		return AtomixDescriptor.of(session, status, members, await(sessions, "sessions", deadline, problems),
-				await(primitives, "primitives", deadline, problems), problems);
+		List<SessionInfo> open = await(sessions, "sessions", deadline, problems);
+		List<PrimitiveInfo> found = await(primitives, "primitives", deadline, problems);
+		problems.addAll(Objects.requireNonNullElse(await(failedJobs, "jobs", deadline, problems), List.of()));
+		problems.addAll(Objects
+			.requireNonNullElse(await((found != null) ? failedTasks : null, "tasks", deadline, problems), List.of()));
+		return AtomixDescriptor.of(session, status, members, open, found, problems);
+	}
+
+	private CompletableFuture<List<String>> findFailedTasks(List<PrimitiveInfo> primitives) {
+		return primitives.stream().anyMatch((primitive) -> primitive.type() == PrimitiveType.TASK_QUEUE)
+				? this.atomix.inspector().overview("", WORK.maxNamed() + 1).thenApply(WORK::ofQueues)
+				: CompletableFuture.completedFuture(List.of());
 	}
 
 	/**

@@ -29,6 +29,7 @@ import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskQueueStatus;
 import io.github.atomixspring.messaging.TaskQueueSummary;
+import io.github.atomixspring.messaging.TaskRetryCounts;
 import io.github.atomixspring.messaging.TaskState;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,8 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * <ul>
  * <li><b>{@code GET}:</b> Counts the {@code pending}, {@code delayed}, {@code running}
  * and {@code dead} tasks of each queue. It also shows whether the queue is
- * {@code paused}, its {@code clusterConcurrency}, and its {@code blockedKeys}.</li>
+ * {@code paused}, its {@code clusterConcurrency}, its {@code blockedKeys}, and how many
+ * tasks are {@linkplain TaskRetryCounts retrying and failing}.</li>
  * <li><b>{@code GET /mails}:</b> Lists up to 100 dead tasks of the queue {@code mails}.
  * The parameters {@code state} and {@code offset} select other tasks. Each task has its
  * {@code state} and its {@code orderingKey}.</li>
@@ -115,6 +117,13 @@ public class TasksEndpoint {
 	 */
 	public StatusesDescriptor statuses() {
 		return new StatusesDescriptor(await(this.admin::statuses).stream().map(QueueDescriptor::of).toList());
+	}
+
+	/**
+	 * Counts the tasks of a queue that are being retried.
+	 */
+	public TaskRetryCounts retries(String queue) {
+		return await(() -> this.admin.retries(queue));
 	}
 
 	/**

@@ -30,8 +30,10 @@ import java.util.function.Consumer;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskQueueStatus;
 import io.github.atomixspring.messaging.TaskQueueSummary;
+import io.github.atomixspring.messaging.TaskRetryCounts;
 import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -45,10 +47,12 @@ import org.springframework.context.SmartLifecycle;
  * it is running, it also looks for queues without a listener every ten seconds.
  * <p>
  * For each queue that has a listener in the application, the gauge {@code atomix.tasks}
- * counts the tasks by {@code queue} and {@code state}. Set an alert on
- * {@code state="dead"}. All instances report the numbers of the whole cluster, so take
- * their maximum, not their sum. The health component {@code atomix/tasks} lists the
- * queues with {@code dead} tasks, and always stays {@code UP}.
+ * counts the tasks by {@code queue} and {@code state}. Set alerts on {@code state="dead"}
+ * and on {@code atomix.tasks.failing}. While the cluster does not answer, the gauges keep
+ * their last values. All instances report the numbers of the whole cluster, so take their
+ * maximum, not their sum. The health component {@code atomix/tasks} lists the queues with
+ * {@code dead} or {@linkplain TaskRetryCounts#failing() failing} tasks, and always stays
+ * {@code UP}.
  * <p>
  * If a queue has tasks but no listener, the health component lists it under
  * {@code withoutListener}, and the gauge {@code atomix.tasks.listeners} is 0 for it.
@@ -139,6 +143,19 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 	 * @return the status, or empty if the cluster has not answered in half a second
 	 */
 	public Optional<TaskQueueStatus> status(String queue) {
+		return await(queue).map(Answer::status);
+	}
+
+	/**
+	 * Counts the tasks of a queue that are being retried.
+	 * @param queue the name of the queue
+	 * @return the numbers, or empty if the cluster has not answered in half a second
+	 */
+	public Optional<TaskRetryCounts> retries(String queue) {
+		return await(queue).map(Answer::retries);
+	}
+
+	private Optional<Answer> await(String queue) {
 		if (this.atomix.session().state() != SessionState.CONNECTED) {
 			return Optional.empty();
 		}
@@ -161,9 +178,10 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 
 	private Request request(String queue) {
 		long now = this.scheduler.nanoTime();
+		TaskQueueAdmin admin = this.atomix.taskQueueAdmin();
 		return this.requests.compute(queue,
 				(name, last) -> (last != null && (!last.answer().isDone() || now - last.sentAt() < MAX_AGE)) ? last
-						: new Request(this.atomix.taskQueueAdmin().status(name), now));
+						: new Request(admin.status(name).thenCombine(admin.retries(name), Answer::new), now));
 	}
 
 	@Override
@@ -205,7 +223,11 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 			.thenAccept(this.withoutListener::update);
 	}
 
-	private record Request(CompletableFuture<TaskQueueStatus> answer, long sentAt) {
+	private record Answer(TaskQueueStatus status, TaskRetryCounts retries) {
+
+	}
+
+	private record Request(CompletableFuture<Answer> answer, long sentAt) {
 
 	}
 

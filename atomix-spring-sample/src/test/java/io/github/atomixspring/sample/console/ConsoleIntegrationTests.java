@@ -140,6 +140,7 @@ class ConsoleIntegrationTests {
 		operatesAnOrderedQueue();
 		pagesThroughSchedules();
 		showsARetryAndAnEndedSchedule();
+		showsAQueueWhoseTasksKeepFailing();
 		showsClusterDetailsWithoutForbiddenButtons();
 		freezesAndChangesColors();
 		assertThat(this.browser.complaints()).singleElement().asString().contains("take-snapshot", "403");
@@ -207,11 +208,13 @@ class ConsoleIntegrationTests {
 		confirm("Retry: mails", "is due now");
 		this.browser.awaitText("#tasks .inset", "No task is dead");
 		this.browser.press("[aria-label='Delayed tasks: mails']");
-		this.browser.awaitText("#tasks .inset tbody th", "If the queue holds numbers: 12345");
+		this.browser.awaitExactText("#tasks .inset tbody th :is(code, small)", "09");
 		confirm("Delete: mails", "was deleted");
 		confirm("Resume: archive", "was resumed");
-		confirm("Run now: archive", "was triggered");
+		Instant tick = this.jobs.job("archive").last().planned();
+		confirm("Repeat: archive", "was triggered");
 		this.browser.awaitText("#jobs", "Succeeded");
+		assertThat(this.jobs.job("archive").last().planned()).isEqualTo(tick);
 		confirm("Delete: orphan", "Schedule 'orphan' was deleted");
 		this.browser.awaitText("#problems", "'retired' cannot run");
 		this.browser.awaitText("#jobs", "Not deployed");
@@ -313,6 +316,14 @@ class ConsoleIntegrationTests {
 		this.browser.find("#filter").clear();
 	}
 
+	private void showsAQueueWhoseTasksKeepFailing() {
+		DistributedTaskQueue<String> queue = this.atomix.taskQueue("calls", String.class);
+		queue.submit("now");
+		queue.submit("later", TaskOptions.after(Duration.ofDays(3)));
+		this.browser.awaitText("#problems", "'calls' has 1 task that keeps failing");
+		this.browser.awaitText("#tasks", "calls Failing1 retrying");
+	}
+
 	private void showsClusterDetailsWithoutForbiddenButtons() {
 		this.browser.press("[href='#cluster-details']");
 		// A member that does not answer in time has no role in that view.
@@ -357,6 +368,11 @@ class ConsoleIntegrationTests {
 		@ClusterScheduled(name = "archive", fixedRate = "1d", initialDelay = "1d")
 		void archive() {
 			Assert.state(this.over, MARKUP);
+		}
+
+		@TaskListener(queue = "calls")
+		void call(String partner) {
+			throw new IllegalStateException("The partner answers 401");
 		}
 
 		@TaskListener(queue = "mails", maxAttempts = "1")

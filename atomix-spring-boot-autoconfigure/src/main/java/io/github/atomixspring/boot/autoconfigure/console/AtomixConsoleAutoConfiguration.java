@@ -45,13 +45,13 @@ import org.springframework.context.annotation.Import;
  * the stack traces of the latest failures. For a stored schedule, <em>Details</em> also
  * has its argument. The next run names the attempt while a retry is pending, and says
  * when a schedule has ended.
- * <li>Task queues: How many tasks are waiting, running, completed and dead. A task is
- * <em>dead</em> when it has used up its attempts. A queue also shows whether it is
- * paused, its concurrency for the whole cluster, and how many ordering keys its dead
- * tasks block. <em>Tasks</em> lists the tasks in each state, with their keys, their
- * ordering keys, their failures and the first 1,000 bytes of their payloads. It also
- * finds a task by its exact key. During a rolling update from an earlier release, finding
- * and pausing can be refused until the feature level has risen.
+ * <li>Task queues: How many tasks are waiting, running, completed and dead, and how many
+ * are being retried. A task is <em>dead</em> when it has used up its attempts. A queue
+ * also shows whether it is paused, its concurrency for the whole cluster, and how many
+ * ordering keys its dead tasks block. <em>Tasks</em> lists the tasks in each state, with
+ * their keys, their ordering keys, their failures and the first 1,000 bytes of their
+ * payloads. It also finds a task by its exact key. During a rolling update from an
+ * earlier release, finding and pausing can be refused until the feature level has risen.
  * <li>Locks: The holder, for how long it has held the lock, its fencing token, how many
  * are waiting, and the first three of those.
  * <li>Leader elections, queues, maps and other shared data: The leaders and the sizes.
@@ -68,10 +68,6 @@ import org.springframework.context.annotation.Import;
  * first: jobs that keep failing, queues with dead tasks, and the locks with the most
  * waiters and then those held longest. The filter searches all of them, by a part of the
  * name, by the handler of a stored schedule, or by the instance that holds a lock.
- * <p>
- * The cluster does not know the type of a payload, and a {@code Long} or an
- * {@code Integer} is stored in binary. The page therefore also shows each payload of up
- * to eight bytes as a number.
  * <p>
  * Atomix keeps its own data under names that begin with {@code atomix:}. The page hides
  * those unless the filter begins with {@code atomix:} too.
@@ -106,9 +102,11 @@ import org.springframework.context.annotation.Import;
  * works. It says <em>Needs attention</em>, and lists the reasons, while any of the
  * following is true:
  * <ul>
- * <li>A job has failed at least twice in a row, or no instance has the job or its
- * handler: Read the stack trace in its history, or forget a job that you have removed. A
- * paused job does not count.
+ * <li>The last run of a job has failed or was abandoned, or no instance has the job or
+ * its handler: Read the stack trace in its history and repeat the run, or forget a job
+ * that you have removed. A paused job does not count.
+ * <li>Tasks are still being retried after three failed attempts: Fix the cause, or delete
+ * them.
  * <li>A task queue has dead tasks: Fix the cause, and retry or delete them.
  * <li>A task queue has waiting tasks, but no listener: Start an instance with a
  * {@code @TaskListener} for it, or forget the queue under <em>Tasks</em>.
@@ -132,6 +130,7 @@ import org.springframework.context.annotation.Import;
  * instance offers it, unless noted.
  * <ul>
  * <li>{@code pause-job}, {@code resume-job}, {@code run-job}: Pause, resume or run a job.
+ * <li>{@code repeat-run}: Run a job for a tick of its history that has not succeeded.
  * <li>{@code forget-job}: Forget a job that no instance has any more.
  * <li>{@code delete-schedule}: Delete a stored schedule.
  * <li>{@code retry-task}: Retry a dead task, or run a delayed task now.

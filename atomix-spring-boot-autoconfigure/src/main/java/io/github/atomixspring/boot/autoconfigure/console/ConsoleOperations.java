@@ -17,6 +17,8 @@
 package io.github.atomixspring.boot.autoconfigure.console;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -93,6 +95,7 @@ final class ConsoleOperations {
 			case "pause-job" -> job(arguments, ClusterJobs::pause, "was paused");
 			case "resume-job" -> job(arguments, ClusterJobs::resume, "was resumed");
 			case "run-job" -> job(arguments, ClusterJobs::runNow, "was triggered");
+			case "repeat-run" -> repeat(required(arguments, "name"), required(arguments, "tick"));
 			case "forget-job" -> job(arguments, ClusterJobs::forget, "was forgotten");
 			case "delete-schedule" -> deleteSchedule(required(arguments, "name"));
 			case "retry-task" -> task(arguments, this.atomix.taskQueueAdmin()::retry, "is due now");
@@ -123,6 +126,11 @@ final class ConsoleOperations {
 		String name = required(arguments, "name");
 		operation.accept(clusterJobs(), name);
 		return "Job '" + name + "' " + done;
+	}
+
+	private String repeat(String job, String tick) {
+		clusterJobs().runFor(job, Instant.parse(tick));
+		return "Job '" + job + "' was triggered for " + tick;
 	}
 
 	private String deleteSchedule(String name) {
@@ -195,7 +203,7 @@ final class ConsoleOperations {
 
 	private static ConsoleResponse failure(Throwable failure) {
 		String message = String.valueOf(failure.getMessage());
-		if (failure instanceof IllegalArgumentException) {
+		if (failure instanceof IllegalArgumentException || failure instanceof DateTimeParseException) {
 			return ConsoleResponse.text(HttpStatus.BAD_REQUEST, message);
 		}
 		if (failure instanceof IllegalStateException || failure instanceof NotLeadingException

@@ -79,7 +79,8 @@ import org.springframework.context.annotation.Configuration;
  * <li>{@code jobs} is present with jobs or handlers in the application, or jobs in the
  * cluster. See {@code JobsHealthIndicator}.
  * <li>{@code tasks} is present with task listeners, or while a queue has none. Its detail
- * {@code dead} has the number of dead tasks in each queue that has any, and
+ * {@code dead} has the number of dead tasks in each queue that has any, {@code failing}
+ * has those that are still retried after three failed attempts, and
  * {@code withoutListener} lists the queues in which tasks wait without a listener.
  * <li>{@code outbox} is present with the table {@code ATOMIX_OUTBOX}.
  * <li>{@code fencing} is present with fencing.

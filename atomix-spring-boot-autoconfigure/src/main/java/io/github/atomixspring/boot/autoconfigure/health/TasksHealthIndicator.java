@@ -27,22 +27,26 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * Shows the task queues that have dead tasks, or no listener. It is always UP, because
- * taking an instance out of service helps no task.
+ * Shows the task queues that have dead or failing tasks, or no listener. It is always UP,
+ * because taking an instance out of service helps no task.
  */
 record TasksHealthIndicator(TaskQueueMonitor monitor) implements HealthIndicator {
 
 	@Override
 	public Health health() {
 		Map<String, Long> dead = new TreeMap<>();
+		Map<String, Long> failing = new TreeMap<>();
 		List<String> unknown = new ArrayList<>();
 		for (String queue : this.monitor.queues()) {
 			this.monitor.summary(queue)
 				.ifPresentOrElse((summary) -> dead.put(queue, summary.dead()), () -> unknown.add(queue));
+			this.monitor.retries(queue).ifPresent((retries) -> failing.put(queue, retries.failing()));
 		}
 		dead.values().removeIf((count) -> count == 0);
+		failing.values().removeIf((count) -> count == 0);
 		return Health.up()
 			.withDetail("dead", dead)
+			.withDetail("failing", failing)
 			.withDetail("withoutListener", this.monitor.queuesWithoutListener())
 			.withDetail("unknown", unknown)
 			.build();

@@ -18,14 +18,18 @@ package io.github.atomixspring.boot.autoconfigure.tasks;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.TaskAttemptObserver;
 import io.github.atomixspring.messaging.TaskQueueStatus;
 import io.github.atomixspring.messaging.TaskQueueSummary;
+import io.github.atomixspring.messaging.TaskRetryCounts;
 import io.github.atomixspring.spring.messaging.TaskQueueMonitor;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -61,6 +65,12 @@ final class TaskMetrics implements MeterBinder, TaskAttemptObserver {
 			gauge("atomix.tasks.blocked.keys", queue, TaskQueueStatus::blockedKeys)
 				.description("The ordering keys of a queue that a dead task blocks")
 				.register(registry);
+			lastKnown("atomix.tasks.retrying", queue, () -> this.monitor.retries(queue).map(TaskRetryCounts::retrying))
+				.description("The pending, delayed and running tasks that have had an attempt without success")
+				.register(registry);
+			lastKnown("atomix.tasks.failing", queue, () -> this.monitor.retries(queue).map(TaskRetryCounts::failing))
+				.description("The retrying tasks that have failed three attempts or more")
+				.register(registry);
 			timers(queue).put(registry, Timers.register(registry, queue));
 		});
 	}
@@ -88,9 +98,16 @@ final class TaskMetrics implements MeterBinder, TaskAttemptObserver {
 	}
 
 	private Gauge.Builder<?> gauge(String name, String queue, ToLongFunction<TaskQueueStatus> count) {
-		return Gauge.builder(name,
-				() -> this.monitor.status(queue).map((status) -> (double) count.applyAsLong(status)).orElse(Double.NaN))
-			.tag("queue", queue);
+		return lastKnown(name, queue, () -> this.monitor.status(queue).map(count::applyAsLong));
+	}
+
+	// An alert must not end because the cluster is slow or has paused.
+	private static Gauge.Builder<?> lastKnown(String name, String queue, Supplier<Optional<Long>> count) {
+		AtomicReference<Number> last = new AtomicReference<>(Double.NaN);
+		return Gauge.builder(name, () -> {
+			count.get().ifPresent(last::set);
+			return last.get();
+		}).tag("queue", queue);
 	}
 
 	/**

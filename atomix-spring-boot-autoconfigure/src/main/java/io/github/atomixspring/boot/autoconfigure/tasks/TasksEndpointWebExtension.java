@@ -16,8 +16,11 @@
 
 package io.github.atomixspring.boot.autoconfigure.tasks;
 
+import java.util.List;
 import java.util.function.Supplier;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.github.atomixspring.messaging.TaskRetryCounts;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -40,7 +43,7 @@ import org.springframework.util.ClassUtils;
  * details of queues and tasks.
  */
 @EndpointWebExtension(endpoint = TasksEndpoint.class)
-@RegisterReflectionForBinding({ TasksEndpointWebExtension.Problem.class, TasksEndpoint.StatusesDescriptor.class,
+@RegisterReflectionForBinding({ TasksEndpointWebExtension.Problem.class, TasksEndpointWebExtension.Queues.class,
 		TasksEndpoint.DetailsDescriptor.class })
 class TasksEndpointWebExtension {
 
@@ -52,7 +55,14 @@ class TasksEndpointWebExtension {
 
 	@ReadOperation
 	WebEndpointResponse<OperationResponseBody> queues() {
-		return respond(isOverridden("queues") ? this.endpoint::queues : this.endpoint::statuses);
+		return respond(isOverridden("queues") ? this.endpoint::queues : this::statuses);
+	}
+
+	private Queues statuses() {
+		return new Queues(this.endpoint.statuses().queues().stream().map((queue) -> {
+			TaskRetryCounts retries = this.endpoint.retries(queue.summary().name());
+			return new Queue(queue, retries.retrying(), retries.failing());
+		}).toList());
 	}
 
 	@ReadOperation
@@ -94,6 +104,20 @@ class TasksEndpointWebExtension {
 
 	private static WebEndpointResponse<OperationResponseBody> failure(RuntimeException ex, int status) {
 		return new WebEndpointResponse<>(new Problem(String.valueOf(ex.getMessage())), status);
+	}
+
+	/**
+	 * The queues, sorted by name.
+	 */
+	record Queues(List<Queue> queues) implements OperationResponseBody {
+
+	}
+
+	/**
+	 * A status with its retries, for which the public record has no components.
+	 */
+	record Queue(@JsonUnwrapped TasksEndpoint.QueueDescriptor status, long retrying, long failing) {
+
 	}
 
 	/**

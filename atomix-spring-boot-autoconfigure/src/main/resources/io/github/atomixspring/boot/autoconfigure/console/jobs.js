@@ -22,7 +22,7 @@ export function jobs(page) {
 		'Last run': (job) => lastRun(job, state),
 		Actions: (job) => h('div.actions', actions(page, job), toggle(page, `history ${job.name}`, job.handler ? 'Details' : 'History', job.name)),
 	};
-	const details = (job) => page.expanded.has(`history ${job.name}`) && h('div.inset', history(page, job.name));
+	const details = (job) => page.expanded.has(`history ${job.name}`) && h('div.inset', history(page, job.name, !job.paused && !isMissing(job)));
 	return panel('jobs', 'Jobs', found?.total ?? null,
 		state.jobs.problem && lastKnown(state.jobs.problem, page.jobs),
 		found?.total === 0 && h('p.empty', page.jobs.filter ? 'No job matches the filter.' : 'There is no job. Add @ClusterScheduled to a @Scheduled method to see it here.'),
@@ -67,16 +67,20 @@ function actions(page, job) {
 	return [controls, job.handler && action('Delete', 'delete-schedule', `Delete the schedule “${job.name}”?`, 'Its history is deleted too. This cannot be undone.')];
 }
 
-function history(page, job) {
+function history(page, job, canRun) {
 	return onDemand(page, `history ${job}`, `history?${new URLSearchParams({ job })}`, ({ runs, stackTraces, argument }) => {
 		const items = runs.map((run) => ({ ...run, id: `${run.planned} ${run.number} ${run.attempt}`, stackTrace: stackTraces[run.fencingToken] || null }));
+		// The entries are sorted newest first, and only the last one of a tick tells how it has ended.
+		const isOpen = (run) => !['SUCCEEDED', 'RUNNING'].includes(run.outcome) && items.find((other) => other.planned === run.planned) === run;
+		const repeat = (run) => button(page, run.started ? 'Repeat' : 'Run', 'repeat-run', { name: job, tick: run.planned },
+			`Run “${job}” for ${clock(run.planned)}?`, 'One instance runs it now, with that time as its planned time.');
 		const traceId = (run) => `trace ${run.fencingToken}`;
 		const columns = {
 			Planned: (run) => [clock(run.planned), h('small.line', kindOfRun(run))],
 			Duration: (run) => duration(run, page.state),
 			Instance: (run) => (run.started ? name(run.node) : NONE),
 			Outcome: (run) => [outcome(run), run.message && excerpt(run.message)],
-			Actions: (run) => run.stackTrace && toggle(page, traceId(run), 'Stack trace', clock(run.planned)),
+			Actions: (run) => h('div.actions', canRun && isOpen(run) && repeat(run), run.stackTrace && toggle(page, traceId(run), 'Stack trace', clock(run.planned))),
 		};
 		const trace = (run) => run.stackTrace && page.expanded.has(traceId(run)) && h('pre', { tabindex: 0 }, run.stackTrace);
 		return [

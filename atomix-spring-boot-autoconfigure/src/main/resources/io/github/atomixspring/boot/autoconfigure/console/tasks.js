@@ -14,7 +14,7 @@ const wasAttempted = ({ attempts, failure }) => attempts > 0 || Boolean(failure)
 export function queueColumns(page) {
 	const waiting = (figures) => figures.pending + (figures.delayed ?? 0);
 	return {
-		Name: (queue) => [name(queue.name), queue.figures.paused > 0 && [' ', badge('WARNING', 'Paused')]],
+		Name: (queue) => [name(queue.name), queue.figures.paused > 0 && [' ', badge('WARNING', 'Paused')], retries(queue.figures)],
 		Waiting: ({ figures }) => [number(waiting(figures)), figures.delayed > 0 && h('small.line', `${number(figures.delayed)} delayed`)],
 		Running: ({ figures: { running, clusterConcurrency } }) => [number(running),
 			clusterConcurrency > 0 && h('small.line', { title: 'The concurrency of the whole cluster' }, `at most ${number(clusterConcurrency)}`)],
@@ -24,6 +24,11 @@ export function queueColumns(page) {
 		Listeners: ({ figures }) => (waiting(figures) > 0 && figures.consumers === 0 ? badge('WARNING', 'None') : number(figures.consumers)),
 		Actions: (queue) => h('div.actions', pauseOrResume(page, queue), toggle(page, `tasks ${queue.name}`, 'Tasks', queue.name)),
 	};
+}
+
+function retries({ retrying, failing }) {
+	return retrying > 0 && [failing > 0 && [' ', badge('CRITICAL', 'Failing')],
+		h('small.line', { title: 'Waiting and running tasks that have had an attempt without success' }, `${number(retrying)} retrying`)];
 }
 
 function pauseOrResume(page, { name: queue, figures }) {
@@ -102,18 +107,13 @@ function describeTask({ id, key, state, orderingKey, payload, size }) {
 	return [name(key ?? `Task ${id}`),
 		orderingKey && h('small.line', state === 'dead' ? 'Blocks the ordering key ' : 'Ordering key ', h('b', name(orderingKey))),
 		h('code.line.excerpt', name(payload)),
-		size >= 1 && size <= 8 && h('small.line', `If the queue holds numbers: ${asNumber(payload, size)}`)];
+		// Numbers have their digits as the payload, unless an earlier release has submitted them.
+		size <= 8 && payload.length === 2 + 2 * size && /^0x[\da-f]+$/.test(payload)
+			&& h('small.line', `As a number: ${BigInt.asIntN(8 * size, BigInt(payload))}`)];
 }
 
 function describeAttempts({ attempts, failure }, state) {
 	return [number(attempts), failure && [h('small', ', last failed ', relative(failure.time, state)), excerpt(failure.exception)]];
-}
-
-/** The cluster does not know the type of a task, and the bytes of a Long or an Integer may look like text. */
-function asNumber(payload, size) {
-	const bytes = new TextEncoder().encode(payload);
-	const hex = bytes.length === size ? `0x${[...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('')}` : payload;
-	return BigInt.asIntN(8 * size, BigInt(hex));
 }
 
 function taskDetails({ id, payload, size, failure }) {

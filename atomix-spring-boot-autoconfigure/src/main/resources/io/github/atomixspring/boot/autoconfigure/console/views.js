@@ -51,10 +51,12 @@ function instances(page) {
 		state: status?.state === 'RUNNING' ? badge('GOOD', 'Running') : badge(status ? 'WARNING' : 'CRITICAL', words(role(status))),
 	}));
 	const connected = consensus.connected && inventory.value ? inventory.value.sessions.map((session) => session.node) : [];
+	// A session that has used up half of its timeout has missed a keep-alive.
+	const isHeard = (id) => inventory.value.sessions.some(({ node, remaining, timeout }) => node === id && seconds(remaining) >= seconds(timeout) / 2);
 	const users = [...new Set(connected)].filter((id) => !holders.some((each) => each.id === id)).map((id) => ({
 		id,
 		duty: registry?.spares.includes(id) ? 'Spare: holds the data when needed' : 'Uses the cluster',
-		state: badge('GOOD', 'Connected'),
+		state: isHeard(id) ? badge('GOOD', 'Connected') : badge('WARNING', 'No answer'),
 	}));
 	const all = [...holders, ...users];
 	return panel('instances', 'Instances', all.length, expandable(page, 'instances', all, all.length, FIRST_ROWS, (shown) => h('ul',

@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ApplicationWarningsTests {
 
 	@Test
-	void singleFailureAndWaitingTasksAreNoWarning() {
+	void jobThatIsNotFailingAndWaitingTasksAreNoWarning() {
 		assertThat(warnings(new JobPage(List.of(job("report", 1, false)), 1, 0), queue("mails", 0))).isEmpty();
 	}
 

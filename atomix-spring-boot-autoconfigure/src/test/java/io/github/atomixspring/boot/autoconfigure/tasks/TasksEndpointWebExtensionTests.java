@@ -25,14 +25,13 @@ import io.github.atomixspring.messaging.TaskQueueSummary;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.actuate.TasksEndpoint;
 import io.github.atomixspring.spring.actuate.TasksEndpoint.DetailsDescriptor;
-import io.github.atomixspring.spring.actuate.TasksEndpoint.QueueDescriptor;
 import io.github.atomixspring.spring.actuate.TasksEndpoint.QueuesDescriptor;
-import io.github.atomixspring.spring.actuate.TasksEndpoint.StatusesDescriptor;
 import io.github.atomixspring.spring.actuate.TasksEndpoint.TaskDescriptor;
 import io.github.atomixspring.spring.actuate.TasksEndpoint.TasksDescriptor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.mockito.Answers;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
@@ -60,8 +59,9 @@ class TasksEndpointWebExtensionTests {
 	@Test
 	void ownAdminStillListsQueuesAndTasks() {
 		TasksEndpointWebExtension web = new TasksEndpointWebExtension(new TasksEndpoint(this.admin));
-		assertThat(web.queues().getBody())
-			.isEqualTo(new StatusesDescriptor(List.of(new QueueDescriptor(QUEUE, false, 0, 0))));
+		assertThat(JsonMapper.shared().valueToTree(web.queues().getBody()).at("/queues/0").propertyNames())
+			.containsExactlyInAnyOrder("name", "pending", "delayed", "running", "dead", "completed", "consumers",
+					"paused", "clusterConcurrency", "blockedKeys", "retrying", "failing");
 		assertThat(web.tasks("mails", null, null, null).getBody())
 			.isEqualTo(new DetailsDescriptor(List.of(new TaskDescriptor(TASK, TaskState.DEAD, null))));
 	}
