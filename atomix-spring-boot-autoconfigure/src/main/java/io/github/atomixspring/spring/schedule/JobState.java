@@ -52,6 +52,12 @@ final class JobState {
 
 	private static final int MAX_OWED = 100;
 
+	/**
+	 * A rolling update can interrupt a run once for each instance. More often than this,
+	 * the run may be what kills them.
+	 */
+	private static final int MAX_HANDOVERS = 5;
+
 	private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
 	private static final String HANDLER_PREFIX = "handler/";
@@ -95,6 +101,12 @@ final class JobState {
 	 * How many runs in a row have not succeeded. A write by an earlier release resets it.
 	 */
 	private int failures;
+
+	/**
+	 * How many attempts in a row the last run has lost by being abandoned. A write by an
+	 * earlier release resets it.
+	 */
+	private int handovers;
 
 	/**
 	 * That of a stored schedule, so that health need not read its definition.
@@ -376,6 +388,7 @@ final class JobState {
 		}
 		if (current || claim.isOf(this.last)) {
 			this.last = result;
+			this.handovers = (abandoned) ? Math.min(this.handovers + 1, result.attempt()) : 0;
 			boolean isNewFailure = current && result.outcome() != JobOutcome.SKIPPED;
 			this.failures = (result.outcome() == JobOutcome.SUCCEEDED) ? 0 : this.failures + ((isNewFailure) ? 1 : 0);
 		}
@@ -635,7 +648,8 @@ final class JobState {
 		return switch (run.outcome()) {
 			case FAILED, TIMED_OUT -> true;
 			// A deployment that hands a run over to another node is no failure.
-			case ABANDONED -> this.failures > 1 || !isUnfinished(run.number());
+			case ABANDONED ->
+				this.failures > Math.min(Math.max(1, this.handovers), MAX_HANDOVERS) || !isUnfinished(run.number());
 			default -> this.failures > 0;
 		};
 	}

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * attempt
  * @param failing whether no run has succeeded since one has failed, timed out or been
  * abandoned, or no instance has the job or its handler. A paused job does not count, and
- * neither does a single abandoned run while it is being repeated
+ * neither does an abandoned run while it is being repeated, up to five times
  * @param problem what is wrong with the job, as a sentence
  * @since 0.1.0
  */

@@ -208,6 +208,7 @@ class JobStateTests {
 				.replace("\"declarer\"", "\"beforeFirstTick\":false,\"declarer\"")
 				.replace("\"declarer\"", "\"dates\":{\"startAt\":null,\"endAt\":null},\"declarer\"")
 				.replace("\"rerun\":false", "\"rerun\":false,\"backoff\":null")
+				.replace("\"last\"", "\"handovers\":0,\"last\"")
 				.replace("\"mode\"", "\"missedAfter\":null,\"mode\""));
 	}
 
@@ -452,14 +453,22 @@ class JobStateTests {
 	}
 
 	@Test
-	void runThatIsHandedOverOnceIsNoFailure() {
-		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, 3);
+	void runThatIsHandedOverAFewTimesIsNoFailure() {
+		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, 9);
 		end(claim(0), JobOutcome.ABANDONED, 1);
 		assertThat(status(1).failing()).isFalse();
-		claim(1);
+		IntStream.range(0, 5).forEach((rerun) -> claim(1));
 		assertThat(status(1).failing()).isFalse();
 		claim(2);
 		assertThat(status(2).failing()).isTrue();
+	}
+
+	@Test
+	void handoverIsNoRecovery() {
+		store(EVERY_TEN.maxAttempts(5), 0);
+		end(claim(0), JobOutcome.FAILED, 0);
+		end(claim(9), JobOutcome.ABANDONED, 9);
+		assertThat(status(9).failing()).isTrue();
 	}
 
 	@Test
