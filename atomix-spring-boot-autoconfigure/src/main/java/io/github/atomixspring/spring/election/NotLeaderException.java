@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.election;
 
+import io.github.atomixspring.internal.spring.RejectionStatus;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
@@ -23,6 +24,7 @@ import io.github.atomixspring.primitive.AtomixException;
  *
  * @since 0.1.0
  */
+@RejectionStatus.ServiceUnavailable
 public class NotLeaderException extends AtomixException {
 
 	/**

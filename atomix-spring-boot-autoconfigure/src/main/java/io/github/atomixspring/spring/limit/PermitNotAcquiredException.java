@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.limit;
 
 import java.time.Duration;
 
+import io.github.atomixspring.internal.spring.RejectionStatus;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
+@RejectionStatus.TooManyRequests
 public class PermitNotAcquiredException extends AtomixException {
 
 	private final @Nullable Duration retryAfter;

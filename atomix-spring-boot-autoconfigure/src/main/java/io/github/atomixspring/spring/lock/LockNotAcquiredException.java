@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.lock;
 
+import io.github.atomixspring.internal.spring.RejectionStatus;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
+@RejectionStatus.Conflict
 public class LockNotAcquiredException extends AtomixException {
 
 	/**

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.web;
 import java.time.Duration;
 
 import io.github.atomixspring.internal.runtime.LogThrottle;
+import io.github.atomixspring.internal.spring.RejectionStatus;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -29,10 +30,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.http.HttpStatus;
-import org.springframework.web.ErrorResponse;
-import org.springframework.web.bind.annotation.ResponseStatus;
 
 /**
  * The HTTP response for an exception of this library.
@@ -43,8 +41,6 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 record ErrorStatus(HttpStatus status, @Nullable String retryAfter, @Nullable String reason) {
 
 	private static final String SOON = "1";
-
-	private static final int MAX_CAUSES = 20;
 
 	private static final Log logger = LogFactory.getLog(ErrorStatus.class);
 
@@ -60,22 +56,14 @@ record ErrorStatus(HttpStatus status, @Nullable String retryAfter, @Nullable Str
 	 * @return the response, or null if the failure is none of ours
 	 */
 	static @Nullable ErrorStatus resolve(Throwable failure, LogThrottle outageWarnings) {
-		Throwable cause = failure;
-		// An exception that has a status is the application's own decision.
-		for (int i = 0; cause != null && i < MAX_CAUSES && !hasStatus(cause); i++) {
+		for (Throwable cause : RejectionStatus.undecidedCauses(failure).toList()) {
 			ErrorStatus response = of(cause);
 			if (response != null) {
 				response.log(cause, outageWarnings);
 				return response;
 			}
-			cause = cause.getCause();
 		}
 		return null;
-	}
-
-	private static boolean hasStatus(Throwable failure) {
-		return failure instanceof ErrorResponse
-				|| AnnotatedElementUtils.hasAnnotation(failure.getClass(), ResponseStatus.class);
 	}
 
 	private static @Nullable ErrorStatus of(Throwable failure) {
@@ -100,14 +88,10 @@ record ErrorStatus(HttpStatus status, @Nullable String retryAfter, @Nullable Str
 		return Long.toString(Math.max(1, duration.toSeconds() + ((duration.toNanosPart() > 0) ? 1 : 0)));
 	}
 
-	// Callers decide how many calls a limit rejects or an outage fails, so those must not
-	// fill the log.
+	// Callers decide how many calls are rejected, so those must not fill the log.
 	private void log(Throwable failure, LogThrottle outageWarnings) {
 		String message = "A request is answered with the status " + this.status.value() + ": " + failure;
-		if (this.status == HttpStatus.CONFLICT) {
-			logger.warn(message);
-		}
-		else if (this.status == HttpStatus.SERVICE_UNAVAILABLE && outageWarnings.isDue(failure.getClass().getName())) {
+		if (this.status != HttpStatus.TOO_MANY_REQUESTS && outageWarnings.isDue(failure.getClass().getName())) {
 			logger.warn(message + ". This is logged at most once a minute");
 		}
 		else {

@@ -18,6 +18,7 @@ package io.github.atomixspring.boot.autoconfigure.web;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
+import io.github.atomixspring.internal.spring.RejectionStatusPostProcessor;
 import io.github.atomixspring.spring.web.AtomixHandlerExceptionResolver;
 import io.github.atomixspring.spring.web.AtomixWebExceptionHandler;
 
@@ -52,6 +53,11 @@ public final class AtomixWebErrorsAutoConfiguration {
 		@Bean
 		AtomixHandlerExceptionResolver atomixHandlerExceptionResolver() {
 			return new AtomixHandlerExceptionResolver();
+		}
+
+		@Bean
+		static RejectionStatusPostProcessor atomixRejectionStatusPostProcessor() {
+			return new RejectionStatusPostProcessor();
 		}
 
 	}

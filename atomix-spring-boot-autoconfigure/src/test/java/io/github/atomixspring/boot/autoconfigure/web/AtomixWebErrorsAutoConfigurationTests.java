@@ -39,9 +39,11 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.mock.http.server.reactive.MockServerHttpResponse;
 import org.springframework.mock.web.MockHttpServletRequest;
@@ -77,7 +79,8 @@ class AtomixWebErrorsAutoConfigurationTests {
 			new UnavailableException("unavailable", null), "unknown",
 			new UnknownOutcomeException("put", "unknown", null), "translated",
 			new CannotAcquireLockException("outer", new UnavailableException("The database", null)), "own",
-			new ResponseStatusException(HttpStatus.GONE, null, new UnavailableException("own", null)));
+			new ResponseStatusException(HttpStatus.GONE, null, new UnavailableException("own", null)), "subclass",
+			new OrderLockedException());
 
 	private static final List<String> RESPONSES = List.of("rate 429 [42]", "concurrency 429 [1]", "lock 409 [1]",
 			"leader 503 [1]", "unavailable 503 [1]", "unknown 503 []", "translated 503 [1]", "own 410 []");
@@ -100,6 +103,7 @@ class AtomixWebErrorsAutoConfigurationTests {
 			for (String expected : RESPONSES) {
 				assertThat(servletResponse(context, expected.split(" ")[0])).isEqualTo(expected);
 			}
+			assertThat(servletResponse(context, "subclass")).isEqualTo("subclass 423 []");
 		});
 	}
 
@@ -127,10 +131,13 @@ class AtomixWebErrorsAutoConfigurationTests {
 		this.servlet.run((context) -> {
 			for (int i = 0; i < 3; i++) {
 				servletResponse(context, "translated");
+				servletResponse(context, "lock");
 			}
 		});
 		this.reactive.run((context) -> IntStream.range(0, 3).forEach((i) -> reactiveResponse(context, "unknown")));
-		assertThat(output).containsOnlyOnce("UnavailableException").containsOnlyOnce("UnknownOutcomeException");
+		assertThat(output).containsOnlyOnce("UnavailableException")
+			.containsOnlyOnce("UnknownOutcomeException")
+			.containsOnlyOnce("LockNotAcquiredException");
 	}
 
 	@Test
@@ -139,6 +146,18 @@ class AtomixWebErrorsAutoConfigurationTests {
 			.run((context) -> assertThat(servletResponse(context, "rate")).isEqualTo("rate 402 []"));
 		this.reactive.withUserConfiguration(Advice.class)
 			.run((context) -> assertThat(reactiveResponse(context, "rate")).isEqualTo("rate 402 []"));
+	}
+
+	@Test
+	void rejectionsKeepTheirStatusUnderACatchAllHandler() {
+		List<String> failures = List.of("lock", "rate", "leader");
+		List<String> expected = List.of("lock 409 []", "rate 429 []", "leader 503 []");
+		this.servlet.withUserConfiguration(CatchAll.class)
+			.run((context) -> assertThat(failures).map((failure) -> servletResponse(context, failure))
+				.isEqualTo(expected));
+		this.reactive.withUserConfiguration(CatchAll.class)
+			.run((context) -> assertThat(failures).map((failure) -> reactiveResponse(context, failure))
+				.isEqualTo(expected));
 	}
 
 	private static String servletResponse(WebApplicationContext context, String failure) throws Exception {
@@ -166,6 +185,26 @@ class AtomixWebErrorsAutoConfigurationTests {
 		@GetMapping("/{failure}")
 		String fail(@PathVariable String failure) {
 			throw FAILURES.get(failure);
+		}
+
+	}
+
+	@ResponseStatus(HttpStatus.LOCKED)
+	static class OrderLockedException extends LockNotAcquiredException {
+
+		OrderLockedException() {
+			super("order");
+		}
+
+	}
+
+	@RestControllerAdvice
+	static class CatchAll {
+
+		@ExceptionHandler
+		ResponseEntity<Void> any(Throwable failure) {
+			ResponseStatus status = AnnotationUtils.findAnnotation(failure.getClass(), ResponseStatus.class);
+			return new ResponseEntity<>((status != null) ? status.value() : HttpStatus.INTERNAL_SERVER_ERROR);
 		}
 
 	}
