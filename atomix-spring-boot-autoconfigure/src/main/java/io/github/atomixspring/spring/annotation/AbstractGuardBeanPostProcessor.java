@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.atomixspring.internal.spring.DurationAttributes;
 import io.github.atomixspring.internal.spring.guard.AdvisorOrder;
 import io.github.atomixspring.internal.spring.guard.GuardAdvisor;
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
@@ -278,12 +279,7 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 		if (duration.isNegative()) {
 			throw invalid(method, attribute, text, "it must not be negative");
 		}
-		if (!duration.isZero() && text.strip().matches("\\+?\\d+")) {
-			long number = duration.toMillis();
-			warn("The attribute '" + attribute + "' of " + method.describe() + " is '" + text
-					+ "', which has no unit and means " + number + " milliseconds. Write \"" + number
-					+ "s\" for seconds, or \"" + number + "ms\"");
-		}
+		DurationAttributes.checkUnit(method.describe(), attribute, text, this::warn);
 		return duration;
 	}
 

@@ -20,10 +20,13 @@ import java.time.Duration;
 import java.util.Locale;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.DurationAttributes;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.spring.annotation.InjectablePrimitive;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanNotOfRequiredTypeException;
@@ -43,6 +46,8 @@ import org.springframework.util.StringUtils;
  */
 record ListenerFactory(Atomix atomix, ListenerPrimitives primitives, ConfigurableBeanFactory beanFactory,
 		MessageListeners listeners) {
+
+	private static final Log logger = LogFactory.getLog(ListenerFactory.class);
 
 	@SuppressWarnings("unchecked")
 	DistributedTopic<Object> topic(ListenerMethod method, String name, PayloadType type) {
@@ -130,6 +135,7 @@ record ListenerFactory(Atomix atomix, ListenerPrimitives primitives, Configurabl
 		try {
 			Duration duration = DurationFormatterUtils.detectAndParse(resolved);
 			if (duration.compareTo(Duration.ZERO) > 0) {
+				DurationAttributes.checkUnit(method.place(), attribute, resolved, logger::warn);
 				return duration;
 			}
 		}

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.DurationAttributes;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -101,9 +102,8 @@ final class JobAnnotations {
 		}
 		return new JobDefinition(name,
 				new JobSettings(schedule, initialDelay, this.annotation.missed(),
-						positive("missedAfter", resolve(this.annotation.missedAfter()), TimeUnit.MILLISECONDS),
-						this.annotation.overrun(), reruns(), optional("timeout", this.annotation.timeout()), retries(),
-						JobDates.NONE),
+						positive("missedAfter", resolve(this.annotation.missedAfter())), this.annotation.overrun(),
+						reruns(), optional("timeout", this.annotation.timeout()), retries(), JobDates.NONE),
 				work);
 	}
 
@@ -139,7 +139,7 @@ final class JobAnnotations {
 
 	private @Nullable Duration optional(String attribute, String value) {
 		String text = resolve(value);
-		return (text.isEmpty()) ? null : positive(attribute, text, TimeUnit.MILLISECONDS);
+		return (text.isEmpty()) ? null : positive(attribute, text);
 	}
 
 	int springTasks() {
@@ -242,6 +242,12 @@ final class JobAnnotations {
 				: duration("initialDelay", trigger.initialDelay(), trigger.unit());
 		// For Spring, a negative delay means that there is none.
 		return (delay != null && !delay.isNegative()) ? delay : null;
+	}
+
+	// Rates and delays get no warning, since milliseconds are usual for them in Spring.
+	private Duration positive(String attribute, String text) {
+		DurationAttributes.checkUnit(this.method.toString(), attribute, text, logger::warn);
+		return positive(attribute, text, TimeUnit.MILLISECONDS);
 	}
 
 	private Duration positive(String attribute, String text, TimeUnit unit) {

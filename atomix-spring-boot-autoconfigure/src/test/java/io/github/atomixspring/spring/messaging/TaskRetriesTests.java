@@ -159,6 +159,13 @@ class TaskRetriesTests {
 	}
 
 	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void durationWithoutAUnitIsAWarning(CapturedOutput output) {
+		failing("hasty").withPropertyValues("backoff=30")
+			.run((context) -> assertThat(output).containsPattern("'backoff' of .*send.*30s"));
+	}
+
+	@Test
 	void metersAndHealthShowDeadTasks() {
 		failing("watched").withPropertyValues("attempts=1")
 			.withConfiguration(AutoConfigurations.of(AtomixTasksAutoConfiguration.class,

@@ -20,9 +20,13 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ReflectionUtils;
 
@@ -57,7 +61,18 @@ class JobAnnotationsTests {
 			.containsExactly((expected != null) ? expected.split(", ") : new String[0]);
 	}
 
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void timeoutWithoutAUnitIsAWarning(CapturedOutput output) {
+		scheduleIsRead("hasty", "job: fixed rate 5s");
+		assertThat(output).containsOnlyOnce("no unit").contains("'timeout'", "30s");
+	}
+
 	static class Forms {
+
+		@ClusterScheduled(name = "job", fixedRate = "5000", timeout = "30")
+		void hasty() {
+		}
 
 		@Scheduled(cron = "0 0 9 * * *", zone = "GMT+5:30")
 		@ClusterScheduled("job")
