@@ -114,7 +114,7 @@ final class ClusterHealthMonitor {
 	void advance(Consensus server, RaftStatus first) {
 		if (this.rollCallTimer.isDue()) {
 			this.peers.rollCall(first.peers(), first.self());
-			reportAbsences(this.peers.describeAbsences(first.peers(), first.self()));
+			reportAbsences(this.peers.describeAbsences(first.peers(), first.self(), first.leader() != null));
 		}
 		String split = (this.memberList.members().size() == 1) ? this.splitDetector.contradiction() : null;
 		if (split != null && this.splitLogTimer.isDue()) {

@@ -240,12 +240,16 @@ final class PeerMonitor {
 	 * the majority until they are removed: with two of five gone, everything works, and
 	 * the next failure stops the cluster.
 	 * @param self the peer id of this member
+	 * @param hasLeader false if the majority may be lost, so that a warning also counts
+	 * the voters that have only just gone
 	 * @return the warning, or null if no voter is absent
 	 */
-	@Nullable String describeAbsences(List<PeerInfo> peers, String self) {
+	@Nullable String describeAbsences(List<PeerInfo> peers, String self, boolean hasLeader) {
+		boolean anyAbsent = this.missedCalls.values().stream().anyMatch((missed) -> missed >= ABSENT_AFTER_CALLS);
+		int calls = (hasLeader || !anyAbsent) ? ABSENT_AFTER_CALLS : 1;
 		List<String> missing = peers.stream()
 			.filter((peer) -> !peer.listener() && !peer.id().equals(self)
-					&& this.missedCalls.getOrDefault(peer.id(), 0) >= ABSENT_AFTER_CALLS)
+					&& this.missedCalls.getOrDefault(peer.id(), 0) >= calls)
 			.map(PeerInfo::node)
 			.sorted()
 			.toList();

@@ -113,6 +113,8 @@ class PeerMonitorTests {
 		this.stopped.add("d");
 		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS)).contains("3 of 5", "no further", "[d, e]");
 		this.stopped.add("c");
+		assertThat(ask(1)).contains("3 of 5");
+		assertThat(this.monitor.describeAbsences(PEERS, "a@1", false)).contains("2 of 5", "too few");
 		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS)).contains("2 of 5", "too few");
 		this.stopped.clear();
 		assertThat(ask(1)).isNull();
@@ -124,7 +126,7 @@ class PeerMonitorTests {
 		ask(PeerMonitor.ABSENT_AFTER_CALLS);
 		List<PeerInfo> left = PEERS.subList(0, 4);
 		this.monitor.rollCall(left, "a@1");
-		assertThat(this.monitor.describeAbsences(left, "a@1")).isNull();
+		assertThat(this.monitor.describeAbsences(left, "a@1", true)).isNull();
 	}
 
 	@Test
@@ -184,7 +186,7 @@ class PeerMonitorTests {
 		for (int i = 0; i < times; i++) {
 			this.monitor.rollCall(PEERS, "a@1");
 		}
-		return this.monitor.describeAbsences(PEERS, "a@1");
+		return this.monitor.describeAbsences(PEERS, "a@1", true);
 	}
 
 	private CompletableFuture<NodeDescription> answer(Member member) {

@@ -84,8 +84,13 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 		DatabaseProblem database = databaseProblem(registry, persistence);
 		if (database != null && !report.hasDiverged()) {
 			verdict = withoutDatabase(database, outage, persistence);
-			// The verdict has the error, which each instance and both stores repeat.
-			problems = problems.stream().filter((problem) -> !problem.contains(database.error())).toList();
+			// The verdict has the error, which each instance and both stores repeat with
+			// their own times and counts.
+			String error = withoutNumbers(database.error());
+			problems = problems.stream()
+				.filter((problem) -> !withoutNumbers(problem).contains(error)
+						&& !problem.contains(DatabaseProblem.TITLE) && !problem.contains("The registry cannot be used"))
+				.toList();
 		}
 		return new ClusterVerdict((witness != null) ? witness.cluster() : null,
 				(witness != null) ? witness.leader() : null, (witness != null) ? witness.term() : 0, voters.size(),
@@ -98,6 +103,10 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 		// The problem of an archive is still reported for a while after it has caught up.
 		return (ofRegistry == null && persistence != null && isBehind(persistence)) ? DatabaseProblem.of(persistence)
 				: ofRegistry;
+	}
+
+	private static String withoutNumbers(String text) {
+		return text.replaceAll("\\d+", "0");
 	}
 
 	private static boolean isBehind(PersistenceStatus persistence) {

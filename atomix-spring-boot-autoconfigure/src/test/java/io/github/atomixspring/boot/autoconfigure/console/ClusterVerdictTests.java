@@ -106,6 +106,17 @@ class ClusterVerdictTests {
 	}
 
 	@Test
+	void errorOfTheDatabaseIsNotRepeatedInOtherWords() {
+		RegistryStatus away = new RegistryStatus("JDBC table A", "Timeout after 2001 ms", 1, 1, false, List.of(),
+				List.of(), true, Duration.ZERO, true, 1, 1);
+		List<String> problems = List.of("Timeout after 2013 ms",
+				"Paused. The registry cannot be used: Connection refused", "The disk is full");
+		assertThat(ClusterVerdict
+			.of(null, new ClusterReport(List.of(running("a"))), SessionState.CONNECTED, away, null, problems, List.of())
+			.problems()).containsExactly("The disk is full");
+	}
+
+	@Test
 	void instanceThatDoesNotAnswerIsNamed() {
 		ClusterReport report = new ClusterReport(List.of(running("a"), running("b"),
 				new MemberReport(new Member("c", "127.0.0.1", 1), null, "UNAVAILABLE: io exception")));
