@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.docs.ConsoleLogin;
 import io.github.atomixspring.docs.ConsoleSecurity;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.lock.DistributedLock;
@@ -77,11 +78,14 @@ import org.springframework.http.server.reactive.HttpHandler;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.reactive.EnableWebFluxSecurity;
+import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.core.userdetails.MapReactiveUserDetailsService;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
 import org.springframework.security.provisioning.InMemoryUserDetailsManager;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.server.SecurityWebFilterChain;
 import org.springframework.web.reactive.config.EnableWebFlux;
 import org.springframework.web.server.adapter.WebHttpHandlerBuilder;
@@ -224,6 +228,20 @@ class AtomixConsoleAutoConfigurationTests {
 		}, OPERATIONS);
 	}
 
+	@Tag("slow")
+	@Test
+	void theDocumentedSecondChainWorksBesideAnApiAndItsFrontEnd() {
+		String form = hold();
+		serve(ApiMvc.class, () -> {
+			assertThat(get("/orders").body()).isEqualTo("front end");
+			assertThat(get("/atomix").headers().firstValue("WWW-Authenticate").orElseThrow()).startsWith("Basic");
+			assertThat(get("/atomix", as("vera")).statusCode()).isEqualTo(403);
+			assertThat(get("/atomix", as("otto")).body()).contains("console.js");
+			assertThat(post(RELEASE, form + csrf("otto"), SCRIPT, as("otto"))).isEqualTo(200);
+			assertThat(get("/api/orders", as("otto")).statusCode()).isEqualTo(403);
+		}, OPERATIONS);
+	}
+
 	@Test
 	void refusesToUseAManagementPortThatDoesNotExist() {
 		withNode(new WebApplicationContextRunner()).withPropertyValues(ENABLED, MANAGEMENT_PORT)
@@ -335,6 +353,26 @@ class AtomixConsoleAutoConfigurationTests {
 		@Bean
 		InMemoryUserDetailsManager userDetails() {
 			return new InMemoryUserDetailsManager(users());
+		}
+
+	}
+
+	@Import(ConsoleLogin.class)
+	static class ApiMvc extends Mvc {
+
+		@Bean
+		InMemoryUserDetailsManager userDetails() {
+			return new InMemoryUserDetailsManager(users());
+		}
+
+		@Bean
+		SecurityFilterChain api(HttpSecurity http) {
+			return http.sessionManagement((sessions) -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
+				.authorizeHttpRequests(
+						(requests) -> requests.requestMatchers("/api/**").authenticated().anyRequest().permitAll())
+				.addFilterAfter((request, response, chain) -> response.getWriter().write("front end"),
+						AuthorizationFilter.class)
+				.build();
 		}
 
 	}
