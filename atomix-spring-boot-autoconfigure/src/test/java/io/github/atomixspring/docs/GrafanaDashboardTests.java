@@ -29,6 +29,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
@@ -49,8 +50,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests that {@code deploy/grafana/atomix.json}, the alerts in the manual and its meters
- * of Ratis use only what an application and the members of a running cluster expose.
+ * Tests that {@code deploy/grafana/atomix.json}, the alerts and the manual's meters of
+ * Ratis use only what an application and the members of a running cluster expose.
  */
 class GrafanaDashboardTests {
 
@@ -72,13 +73,12 @@ class GrafanaDashboardTests {
 
 	private static final Pattern ALERT = Pattern.compile("`([^`\\n]*\\(atomix_[^`\\n]*)`");
 
-	private static final List<String> PAGES_WITH_ALERTS = List.of("production/monitoring.md", "production/deploy.md",
-			"setups/fixed-members.md");
+	private static final Pattern RULE = Pattern.compile("(?s)expr: (.*?)\\n +(?:for|labels):");
 
 	/**
 	 * The labels that Prometheus adds.
 	 */
-	private static final Set<String> OF_PROMETHEUS = Set.of("job", "instance");
+	private static final Set<String> OF_PROMETHEUS = Set.of("namespace", "job", "instance");
 
 	private static final List<AtomixReplica> replicas = new ArrayList<>();
 
@@ -176,9 +176,9 @@ class GrafanaDashboardTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "atomix_jobs_runs_seconds_count{outcome!=\"succeeded\"", "atomix_jobs_overdue_seconds",
-			"atomix_tasks{state=\"pending\"", "atomix_tasks{state=\"dead\"", "atomix_outbox_oldest_seconds",
-			"atomix_persistence_active", "atomix_persistence_lag_seconds" })
+	@ValueSource(strings = { "atomix_jobs_runs_seconds_count", "atomix_jobs_failing", "atomix_tasks_failing",
+			"atomix_jobs_overdue_seconds", "atomix_tasks{state=\"pending\"", "atomix_tasks{state=\"dead\"",
+			"atomix_outbox_oldest_seconds", "atomix_persistence_active", "atomix_persistence_lag_seconds" })
 	void dashboardAndAlertsCoverJobsTasksOutboxAndArchive(String selector) {
 		assertThat(targets()).anyMatch((target) -> target.path("expr").asString().contains(selector));
 		assertThat(alerts()).anyMatch((alert) -> alert.contains(selector));
@@ -196,7 +196,9 @@ class GrafanaDashboardTests {
 	}
 
 	private static List<String> alerts() {
-		return PAGES_WITH_ALERTS.stream().flatMap((page) -> find(ALERT, page).stream()).toList();
+		return Stream.of(find(RULE, "../deploy/prometheus/atomix-rules.yml"), find(ALERT, "setups/fixed-members.md"))
+			.flatMap(List::stream)
+			.toList();
 	}
 
 	private static List<String> find(Pattern pattern, String page) {

@@ -1,0 +1,109 @@
+# Run with: promtool test rules atomix-rules-test.yml
+rule_files: [atomix-rules.yml]
+evaluation_interval: 1m
+tests:
+  - name: Failed work alerts across a deployment, until it recovers
+    interval: 1m
+    input_series:
+      - {series: 'atomix_jobs_failing{name="report",instance="old"}', values: 1x4 stale}
+      - {series: 'atomix_jobs_failing{name="report",instance="new"}', values: _x5 1x40 0x5}
+      - {series: 'atomix_tasks_failing{queue="mails",instance="old"}', values: 20x4 stale}
+      - {series: 'atomix_tasks_failing{queue="mails",instance="new"}', values: _x4 NaN 20x40 0x5}
+      - {series: 'atomix_tasks_retrying{queue="mails",instance="new"}', values: _x4 NaN 20x40 0x5}
+      - {series: 'atomix_tasks{queue="mails",state="delayed",instance="new"}', values: _x4 NaN 20x45}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="AtomixJobFailing"}', value: 1}
+          - {labels: '{alertname="AtomixTasksFailing"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 45m
+        exp_samples:
+          - {labels: '{alertname="AtomixJobFailing"}', value: 1}
+          - {labels: '{alertname="AtomixTasksFailing"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 46m
+        exp_samples: []
+
+  - name: A restart, reminders and passing failures raise no alert
+    interval: 1m
+    input_series:
+      - {series: 'atomix_tasks{queue="mails",state="delayed"}', values: 0+100x60}
+      - {series: 'atomix_tasks{queue="mails",state="pending"}', values: 1+1x60}
+      - {series: 'atomix_tasks_listeners{queue="mails"}', values: 1x9 0 0 1x48}
+      - {series: 'atomix_tasks_retrying{queue="mails"}', values: 2x60}
+      - {series: 'atomix_tasks_failing{queue="mails"}', values: 0x9 1 0x49}
+      - {series: 'atomix_tasks_attempts_seconds_count{queue="mails",outcome="succeeded"}', values: 0+9x9 0+9x50}
+      - {series: 'atomix_jobs_runs_seconds_count{name="repeated",outcome="abandoned"}', values: 0x9 1x50}
+      - {series: 'atomix_registry_history', values: 1x9 0 1x49}
+      - {series: 'atomix_session_connected', values: 1x9 0 1x49}
+      - {series: 'atomix_persistence_active', values: 1x9 0 1x49}
+      - {series: 'atomix_raft_leader_known', values: 1x9 0 1x49}
+      - {series: 'atomix_raft_log_commit_index{instance="a"}', values: 90000+50000x60}
+      - {series: 'atomix_raft_log_applied_index{instance="b"}', values: 40000+50000x60}
+      - {series: 'atomix_raft_log_applied_index{instance="spare"}', values: -1x60}
+    promql_expr_test:
+      - expr: count by (alertname) (last_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 1h
+        exp_samples: []
+
+  - name: Each other rule fires, even beside a healthy cluster
+    interval: 1m
+    input_series:
+      - {series: 'atomix_jobs_runs_seconds_count{name="report",outcome="failed"}', values: 0+1x60}
+      - {series: 'atomix_jobs_overdue_seconds{name="report"}', values: 0+60x60}
+      - {series: 'atomix_tasks_retrying{queue="mails"}', values: 1x60}
+      - {series: 'atomix_tasks{queue="mails",state="delayed"}', values: 1x60}
+      - {series: 'atomix_tasks{queue="mails",state="dead"}', values: 1x60}
+      - {series: 'atomix_tasks{queue="mails",state="pending"}', values: 0+10x60}
+      - {series: 'atomix_tasks_blocked_keys{queue="mails"}', values: 1x60}
+      - {series: 'atomix_tasks_listeners{queue="mails"}', values: 0x60}
+      - {series: 'atomix_tasks_paused{queue="mails"}', values: 1x60}
+      - {series: 'atomix_outbox_oldest_seconds', values: 0+60x60}
+      - {series: 'atomix_registry_paused', values: 1x60}
+      - {series: 'atomix_registry_reachable', values: 0x60}
+      - {series: 'atomix_registry_history', values: 1x30 2x29}
+      - {series: 'atomix_raft_leader_known', values: 0x60}
+      - {series: 'atomix_raft_leader_known{job="healthy"}', values: 1x60}
+      - {series: 'atomix_session_connected', values: 0x60}
+      - {series: 'atomix_session_changes_total{state="suspended"}', values: 0+1x60}
+      - {series: 'atomix_operations_seconds_count{outcome="unknown"}', values: 0+1x60}
+      - {series: 'atomix_persistence_active', values: 0x60}
+      - {series: 'atomix_persistence_active{namespace="healthy"}', values: 1x60}
+      - {series: 'atomix_persistence_lag_seconds', values: 0+60x60}
+      - {series: 'atomix_persistence_refused', values: 1x60}
+      - {series: 'atomix_memory_short', values: 1x60}
+      - {series: 'atomix_storage_short', values: 1x60}
+      - {series: 'atomix_snapshots_failed_total', values: 0+1x60}
+      - {series: 'atomix_raft_log_commit_index', values: 1+100x60}
+      - {series: 'atomix_raft_log_applied_index', values: 1+50x60}
+      - {series: 'atomix_gateway_refusals_total', values: 0+1x60}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 1h
+        exp_samples:
+          - {labels: '{alertname="AtomixJobRunFailed"}', value: 1}
+          - {labels: '{alertname="AtomixJobOverdue"}', value: 1}
+          - {labels: '{alertname="AtomixTasksNotSucceeding"}', value: 1}
+          - {labels: '{alertname="AtomixTasksDead"}', value: 1}
+          - {labels: '{alertname="AtomixOrderingKeysBlocked"}', value: 1}
+          - {labels: '{alertname="AtomixQueueWithoutListener"}', value: 1}
+          - {labels: '{alertname="AtomixQueueGrowing"}', value: 1}
+          - {labels: '{alertname="AtomixQueuePaused"}', value: 1}
+          - {labels: '{alertname="AtomixOutboxStuck"}', value: 1}
+          - {labels: '{alertname="AtomixClusterPaused"}', value: 1}
+          - {labels: '{alertname="AtomixRegistryUnreachable"}', value: 1}
+          - {labels: '{alertname="AtomixNoLeader"}', value: 1}
+          - {labels: '{alertname="AtomixInstanceDisconnected"}', value: 1}
+          - {labels: '{alertname="AtomixLocksLost"}', value: 1}
+          - {labels: '{alertname="AtomixOperationsFailing"}', value: 1}
+          - {labels: '{alertname="AtomixNotPersistent"}', value: 1}
+          - {labels: '{alertname="AtomixArchiveBehind"}', value: 1}
+          - {labels: '{alertname="AtomixArchiveRefused"}', value: 1}
+          - {labels: '{alertname="AtomixClusterStartedAfresh"}', value: 1}
+          - {labels: '{alertname="AtomixHeapNearlyFull"}', value: 1}
+          - {labels: '{alertname="AtomixDiskNearlyFull"}', value: 1}
+          - {labels: '{alertname="AtomixSnapshotFailed"}', value: 1}
+          - {labels: '{alertname="AtomixVoterBehind"}', value: 1}
+          - {labels: '{alertname="AtomixOverloaded"}', value: 1}
