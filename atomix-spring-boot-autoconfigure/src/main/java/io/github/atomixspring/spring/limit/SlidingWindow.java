@@ -32,8 +32,6 @@ import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.legacy.LegacyWindow;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import io.github.atomixspring.map.DistributedMap;
-import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.InsufficientMemoryException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,10 +96,7 @@ final class SlidingWindow {
 		return source
 			.takePermits(key(name), wanted, this.rate.limit(), period, this.budget.maxNames(),
 					Schedulers.of(this.atomix).wallMillis())
-			// A shortage of heap is like a full budget: only a read tells whether the
-			// name is new.
-			.exceptionallyCompose((ex) -> (AtomixException.unwrap(ex) instanceof InsufficientMemoryException)
-					? CompletableFuture.completedFuture(0L) : CompletableFuture.failedFuture(ex))
+			// The other path reports a full budget, and decides what the call gets.
 			.thenCompose((answer) -> (answer != 0) ? CompletableFuture.completedFuture(Block.ofAnswer(answer))
 					: readAndTake(name, wanted));
 	}

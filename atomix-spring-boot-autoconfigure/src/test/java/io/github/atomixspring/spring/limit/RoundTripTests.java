@@ -39,7 +39,6 @@ import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.metrics.OperationOutcome;
-import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;
@@ -140,14 +139,8 @@ class RoundTripTests implements OperationObserver {
 	@Test
 	void limitIsSharedWithInstancesThatCompareAndSet() {
 		Rate rate = new Rate(50, Duration.ofHours(1), 3);
-		List<RateLimiter> instances = List
-			.of(limiter(rate), new RateLimiter(node(Map.of("canTakePermits", (arguments) -> false)), rate),
-					new RateLimiter(
-							node(Map
-								.of("takePermits",
-										(arguments) -> CompletableFuture
-											.failedFuture(new InsufficientMemoryException("The heap is full")))),
-							rate));
+		List<RateLimiter> instances = List.of(limiter(rate),
+				new RateLimiter(node(Map.of("canTakePermits", (arguments) -> false)), rate), limiter(rate));
 		Random random = new Random(51);
 		for (String name : List.of("alice", "bob", "carol")) {
 			long permitted = random.ints(100, 0, 3)
