@@ -186,6 +186,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 		ThreadHold hold = requireHold();
 		if (hold.isLost()) {
 			this.holds.remove(Thread.currentThread());
+			mailbox().execute(this::retainIfUsed);
 			throw this.acquisitions.lost(hold.grant());
 		}
 		if (hold.leave()) {
@@ -256,7 +257,10 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 		checkOpen();
 		Registration registration = this.listeners.add(listener);
 		mailbox().execute(this::retainIfUsed);
-		return registration;
+		return () -> {
+			registration.close();
+			mailbox().execute(this::retainIfUsed);
+		};
 	}
 
 	@Override

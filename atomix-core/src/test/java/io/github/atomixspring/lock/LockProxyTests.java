@@ -19,7 +19,9 @@ package io.github.atomixspring.lock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -79,6 +82,27 @@ class LockProxyTests {
 		assertThat(this.lock.isHeldByCurrentThread()).isFalse();
 		assertThat(this.lock.isLocked()).isFalse();
 		assertThat(this.session.submitted()).hasSize(2);
+	}
+
+	@Test
+	void lockThatIsNoLongerUsedIsLeftToTheGarbageCollector() {
+		Map<String, Consumer<DistributedLock>> uses = Map.of("handle", (used) -> used.async().lock().join().close(),
+				"listener", (used) -> used.addLostListener((name, token) -> this.losses.add(token)).close(), "lost",
+				(used) -> {
+					used.lock();
+					this.other.forceUnlock(used.fencingToken());
+					assertThatExceptionOfType(LockLostException.class).isThrownBy(used::unlock);
+				});
+		Map<DistributedLock, String> kept = new WeakHashMap<>();
+		uses.forEach((name, use) -> {
+			DistributedLock used = create(this.cluster.connect(name));
+			use.accept(used);
+			kept.put(used, name);
+		});
+		await().untilAsserted(() -> {
+			System.gc();
+			assertThat(List.copyOf(kept.values())).isEmpty();
+		});
 	}
 
 	@Test
