@@ -875,8 +875,9 @@ public final class AtomixReplica extends AbstractNode {
 
 		/**
 		 * Sets the heap use, not counting garbage, above which this node rejects writes.
-		 * While it is exceeded, the cluster rejects all writes except removals. By
-		 * default 80 percent.
+		 * While it is exceeded, the cluster rejects new data, as
+		 * {@link io.github.atomixspring.primitive.InsufficientMemoryException} describes.
+		 * By default 80 percent.
 		 * @param percent the percentage, 0 or 100 for no limit
 		 * @return this builder
 		 */

@@ -19,8 +19,6 @@ package io.github.atomixspring.internal.gateway;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
 
 import io.github.atomixspring.internal.gateway.HeapDemand.Purpose;
 import io.github.atomixspring.internal.peer.Admission;
@@ -106,7 +104,7 @@ final class HeapAdmission {
 		if (command.shrinks() || (!this.admission.isRestricted() && HeapDemand.ofTasks(command) == 0)) {
 			return null;
 		}
-		return withState((state, index) -> {
+		return this.gateway.decide((state, index) -> {
 			HeapDemand demand = HeapDemand.of(command, state);
 			return (demand != null && take(command.target(), demand, state, index)) ? null
 					: ErrorCode.MEMORY.failure(reason(command.target()) + state.describeBlockedKey(command.target()));
@@ -127,8 +125,8 @@ final class HeapAdmission {
 		HeapDemand demand = new HeapDemand(Purpose.OTHER, Footprint.of(failure));
 		String type = failure.exception().split(":", 2)[0];
 		String text = (type.length() + OMITTED.length() <= Failure.MAX_EXCEPTION_LENGTH) ? type + OMITTED : type;
-		return withState((state, index) -> take(fail.target(), demand, state, index) ? null : new TaskMessages.Fail(
-				fail.target(), fail.token(), fail.dead(), fail.delay(), new Failure(text, "", failure.time())));
+		return this.gateway.decide((state, index) -> take(fail.target(), demand, state, index) ? null
+				: fail.with(new Failure(text, "", failure.time())));
 	}
 
 	private boolean take(PrimitiveId target, HeapDemand demand, ReplicatedState state, long index) {
@@ -144,28 +142,6 @@ final class HeapAdmission {
 			.computeIfAbsent(demand.purpose(), (purpose) -> new HeapReserve())
 			.take(target, demand.bytes(), this.reserveSize, state, index);
 		return taken != null && this.inFlight.add(taken);
-	}
-
-	/**
-	 * Decides with the current state. Without one, this member no longer serves, and the
-	 * batch is dropped whatever the decision is.
-	 */
-	private <T> @Nullable T withState(BiFunction<ReplicatedState, Long, @Nullable T> decision) {
-		AtomicReference<@Nullable T> result = new AtomicReference<>();
-		this.gateway.withState(new StateTask() {
-
-			@Override
-			public void run(ReplicatedState state, long index) {
-				result.set(decision.apply(state, index));
-			}
-
-			@Override
-			public void abandoned() {
-				// The log of a closed division accepts no entry.
-			}
-
-		});
-		return result.get();
 	}
 
 	/**

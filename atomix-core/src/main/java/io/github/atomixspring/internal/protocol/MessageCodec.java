@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.protocol;
 
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,16 @@ public final class MessageCodec<T> {
 	 */
 	public T replaceBytes(T message, UnaryOperator<byte[]> replacement) {
 		return this.type.cast(layout().replaceBytes(message, replacement));
+	}
+
+	/**
+	 * Returns the bytes with which all messages of a kind begin.
+	 */
+	public static byte[] prefixOf(Class<?> kind) {
+		CborWriter writer = new CborWriter();
+		writer.beginArray();
+		writer.writeText(Objects.requireNonNull(KindLayout.kindOf(kind)));
+		return writer.toByteArray();
 	}
 
 	private Layout layout() {

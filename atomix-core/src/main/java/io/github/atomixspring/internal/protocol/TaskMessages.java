@@ -174,6 +174,10 @@ public final class TaskMessages {
 			RequiredFields.check(target, failure);
 		}
 
+		public Fail with(Failure shorter) {
+			return new Fail(this.target, this.token, this.dead, this.delay, shorter);
+		}
+
 		@Override
 		public int level() {
 			return FeatureLevel.DELAYED_TASKS;

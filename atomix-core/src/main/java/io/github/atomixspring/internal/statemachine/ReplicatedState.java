@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -536,6 +537,10 @@ public final class ReplicatedState {
 	 */
 	public String describeBlockedKey(PrimitiveId queue) {
 		return (this.primitives.get(queue) instanceof TaskService tasks) ? tasks.describeBlockedKey() : "";
+	}
+
+	public boolean keepsStackTrace(TaskMessages.Fail fail) {
+		return this.primitives.get(fail.target()) instanceof TaskService tasks && tasks.keepsStackTrace(fail);
 	}
 
 	/**

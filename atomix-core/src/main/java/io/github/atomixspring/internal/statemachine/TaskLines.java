@@ -44,9 +44,9 @@ final class TaskLines {
 			Comparator.comparing(Place::key).thenComparingLong(Place::number));
 
 	/**
-	 * How many tasks wait for each key, if any do.
+	 * How many tasks wait for each key, if any do. It must never be iterated either.
 	 */
-	private final Map<String, Integer> lengths = new TreeMap<>();
+	private final Map<String, Integer> lengths = new LinkedHashMap<>();
 
 	/**
 	 * The keys that dead tasks hold, with the longest line last.

@@ -459,9 +459,8 @@ final class TaskService extends Service {
 		if (!isAssigned(fail.token(), session)) {
 			return new Result.Flag(false);
 		}
-		boolean keepsStackTrace = fail.dead() && this.backlog.dead().size() < MAX_STACK_TRACES;
 		QueuedTask task = running(fail.token()).task()
-			.failed(keepsStackTrace ? failure : failure.withoutStackTrace(), fail.dead());
+			.failed(keepsStackTrace(fail) ? failure : failure.withoutStackTrace(), fail.dead());
 		if (!unassign(fail.token())) {
 			return new Result.Flag(true);
 		}
@@ -474,6 +473,10 @@ final class TaskService extends Service {
 					context);
 		}
 		return new Result.Flag(true);
+	}
+
+	boolean keepsStackTrace(TaskMessages.Fail fail) {
+		return fail.dead() && this.backlog.dead().size() < MAX_STACK_TRACES;
 	}
 
 	private boolean begin(long token, long session) {

@@ -179,6 +179,19 @@ class HeapAdmissionTests {
 	}
 
 	@Test
+	void stackTraceThatIsNotKeptStaysOutOfTheLog() {
+		this.member.heapBudget(HeapBudget.UNLIMITED);
+		send(IntStream.range(0, 1001).mapToObj((i) -> task(MAILS, "k" + i, 1)).toArray(Command[]::new));
+		killAll();
+		assertThat(failureOf("k999").stackTrace()).hasSize(8000);
+		this.member.entries().clear();
+		killAll();
+		assertThat(failureOf("k1000").exception()).isEqualTo("MailException: down");
+		assertThat(this.member.entries()).isNotEmpty()
+			.allMatch((entry) -> MessageCodec.LOG_ENTRY.encode(entry).length < 500);
+	}
+
+	@Test
 	void refusalsNameTheDeadKeyWithTheLongestLine() {
 		assertAccepted(new Command.Create(MAILS, List.of(new Setting(Setting.CAPACITY, "8"))), ordered("a", 1),
 				ordered("b", 1), ordered("c", 1), ordered("c", 1));
