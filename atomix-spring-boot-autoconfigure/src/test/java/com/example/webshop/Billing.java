@@ -17,13 +17,10 @@
 package com.example.webshop;
 
 import java.time.YearMonth;
-import java.util.List;
 
 interface Billing {
 
 	void sendSalesReport();
-
-	List<Long> customersToBill(YearMonth month);
 
 	void createInvoice(long customerId, YearMonth month);
 

@@ -17,7 +17,6 @@
 package com.example.webshop;
 
 import java.math.BigDecimal;
-import java.time.Instant;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,6 @@ import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.limit.PermitNotAcquiredException;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
-import io.github.atomixspring.spring.schedule.JobRun;
 import io.github.atomixspring.spring.schedule.NoSuchJobException;
 import io.github.atomixspring.sync.DistributedCyclicBarrier;
 import io.github.atomixspring.sync.DistributedSemaphore;
@@ -93,7 +91,7 @@ class WebshopTests {
 	@Test
 	void jobRunsOnRequest() {
 		this.runner.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class))
-			.withUserConfiguration(SalesReportJob.class, InvoiceJob.class)
+			.withUserConfiguration(SalesReportJob.class)
 			.run((context) -> {
 				ClusterJobs jobs = context.getBean(ClusterJobs.class);
 				await().ignoreException(NoSuchJobException.class).until(() -> jobs.job("sales-report").next() != null);
@@ -105,17 +103,6 @@ class WebshopTests {
 				await().untilAsserted(() -> then(this.billing).should().sendSalesReport());
 			});
 	}
-
-	// tag::job-test[]
-	@Test
-	void invoicesAreForThePreviousMonth() {
-		YearMonth december = YearMonth.of(2026, 12);
-		given(this.billing.customersToBill(december)).willReturn(List.of(7L));
-		JobRun run = JobRun.of("invoices", Instant.parse("2027-01-01T06:00:00Z"));
-		new InvoiceJob(this.billing).createInvoices(run);
-		then(this.billing).should().createInvoice(7, december);
-	}
-	// end::job-test[]
 
 	@Test
 	void methodsRunUnderTheirLocks() {

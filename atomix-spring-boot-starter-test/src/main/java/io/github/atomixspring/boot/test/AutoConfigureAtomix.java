@@ -24,11 +24,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.context.annotation.Import;
 
 /**
  * Gives a test its own single-node Atomix cluster: a real Raft server on a free loopback
  * port, with its data in a temporary directory. Works with {@code @SpringBootTest} and
- * with all test slices, to which it adds the auto-configuration.
+ * with all test slices, to which it adds the auto-configuration. The bean
+ * {@link TestWork} runs jobs and tasks without waiting.
  * <p>
  * Each application context has its own node, cluster name, port and directory, even when
  * tests run in parallel. Tests that share a cached context also share the state of its
@@ -55,6 +57,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 @Documented
 @Inherited
 @ImportAutoConfiguration
+@Import(TestWork.class)
 public @interface AutoConfigureAtomix {
 
 }

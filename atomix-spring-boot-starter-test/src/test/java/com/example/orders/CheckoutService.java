@@ -15,7 +15,7 @@
  */
 
 // tag::all[]
-package com.example.webshop;
+package com.example.orders;
 
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.spring.annotation.Primitive;

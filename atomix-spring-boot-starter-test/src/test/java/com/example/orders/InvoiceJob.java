@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package com.example.webshop;
+package com.example.orders;
 
 import java.time.YearMonth;
 import java.time.ZoneOffset;
