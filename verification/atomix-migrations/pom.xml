@@ -45,6 +45,18 @@
 			</exclusions>
 		</dependency>
 		<dependency>
+			<groupId>com.github.kagkarlsson</groupId>
+			<artifactId>db-scheduler</artifactId>
+			<version>16.7.1</version>
+			<scope>test</scope>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
 			<groupId>org.jobrunr</groupId>
 			<artifactId>jobrunr</artifactId>
 			<version>8.3.0</version>
@@ -88,6 +100,7 @@
 				<configuration>
 					<!-- What was migrated runs without them, and none of them ever starts. -->
 					<classpathDependencyExcludes>
+						<exclude>com.github.kagkarlsson:db-scheduler</exclude>
 						<exclude>com.hazelcast:hazelcast</exclude>
 						<exclude>org.springframework.cloud:spring-cloud-kubernetes-commons</exclude>
 						<exclude>org.springframework.integration:spring-integration-core</exclude>

@@ -27,6 +27,7 @@ import com.example.Billing;
 import com.example.RecordingMailer;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.test.AutoConfigureAtomix;
+import io.github.atomixspring.boot.test.TestWork;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.spring.annotation.Primitive;
@@ -114,6 +115,15 @@ class MigratedApplicationTests {
 			.containsExactly("cron 0 0 8 * * 1 (Europe/Berlin)");
 	}
 
+	@Test
+	void firstReminderOfAnOrderIsKept(@Autowired AtomixPaymentReminders reminders, @Autowired RecordingMailer mailer,
+			@Autowired TestWork work) {
+		reminders.placed(9, Instant.now().plus(Duration.ofDays(3)));
+		reminders.placed(9, Instant.now());
+		assertThat(work.runDelayed("payment-reminders")).isOne();
+		assertThat(mailer.mails()).containsOnlyOnce("reminder 9");
+	}
+
 	private void awaitEntries(String... entries) {
 		await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(this.billing.entries).contains(entries));
 	}
@@ -122,7 +132,8 @@ class MigratedApplicationTests {
 	@EnableAutoConfiguration
 	@EnableScheduling
 	@Import({ AtomixAccounts.class, AtomixInvoices.class, AtomixReminders.class, AtomixSettlement.class,
-			AtomixOrders.class, AtomixOrderWorkers.class, RecordingBilling.class, RecordingMailer.class })
+			AtomixOrders.class, AtomixOrderWorkers.class, AtomixPaymentReminders.class, RecordingBilling.class,
+			RecordingMailer.class })
 	static class Application {
 
 	}
