@@ -106,6 +106,11 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 	 */
 	record Delay(long deadline, long dueAt, String node) {
 
+		Delay {
+			// With a copy for each task, a restored backlog would outgrow its budget.
+			node = node.intern();
+		}
+
 	}
 
 	/**

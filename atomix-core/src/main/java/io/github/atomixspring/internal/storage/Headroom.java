@@ -74,12 +74,13 @@ public final class Headroom implements FreeSpace {
 
 	private void reportBacklog(long taskBytes, HeapBudget budget) {
 		// A queue that is refilled as it drains stays just below the budget.
-		if (this.backlog == null && taskBytes >= budget.tasks()) {
-			this.backlog = budget.describe();
+		boolean before = this.backlog != null;
+		boolean full = taskBytes >= budget.tasks() - (before ? budget.tasks() / 10 : 0);
+		this.backlog = full ? budget.describe() : null;
+		if (full && !before) {
 			logger.warn(budget.describe());
 		}
-		else if (this.backlog != null && taskBytes < budget.tasks() - budget.tasks() / 10) {
-			this.backlog = null;
+		else if (before && !full) {
 			logger.info("The heap has room for tasks again: they take {}", StorageGuard.megabytes(taskBytes));
 		}
 	}

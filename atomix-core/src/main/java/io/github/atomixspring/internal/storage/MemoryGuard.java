@@ -175,13 +175,16 @@ class MemoryGuard {
 			return false;
 		}
 		long now = this.nanoClock.getAsLong();
+		if (isBudgetInDoubt(use, now)) {
+			return true;
+		}
 		if (this.admission.isRestricted()) {
 			// Removed data only shows as free after a collection.
 			return use.used() > bound(use) && now - this.nextCollection >= 0;
 		}
 		// Below this threshold, the collector may still run by itself.
 		long ceiling = ceiling(use);
-		return use.used() > ceiling + (use.max() - ceiling) / 4 || isBudgetInDoubt(use, now);
+		return use.used() > ceiling + (use.max() - ceiling) / 4;
 	}
 
 	private boolean isBudgetInDoubt(HeapUse use, long now) {

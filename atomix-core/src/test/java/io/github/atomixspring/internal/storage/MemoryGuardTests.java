@@ -136,6 +136,16 @@ class MemoryGuardTests {
 	}
 
 	@Test
+	void restoredTasksAreNotTakenForOtherObjectsOnceTheyAreCounted() {
+		this.heap.live = 860;
+		assertThat(level()).isEqualTo(Admission.Level.REMOVALS);
+		this.heap.live = 830;
+		this.tasks = 630;
+		assertThat(level()).isEqualTo(Admission.Level.ALL);
+		assertThat(this.guard.budget().tasks()).isEqualTo(600);
+	}
+
+	@Test
 	void garbageIsNotCounted() {
 		this.heap.live = 300;
 		this.heap.garbage = 690;
