@@ -88,7 +88,7 @@ final class TransferredTasks {
 		}
 		ValueFormat format = (task.format() != null) ? ValueFormat.valueOf(task.format()) : ValueFormat.OTHER;
 		Call call = new Call((task.key() != null) ? TaskOptions.checkKey(task.key()) : null,
-				format.mark(task.content()), Math.max(task.dueAt(), now) - now, task.dueAt(),
+				format.markTask(task.content()), Math.max(task.dueAt(), now) - now, task.dueAt(),
 				(task.orderingKey() != null) ? TaskOptions.checkKey("orderingKey", task.orderingKey()) : null, headers,
 				false);
 		return new WholeTask(call, task.attempts(), failureOf(task), task.dead(), task.inLine());

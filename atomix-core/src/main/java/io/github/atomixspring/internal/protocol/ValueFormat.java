@@ -68,6 +68,8 @@ public enum ValueFormat {
 	 */
 	private static final int MAX_MARKED_TEXT = 512;
 
+	private static final int MAX_MARKED_TASK = 1 << 20;
+
 	private static final List<ValueFormat> ALL = List.of(values());
 
 	private static final Pattern WHOLE_NUMBER = Pattern.compile("0|-?[1-9]\\d{0,18}");
@@ -107,9 +109,20 @@ public enum ValueFormat {
 	 * Adds the mark of this format, if the content could be mistaken without it.
 	 */
 	public byte[] mark(byte[] content) {
-		if (!isAmbiguous(content)) {
-			return content;
-		}
+		return isAmbiguous(content) ? withMark(content) : content;
+	}
+
+	/**
+	 * Like {@link #mark}, but also marks text and bytes that an export would take for
+	 * JSON. Other values cannot have that mark, because it is none of their
+	 * {@link #forms}.
+	 */
+	public byte[] markTask(byte[] content) {
+		return (this != JSON && isStructure(content) && content.length <= MAX_MARKED_TASK) ? withMark(content)
+				: mark(content);
+	}
+
+	private byte[] withMark(byte[] content) {
 		return ByteBuffer.allocate(content.length + MARK_LENGTH).put(content).put(SIGNATURE).put(this.letter).array();
 	}
 

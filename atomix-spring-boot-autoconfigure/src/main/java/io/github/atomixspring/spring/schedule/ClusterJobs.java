@@ -306,6 +306,10 @@ public class ClusterJobs
 		JobFeatureLevel.require(this.store, name, schedule.settings());
 	}
 
+	void checkArgument(String handler, String json) {
+		this.handlers.get().check(handler, json);
+	}
+
 	void saved(String name, StoredSchedule schedule) {
 		watchJobs();
 		JobHandlers local = this.handlers.get();

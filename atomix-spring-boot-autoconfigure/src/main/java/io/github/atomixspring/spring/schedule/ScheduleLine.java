@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.spring.schedule;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -75,7 +74,7 @@ record ScheduleLine(String name, StoredSchedule stored, boolean paused, @Nullabl
 		String argument = line.json("argument").orElseThrow(() -> JsonLine.missing("argument"));
 		JobSchedule schedule = readSchedule(line);
 		jobs.checkStored(name, schedule, handler);
-		JobHandlers.checkSize(handler, argument.getBytes(StandardCharsets.UTF_8));
+		jobs.checkArgument(handler, argument);
 		Assert.isTrue(handler.length() <= MAX_HANDLER_LENGTH,
 				"'handler' is longer than " + MAX_HANDLER_LENGTH + " characters");
 		Instant next = line.time("next").orElse(null);

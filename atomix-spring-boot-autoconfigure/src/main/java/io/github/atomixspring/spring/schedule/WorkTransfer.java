@@ -47,7 +47,8 @@ import io.github.atomixspring.messaging.TaskQueueSummary;
  * <p>
  * A line of the type {@code schedule} has these fields:
  * <ul>
- * <li>{@code name}, {@code handler}, and {@code argument} as JSON. All are required.</li>
+ * <li>{@code name}, {@code handler}, and {@code argument} as JSON. All are required. If
+ * this instance has the handler, that must be able to read the argument.</li>
  * <li>Either {@code cron} with {@code zone}, or {@code fixedRate}, or
  * {@code fixedDelay}.</li>
  * <li>The options of {@link JobSchedule}: {@code initialDelay}, {@code startAt},
@@ -64,8 +65,9 @@ import io.github.atomixspring.messaging.TaskQueueSummary;
  * <li>{@code queue} and {@code content}, which are required.</li>
  * <li>{@code encoding}: what the content is. The default is {@code JSON}. {@code TEXT} is
  * a {@code String}, and {@code NUMBER} a whole number. Bytes whose type the cluster does
- * not know, which includes long strings, are a string in {@code UTF8} or
- * {@code BASE64}.</li>
+ * not know, which includes most long strings, are a string in {@code UTF8} or
+ * {@code BASE64}. If an earlier build has submitted such bytes, and they are a JSON
+ * object or array, they are written as that.</li>
  * <li>{@code key} and {@code orderingKey}.</li>
  * <li>{@code dueAt}: when the task is or was due.</li>
  * <li>{@code attempts}: how many attempts have begun, including a running one.</li>

@@ -54,6 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.AdditionalAnswers;
 
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.util.StopWatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -149,7 +150,9 @@ class WorkTransferTests {
 				Arguments.of(new byte[] { -1, 0 }, "'/wA='"),
 				Arguments.of("[1000,\n2000]".getBytes(StandardCharsets.UTF_8), "'[1000,\\n2000]'"),
 				Arguments.of("[1000,2000] ".getBytes(StandardCharsets.UTF_8), "'[1000,2000] '"),
-				Arguments.of(new byte[1 << 20], "'\\u0000"));
+				Arguments.of("[" + "1.50, ".repeat(100) + "1]", "'[1.50, "),
+				Arguments.of("[1000, 2.50]".getBytes(StandardCharsets.UTF_8), "'[1000, 2.50]'"),
+				Arguments.of(new Mail("x".repeat(600)), "{'to':'xxx"), Arguments.of(new byte[1 << 20], "'\\u0000"));
 	}
 
 	@ParameterizedTest(name = "{1}")
@@ -163,6 +166,7 @@ class WorkTransferTests {
 		String file = export(this.transfer);
 		assertThat(file).contains("\"content\":" + expected.replace('\'', '"'));
 		load(file.replace("from-", ""));
+		assertThat(export(this.transfer)).contains(file.replace("from-", ""));
 		CompletableFuture<Object> delivered = new CompletableFuture<>();
 		try (Registration consumer = this.atomix.taskQueue(queue, type)
 			.consume((task) -> delivered.complete(task.value()))) {
@@ -173,13 +177,15 @@ class WorkTransferTests {
 	@Test
 	void nullIsAnAbsentFieldAndASpaceMayStandInATime() throws IOException {
 		load(String.join("\n", DAILY + "'name':'a','fixedDelay':null}",
-				TASK + "'content':1,'dueAt':'2130-01-31 08:00:00Z'}", END));
-		assertThat(export(this.transfer)).contains("\"name\":\"a\"", "2130-01-31T08:00:00Z");
+				TASK + "'content':1,'dueAt':'2130-01-31 08:00:00Z'}",
+				TASK + "'content':1,'headers':{'trace':null},'dueAt':'2131-01-31 09:00:00+01'}", END));
+		assertThat(export(this.transfer)).contains("\"name\":\"a\"", "2130-01-31T08:00:00Z", "2131-01-31T08:00:00Z");
 	}
 
 	static Stream<Arguments> wrongLines() {
 		return Stream.of(Arguments.of("JSON", TASK), Arguments.of("JSON object", "[]"),
-				Arguments.of("'type'", "{'type':'job'}"), Arguments.of("line of its own", TASK + "'content':1}{}"),
+				Arguments.of("jq -c", "{\n  'type': 'task'\n}"), Arguments.of("'type'", "{'type':'job'}"),
+				Arguments.of("line of its own", TASK + "'content':1}{}"),
 				Arguments.of("'content'", TASK + "'key':'k'}"), Arguments.of("color", TASK + "'content':1,'color':1}"),
 				Arguments.of("'queue'", TASK + "'content':1,'queue':'q'}"),
 				Arguments.of("UTF-8", TASK + "'content':'é'}"),
@@ -204,6 +210,19 @@ class WorkTransferTests {
 			.withMessageContainingAll("Line 4 ", cause);
 		assertThat(export(this.transfer)).isEqualTo(END);
 		assertThat(this.atomix.taskQueueAdmin().queues().join()).isEmpty();
+	}
+
+	@Test
+	void argumentThatThePresentHandlerCannotReadIsRefused() throws IOException {
+		try (GenericApplicationContext context = new GenericApplicationContext()) {
+			context.registerBean("report", MailHandler.class);
+			context.refresh();
+			this.jobs.setApplicationContext(context);
+			String file = DAILY + "'name':'a'}\n" + END;
+			assertThatIllegalArgumentException().isThrownBy(() -> load(file))
+				.withMessageContainingAll("Line 1 ", "'report'", Mail.class.getName());
+			assertThat(load(file.replace(":1,", ":{'to':'anna'},")).schedules()).isOne();
+		}
 	}
 
 	@Test
@@ -326,6 +345,14 @@ class WorkTransferTests {
 	}
 
 	record Mail(String to) {
+
+	}
+
+	static class MailHandler implements JobHandler<Mail> {
+
+		@Override
+		public void run(Mail mail, JobRun run) {
+		}
 
 	}
 

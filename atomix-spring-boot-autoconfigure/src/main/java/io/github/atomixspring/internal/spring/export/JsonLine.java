@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.io.JsonStringEncoder;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -54,7 +55,7 @@ public final class JsonLine {
 	static JsonLine parse(String text) {
 		JsonLine line = new JsonLine();
 		try (JsonParser parser = MAPPER.createParser(text.toCharArray())) {
-			Assert.isTrue(parser.nextToken() == JsonToken.START_OBJECT, "A JSON object is expected");
+			Assert.isTrue(parser.nextToken() == JsonToken.START_OBJECT, "One JSON object is expected on each line");
 			while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
 				String name = parser.currentName();
 				parser.nextToken();
@@ -66,8 +67,15 @@ public final class JsonLine {
 			Assert.isNull(parser.nextToken(), "Each JSON object needs a line of its own");
 			return line;
 		}
+		catch (UnexpectedEndOfInputException ex) {
+			throw new IllegalArgumentException(
+					"Its JSON is incomplete. Write one whole object on each line, as jq -c does", ex);
+		}
 		catch (JacksonException ex) {
-			throw new IllegalArgumentException("It is not valid JSON: " + ex.getOriginalMessage(), ex);
+			// The location that Jackson adds to some messages only says that it is
+			// hidden.
+			throw new IllegalArgumentException(
+					"It is not valid JSON: " + ex.getOriginalMessage().replaceFirst(" \\([^(]*\\[Source: .*", ""), ex);
 		}
 	}
 
@@ -158,9 +166,10 @@ public final class JsonLine {
 		return text(name, TIME, JsonLine::parseTime);
 	}
 
-	// SQL and many scripts write a space instead of the T.
+	// SQL and many scripts write a space instead of the T, and PostgreSQL leaves out the
+	// minutes of the offset.
 	static Instant parseTime(String text) {
-		return Instant.parse(text.replaceFirst("(?<=\\d) (?=\\d)", "T"));
+		return Instant.parse(text.replaceFirst("(?<=\\d) (?=\\d)", "T").replaceFirst("[+-]\\d\\d$", "$0:00"));
 	}
 
 	public Optional<Duration> duration(String name) {
@@ -173,7 +182,7 @@ public final class JsonLine {
 
 	Map<String, String> texts() {
 		Map<String, String> texts = new LinkedHashMap<>();
-		List.copyOf(this.fields.keySet()).forEach((name) -> texts.put(name, required(name)));
+		List.copyOf(this.fields.keySet()).forEach((name) -> text(name).ifPresent((text) -> texts.put(name, text)));
 		return texts;
 	}
 

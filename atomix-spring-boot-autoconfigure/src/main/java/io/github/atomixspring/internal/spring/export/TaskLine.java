@@ -74,8 +74,8 @@ public record TaskLine(String queue, TaskTransfer.Item task) {
 		else if (Encoding.TEXT.name().equals(format)) {
 			line.put("content", text).put("encoding", Encoding.TEXT);
 		}
-		else if ((Encoding.JSON.name().equals(format) || text.startsWith("{") || text.startsWith("["))
-				&& JsonLine.canEmbed(text)) {
+		else if ((Encoding.JSON.name().equals(format)
+				|| (format == null && (text.startsWith("{") || text.startsWith("[")))) && JsonLine.canEmbed(text)) {
 			line.putJson("content", text);
 		}
 		else {
