@@ -154,6 +154,13 @@ final class Delivery {
 		}
 	}
 
+	void setAside(TaskMessages.SetAside command) {
+		if (!isSettling()) {
+			this.begun.set(command.excused());
+			giveBack(command, command.delay(), Duration.ZERO, this.localRuns + (command.excused() ? 1 : 0));
+		}
+	}
+
 	private void giveBack(Command command, long delay, Duration consumerPause, int runs) {
 		if (!consumerPause.isZero()) {
 			this.localConsumer.pause(consumerPause);

@@ -42,9 +42,9 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 		MultimapMessages.Remove, MultimapMessages.Replace, MultimapMessages.Clear, KeyMigrationMessages.Migrate,
 		OutboxMessages.Forward, TaskMessages.Schedule, TaskMessages.Withdraw, TaskMessages.Fail, TaskMessages.Retry,
 		TaskMessages.Delete, TaskMessages.CatchUp, TaskMessages.Begin, TaskMessages.Postpone, TaskMessages.Resize,
-		TaskMessages.Leave, TaskMessages.Excuse, TaskControlMessages.Add, TaskControlMessages.ConsumeLimited,
-		TaskControlMessages.Pause, TaskControlMessages.Import, MapMessages.MarkAsCache, Command.MarkAsBestEffort,
-		MapMessages.TakePermits {
+		TaskMessages.Leave, TaskMessages.Excuse, TaskMessages.SetAside, TaskControlMessages.Add,
+		TaskControlMessages.ConsumeLimited, TaskControlMessages.Pause, TaskControlMessages.Import,
+		MapMessages.MarkAsCache, Command.MarkAsBestEffort, MapMessages.TakePermits {
 
 	/**
 	 * Returns the primitive the command is for.

@@ -168,6 +168,11 @@ public final class FeatureLevel {
 	public static final int EXCUSED_ATTEMPTS = 6;
 
 	/**
+	 * Postponed tasks can wait apart from the others, by what they wait for.
+	 */
+	public static final int SET_ASIDE_TASKS = 6;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
 	public static final int LATEST = EXCUSED_ATTEMPTS;

@@ -22,9 +22,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Leaves out the last component of a message if it is null. Members of two releases
- * compare the digests of their states, so what is part of the state must keep its bytes
- * until the component is used.
+ * Leaves out a component at the end of a message if it and all later ones are null.
+ * Members of two releases compare the digests of their states, so what is part of the
+ * state must keep its bytes until the component is used.
  */
 @Target(ElementType.RECORD_COMPONENT)
 @Retention(RetentionPolicy.RUNTIME)

@@ -53,7 +53,8 @@ final class RecordLayout implements Layout {
 
 	private final @Nullable Object[] defaults;
 
-	private final boolean omitsLastIfNull;
+	/** How many of the first components are always written. */
+	private final int required;
 
 	private final @Nullable String kind;
 
@@ -73,7 +74,11 @@ final class RecordLayout implements Layout {
 		}
 		this.constructor = type.getDeclaredConstructor(types);
 		this.constructor.setAccessible(true);
-		this.omitsLastIfNull = count > 0 && components[count - 1].isAnnotationPresent(OmitIfNull.class);
+		int always = count;
+		while (always > 0 && components[always - 1].isAnnotationPresent(OmitIfNull.class)) {
+			always--;
+		}
+		this.required = always;
 		this.kind = KindLayout.kindOf(type);
 	}
 
@@ -105,8 +110,11 @@ final class RecordLayout implements Layout {
 	 * Returns how many components of a value are written.
 	 */
 	int length(Object value) {
-		int all = this.fields.length;
-		return (this.omitsLastIfNull && component(value, all - 1) == null) ? all - 1 : all;
+		int length = this.fields.length;
+		while (length > this.required && component(value, length - 1) == null) {
+			length--;
+		}
+		return length;
 	}
 
 	private @Nullable Object component(Object value, int index) {

@@ -254,6 +254,29 @@ public final class TaskMessages {
 	}
 
 	/**
+	 * Like {@link Postpone}, for a task that waits for something that other tasks do not
+	 * need. When it is due again, it does not get ahead of those.
+	 *
+	 * @param obstacle 16 bits that are the same for all tasks that wait for the same
+	 * thing, and not zero
+	 * @param excused whether the delivery counts as with {@link Excuse}
+	 */
+	@Kind(239)
+	public record SetAside(PrimitiveId target, long token, long delay, long dueAt, int obstacle,
+			boolean excused) implements Command, Releasing {
+
+		public SetAside {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.SET_ASIDE_TASKS;
+		}
+
+	}
+
+	/**
 	 * Changes how many tasks a consumer takes at a time. It keeps those that it has.
 	 * Answers {@link Result.Flag}: whether the consumer was there.
 	 *

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The tasks of a queue that no consumer has: those that are pending, delayed or dead. One
- * timer waits for the delayed task that is due first.
+ * timer waits for the delayed task that is due first, or for the turn of those that are
+ * set aside.
  */
 final class TaskBacklog {
 
@@ -71,6 +72,10 @@ final class TaskBacklog {
 
 	private final RetryCounter retries = new RetryCounter();
 
+	private final SetAsideTasks setAside = new SetAsideTasks();
+
+	private final TaskExports exports = new TaskExports();
+
 	/**
 	 * The deadline of the timer, or null if there is none.
 	 */
@@ -90,6 +95,7 @@ final class TaskBacklog {
 		if (task.key() != null) {
 			this.keys.put(task.key(), task);
 		}
+		this.exports.update(task);
 		if (!this.lines.admit(task)) {
 			return;
 		}
@@ -100,6 +106,10 @@ final class TaskBacklog {
 		else if (task.delay() != null) {
 			this.delayed.add(task);
 			this.byDueTime.add(task);
+			updateTimer(context);
+		}
+		else if (task.isSetAside()) {
+			this.setAside.tasks().add(task);
 			updateTimer(context);
 		}
 		else {
@@ -129,7 +139,7 @@ final class TaskBacklog {
 	 * Adds a task as a pending one, behind all others.
 	 */
 	void append(QueuedTask task, Context context) {
-		add(task.pendingAt(context.nextNumber(), 0), context);
+		add(task.withObstacle(0).pendingAt(context.nextNumber(), 0), context);
 	}
 
 	/**
@@ -144,6 +154,7 @@ final class TaskBacklog {
 	 * Passes on the ordering key of a task that will not come back.
 	 */
 	void releaseKey(QueuedTask task) {
+		this.exports.remove(task);
 		QueuedTask next = this.lines.leave(task);
 		if (next != null) {
 			this.pending.put(next.position(), next);
@@ -163,6 +174,10 @@ final class TaskBacklog {
 		else if (task.delay() != null) {
 			this.delayed.remove(task);
 			this.byDueTime.remove(task);
+			updateTimer(context);
+		}
+		else if (task.isSetAside()) {
+			this.setAside.tasks().remove(task);
 			updateTimer(context);
 		}
 		else {
@@ -196,6 +211,13 @@ final class TaskBacklog {
 			long dueAt = (context.level() >= FeatureLevel.TASK_CONTROL) ? delayOf(task).dueAt() : 0;
 			add(task.pendingAt(context.nextNumber(), dueAt), context);
 		}
+		this.setAside.renewTurns(context.time());
+		updateTimer(context);
+	}
+
+	void attemptEnded(QueuedTask task, Context context) {
+		this.setAside.attemptEnded(task);
+		updateTimer(context);
 	}
 
 	/**
@@ -230,6 +252,10 @@ final class TaskBacklog {
 
 	private void updateTimer(Context context) {
 		Long first = this.delayed.isEmpty() ? null : delayOf(this.delayed.first()).deadline();
+		Long turn = this.setAside.deadline();
+		if (turn != null && (first == null || turn < first)) {
+			first = turn;
+		}
 		if (!Objects.equals(first, this.timer)) {
 			stopTimer(context);
 			this.timer = first;
@@ -262,19 +288,29 @@ final class TaskBacklog {
 	 * one, so adding them in this order restores the lines.
 	 */
 	Stream<QueuedTask> all() {
-		return Stream.of(this.pending.values(), delayed(), dead(), this.lines.waiting()).flatMap(Collection::stream);
+		return Stream.of(this.pending.values(), this.setAside.tasks(), delayed(), dead(), this.lines.waiting())
+			.flatMap(Collection::stream);
 	}
 
 	Stream<QueuedTask> pending() {
-		return Stream.concat(this.pending.values().stream(), this.lines.waiting().stream());
+		return Stream.concat(this.pending.values().stream(),
+				Stream.concat(this.setAside.tasks().stream(), this.lines.waiting().stream()));
 	}
 
 	int pendingCount() {
-		return this.pending.size() + this.lines.waiting().size();
+		return this.pending.size() + this.setAside.tasks().size() + this.lines.waiting().size();
 	}
 
-	boolean hasAssignable() {
-		return !this.pending.isEmpty();
+	boolean hasAssignable(long now) {
+		return !this.pending.isEmpty() || this.setAside.hasTurn(now);
+	}
+
+	SetAsideTasks setAside() {
+		return this.setAside;
+	}
+
+	TaskExports exports() {
+		return this.exports;
 	}
 
 	RetryCounter retries() {

@@ -137,6 +137,8 @@ final class TaskService extends Service {
 	Result apply(Command command, long session, Context context) {
 		Result result = perform(command, session, context);
 		assign(context);
+		this.backlog.setAside().commandEnded();
+		this.backlog.exports().dropAbandoned(context.time());
 		this.firstFresh = Long.MAX_VALUE;
 		return result;
 	}
@@ -174,6 +176,12 @@ final class TaskService extends Service {
 		if (command instanceof TaskMessages.Excuse excuse) {
 			return giveBack(excuse.token(), QueuedTask::withLastDeliveryExcused, excuse.delay(), excuse.dueAt(),
 					session, context);
+		}
+		if (command instanceof TaskMessages.SetAside aside) {
+			return giveBack(aside.token(),
+					(task) -> (aside.excused() ? task.withLastDeliveryExcused() : task.undelivered())
+						.withObstacle(aside.obstacle()),
+					aside.delay(), aside.dueAt(), session, context);
 		}
 		if (command instanceof TaskMessages.Resize resize) {
 			return resize(new Request(session, resize.consumer()), resize.parallelism());
@@ -319,7 +327,7 @@ final class TaskService extends Service {
 		boolean keepsOrigin = context.level() >= FeatureLevel.TASK_CONTROL;
 		Place place = (call.orderingKey() != null) ? new Place(call.orderingKey(), joins ? id : 0, call.dueAt()) : null;
 		return new QueuedTask(id, id, 0, 0, request, Objects.requireNonNull(call.task()), call.key(), null, null, false,
-				null, keepsOrigin ? call.dueAt() : 0, keepsOrigin ? call.headers() : null, place);
+				null, keepsOrigin ? call.dueAt() : 0, keepsOrigin ? call.headers() : null, place, (short) 0);
 	}
 
 	private static Delay delay(long millis, long dueAt, long session, Context context) {
@@ -337,7 +345,10 @@ final class TaskService extends Service {
 	 * @return whether there was one that had never been delivered
 	 */
 	private boolean withdraw(String key, Context context) {
-		this.runningKeys.remove(key);
+		Long token = this.runningKeys.remove(key);
+		if (token != null) {
+			this.backlog.exports().remove(running(token).task());
+		}
 		QueuedTask task = this.backlog.withKey(key);
 		if (task == null) {
 			return false;
@@ -438,6 +449,7 @@ final class TaskService extends Service {
 			return false;
 		}
 		QueuedTask task = running(token).task();
+		this.backlog.attemptEnded(task, context);
 		boolean wanted = unassign(token);
 		if (done) {
 			this.completed++;
@@ -461,6 +473,7 @@ final class TaskService extends Service {
 		}
 		QueuedTask task = running(fail.token()).task()
 			.failed(keepsStackTrace(fail) ? failure : failure.withoutStackTrace(), fail.dead());
+		this.backlog.attemptEnded(running(fail.token()).task(), context);
 		if (!unassign(fail.token())) {
 			return new Result.Flag(true);
 		}
@@ -493,7 +506,7 @@ final class TaskService extends Service {
 		if (!isAssigned(token, session)) {
 			return new Result.Flag(false);
 		}
-		QueuedTask task = count.apply(running(token).task());
+		QueuedTask task = count.apply(running(token).task().withObstacle(0));
 		if (unassign(token)) {
 			this.backlog.add((delay > 0) ? task.delayed(delay(delay, dueAt, session, context)) : task, context);
 		}
@@ -597,18 +610,19 @@ final class TaskService extends Service {
 		return true;
 	}
 
-	private boolean mayAssign() {
-		return this.backlog.hasAssignable() && !this.paused
+	private boolean mayAssign(Context context) {
+		return this.backlog.hasAssignable(context.time()) && !this.paused
 				&& (this.clusterConcurrency == 0 || this.running.size() < this.clusterConcurrency);
 	}
 
 	private void assign(Context context) {
 		Iterator<Request> turns = this.ready.iterator();
-		while (mayAssign() && turns.hasNext()) {
+		while (mayAssign(context) && turns.hasNext()) {
 			Request request = turns.next();
 			Consumer consumer = this.consumers.get(request);
 			// With one suspect at a time, the next crash shows which one is to blame.
-			QueuedTask task = this.backlog.firstPending(consumer != null && !consumer.suspects.isEmpty());
+			QueuedTask first = this.backlog.firstPending(consumer != null && !consumer.suspects.isEmpty());
+			QueuedTask task = this.backlog.setAside().choose(first, context.time());
 			if (task != null) {
 				turns.remove();
 				if (consumer != null) {
@@ -625,6 +639,7 @@ final class TaskService extends Service {
 		int level = (task.deliveries() > 1) ? FeatureLevel.FAIR_DELIVERY_COUNTS : FeatureLevel.SUSPECT_TASKS;
 		boolean doubtful = context.level() >= level && context.isSilent(request.session());
 		start(token, new Running(task, request, doubtful, false), consumer, false);
+		this.backlog.exports().update(task);
 		updateTurn(request, consumer);
 		context.send(request.session(), new DeliveryMessages.Assigned(id(), request.number(),
 				assignment(token, task, context), task.content()));
@@ -722,7 +737,7 @@ final class TaskService extends Service {
 					token != null);
 		}
 		if (query instanceof TaskControlMessages.Export export) {
-			return TaskExportPage.after(export.after(), this::wantedTasks);
+			return this.backlog.exports().pageAfter(export.after(), this::wantedTasks, context.time());
 		}
 		if (query instanceof TaskControlMessages.Oldest) {
 			return new Result.Number(
@@ -788,7 +803,7 @@ final class TaskService extends Service {
 		this.consumers.forEach(
 				(request, consumer) -> entries.add(new ConsumerEntry(request, consumer.parallelism, consumer.limit)));
 		Part head = new Part(this.born, this.completed, entries, List.copyOf(this.ready),
-				this.paused ? new TaskSnapshot.Pause() : null);
+				this.paused ? new TaskSnapshot.Pause() : null, this.backlog.setAside().capture());
 		List<Supplier<TaskEntry>> tasks = new ArrayList<>(this.backlog.size() + this.running.size());
 		this.running.forEach((token, assigned) -> tasks.add(entry(assigned.task(), token, assigned)));
 		this.backlog.all().forEach((task) -> tasks.add(entry(task, 0, null)));
@@ -821,6 +836,7 @@ final class TaskService extends Service {
 			this.born = head.born();
 			this.completed = head.completed();
 			this.paused = head.pause() != null;
+			this.backlog.setAside().restore(head.turns());
 			for (ConsumerEntry entry : head.consumers()) {
 				this.consumers.add(entry.consumer(), new Consumer(entry.parallelism(), entry.limit()));
 				restrictTo(entry.limit());

@@ -46,10 +46,11 @@ final class TaskSnapshot {
 	 * @param completed how many tasks are done
 	 * @param ready those that can take a task, in the order of their turns
 	 * @param pause null unless the queue is paused
+	 * @param turns null unless a task that was set aside has had a turn
 	 */
 	@Kind(71)
 	record Part(long born, long completed, List<ConsumerEntry> consumers, List<Request> ready,
-			@OmitIfNull @Nullable Pause pause) implements SnapshotPart {
+			@OmitIfNull @Nullable Pause pause, @OmitIfNull @Nullable Turns turns) implements SnapshotPart {
 
 	}
 
@@ -96,7 +97,8 @@ final class TaskSnapshot {
 			Attempt attempt = known.attemptOrNone();
 			return new QueuedTask(this.id, this.position, this.deliveries, Excused.count(attempt.excused()),
 					this.request, this.content, known.key(), known.delay(), known.failure(), known.dead(),
-					attempt.suspicion(), attempt.dueAt(), attempt.headers(), attempt.place());
+					attempt.suspicion(), attempt.dueAt(), attempt.headers(), attempt.place(),
+					(attempt.obstacle() != null) ? (short) attempt.obstacle().number() : 0);
 		}
 
 		int size() {
@@ -125,13 +127,13 @@ final class TaskSnapshot {
 	 * What a task can have from {@link FeatureLevel#SUSPECT_TASKS} on.
 	 */
 	record Attempt(@Nullable Suspicion suspicion, boolean announced, long dueAt, @Nullable String headers,
-			@Nullable Place place, @OmitIfNull @Nullable Excused excused) {
+			@Nullable Place place, @OmitIfNull @Nullable Excused excused, @OmitIfNull @Nullable Obstacle obstacle) {
 
-		static final Attempt NONE = new Attempt(null, false, 0, null, null, null);
+		static final Attempt NONE = new Attempt(null, false, 0, null, null, null, null);
 
 		static @Nullable Attempt of(QueuedTask task, boolean announced) {
 			Attempt attempt = new Attempt(task.suspicion(), announced, task.dueAt(), task.headers(), task.place(),
-					Excused.of(task.excused()));
+					Excused.of(task.excused()), (task.obstacle() != 0) ? new Obstacle(task.obstacle()) : null);
 			return attempt.equals(NONE) ? null : attempt;
 		}
 
@@ -142,6 +144,18 @@ final class TaskSnapshot {
 	 */
 	record Pause() {
 
+	}
+
+	/**
+	 * What a task was set aside for.
+	 */
+	record Obstacle(int number) {
+	}
+
+	/**
+	 * The state of {@link SetAsideTasks} without its tasks.
+	 */
+	record Turns(int used, long renewal, int lastObstacle) {
 	}
 
 	/**

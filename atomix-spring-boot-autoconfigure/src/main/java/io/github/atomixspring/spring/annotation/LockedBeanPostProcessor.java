@@ -98,9 +98,9 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 
 	@Override
 	@Nullable Object invoke(MethodInvocation invocation, LockedMethod prepared) throws Throwable {
-		LockedMethod method = prepared.forCall(invocation);
+		String name = prepared.name().evaluate(invocation.getArguments());
+		LockedMethod method = prepared.forCall(invocation, name);
 		GuardedMethod<Locked> guarded = method.guarded();
-		String name = method.name().evaluate(invocation.getArguments());
 		if (guarded.resultKind() == ResultKind.REACTIVE) {
 			return (TRANSACTIONS && !LockedTransaction.isSeparate(invocation, guard()))
 					? ReactiveLockedTransaction.invoke(invocation, method, name)

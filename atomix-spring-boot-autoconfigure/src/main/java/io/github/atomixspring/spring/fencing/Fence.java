@@ -69,7 +69,7 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	 * The kind for tasks and their ordering keys. Their rows are deleted when they have
 	 * not been used for an hour.
 	 */
-	public static final String TASK = "task";
+	public static final String TASK = Grant.TASK;
 
 	/**
 	 * Fences the transactions that the calling thread begins from now on.

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import io.github.atomixspring.internal.spring.SuspendingFunctions;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
@@ -170,7 +171,8 @@ final class ListenerMethod {
 	 * {@link AdvisedMethod#call(Object, Duration, WorkScope, Invoker)}
 	 * @param invoker calls {@link #invoke}
 	 */
-	CompletableFuture<CallOutcome> follow(@Nullable Duration patience, @Nullable WorkScope scope, Invoker invoker) {
+	CompletableFuture<CallOutcome> follow(@Nullable Function<String, Duration> patience, @Nullable WorkScope scope,
+			Invoker invoker) {
 		return this.advised.call(this.bean, patience, scope, invoker);
 	}
 

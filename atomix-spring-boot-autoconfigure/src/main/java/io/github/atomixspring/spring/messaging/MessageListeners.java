@@ -142,7 +142,8 @@ public class MessageListeners implements SmartLifecycle, BeanFactoryAware {
 
 	/**
 	 * Adds a listener for a task queue. It starts with the other listeners, or
-	 * immediately if they have already started.
+	 * immediately if they have already started. Prefer {@code @TaskListener}, which can
+	 * also set a timeout, a prefetch and a cluster concurrency.
 	 * @param <T> the type of the tasks
 	 * @param id the id, unique in the application
 	 * @param queue the task queue
@@ -159,6 +160,8 @@ public class MessageListeners implements SmartLifecycle, BeanFactoryAware {
 
 	/**
 	 * Adds a listener for a task queue that retries failed tasks with growing pauses.
+	 * Prefer {@code @TaskListener}, which can also set a timeout, a prefetch and a
+	 * cluster concurrency.
 	 * @param <T> the type of the tasks
 	 * @param id the id, unique in the application
 	 * @param queue the task queue

@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  * Decides when a listener gets a task again that an advice has kept from its method.
  * <p>
  * If all its tasks would be rejected, the task keeps its place, and the listener pauses.
- * Otherwise the task waits in the cluster, and the listener goes on with others. It slows
- * down if it does little but postpone.
+ * Otherwise the task waits in the cluster, and the listener goes on with others. Unless
+ * the cluster sets such tasks aside, the listener slows down if it does little but
+ * postpone.
  */
 final class Postponements {
 
@@ -43,6 +44,14 @@ final class Postponements {
 	private static final TaskRetries TASK_PAUSES = new TaskRetries(0, Duration.ofMillis(100), Duration.ofSeconds(10));
 
 	private static final TaskRetries LISTENER_PAUSES = new TaskRetries(0, Duration.ofMillis(50), Duration.ofSeconds(1));
+
+	/** Longer than other pauses, because each try occupies a worker for seconds. */
+	private static final TaskRetries ROW_PAUSES = new TaskRetries(0, Duration.ofSeconds(2), Duration.ofSeconds(30));
+
+	/** For how long no task waits for a lock that another task has not got. */
+	private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+	private static final int MAX_OBSTACLES = 1_000;
 
 	/** The average time between two postponements, once a burst is over. */
 	private static final long SPACING = TimeUnit.MILLISECONDS.toNanos(10);
@@ -58,6 +67,9 @@ final class Postponements {
 	/** How often each task was postponed here in a row, with the most recent last. */
 	private final Map<Long, Integer> counts = new LinkedHashMap<>(16, 0.75f, true);
 
+	/** When each obstacle last kept a task from the method, with the most recent last. */
+	private final Map<String, Long> obstacles = new LinkedHashMap<>(16, 0.75f, true);
+
 	/** The time by which the postponements so far would have been evenly spaced. */
 	private long spacedUntil;
 
@@ -71,8 +83,12 @@ final class Postponements {
 	/**
 	 * Returns how long a task may wait for a lock of its own.
 	 */
-	Duration patience(long task) {
-		return this.lock.get(() -> (this.lastWasPostponed || this.counts.containsKey(task)) ? Duration.ZERO : PATIENCE);
+	Duration patience(long task, String lockName) {
+		return this.lock.get(() -> {
+			Long busyAt = this.obstacles.get(lockName);
+			boolean busy = busyAt != null && this.scheduler.nanoTime() - busyAt < BUSY_NANOS;
+			return (busy || this.lastWasPostponed || this.counts.containsKey(task)) ? Duration.ZERO : PATIENCE;
+		});
 	}
 
 	/**
@@ -91,30 +107,60 @@ final class Postponements {
 	 * @param retryAfter when there may be a permit, or null if that is not known
 	 */
 	Pauses next(long task, boolean anyTask, @Nullable Duration retryAfter) {
+		int count = count(task);
+		if (!anyTask) {
+			return new Pauses(delay(count, retryAfter), brake());
+		}
+		// The cap lets the listener notice a limit that was raised meanwhile.
+		Duration pause = (retryAfter != null) ? Collections.min(List.of(retryAfter, TASK_PAUSES.maxBackoff()))
+				: LISTENER_PAUSES.pauseAfter(count);
+		return new Pauses(Duration.ZERO, Collections.max(List.of(pause, brake().plusNanos(SPACING))));
+	}
+
+	/**
+	 * Gives back a task that waits for something that other tasks may not need.
+	 * @param retryAfter when there may be a permit, or null if that is not known
+	 */
+	void setAside(ListenerTask<?> task, String obstacle, @Nullable Duration retryAfter) {
+		this.lock.run(() -> {
+			this.obstacles.put(obstacle, this.scheduler.nanoTime());
+			trim(this.obstacles, MAX_OBSTACLES);
+		});
+		task.setAside(obstacle, delay(count(task.id()), retryAfter), this::brake);
+	}
+
+	void setAsideForRow(ListenerTask<?> task, String row) {
+		task.setAside(row, ROW_PAUSES.pauseAfter(count(task.id())), this::brake);
+	}
+
+	private int count(long task) {
 		return this.lock.get(() -> {
 			this.lastWasPostponed = true;
 			int count = this.counts.merge(task, 1, (before, one) -> Math.min(before + one, Short.MAX_VALUE));
-			if (this.counts.size() > MAX_TASKS) {
-				this.counts.remove(this.counts.keySet().iterator().next());
-			}
-			Duration brake = brake();
-			if (anyTask) {
-				// The cap lets the listener notice a limit that was raised meanwhile.
-				Duration pause = (retryAfter != null) ? Collections.min(List.of(retryAfter, TASK_PAUSES.maxBackoff()))
-						: LISTENER_PAUSES.pauseAfter(count);
-				return new Pauses(Duration.ZERO, Collections.max(List.of(pause, brake.plusNanos(SPACING))));
-			}
-			// Tasks that were rejected together should not come back together.
-			long spread = 1 + this.scheduler.random().nextLong(TASK_PAUSES.pauseAfter(count).toMillis());
-			return new Pauses(Objects.requireNonNullElse(retryAfter, TASK_PAUSES.backoff()).plusMillis(spread), brake);
+			trim(this.counts, MAX_TASKS);
+			return count;
 		});
 	}
 
+	private static void trim(Map<?, ?> oldestFirst, int size) {
+		if (oldestFirst.size() > size) {
+			oldestFirst.remove(oldestFirst.keySet().iterator().next());
+		}
+	}
+
+	// Tasks that were rejected together should not come back together.
+	private Duration delay(int count, @Nullable Duration retryAfter) {
+		long spread = 1 + this.scheduler.random().nextLong(TASK_PAUSES.pauseAfter(count).toMillis());
+		return Objects.requireNonNullElse(retryAfter, TASK_PAUSES.backoff()).plusMillis(spread);
+	}
+
 	private Duration brake() {
-		long now = this.scheduler.nanoTime();
-		long ahead = Math.max(this.spacedUntil - now, -BURST) + SPACING;
-		this.spacedUntil = now + ahead;
-		return Duration.ofNanos(Math.max(0, ahead));
+		return this.lock.get(() -> {
+			long now = this.scheduler.nanoTime();
+			long ahead = Math.max(this.spacedUntil - now, -BURST) + SPACING;
+			this.spacedUntil = now + ahead;
+			return Duration.ofNanos(Math.max(0, ahead));
+		});
 	}
 
 	/**

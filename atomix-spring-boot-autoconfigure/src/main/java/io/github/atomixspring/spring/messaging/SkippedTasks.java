@@ -46,6 +46,8 @@ final class SkippedTasks implements ProblemRegister.Source {
 
 	private final String queue;
 
+	private final boolean exactlyOnce;
+
 	private final LongSupplier clock;
 
 	private long first;
@@ -54,9 +56,15 @@ final class SkippedTasks implements ProblemRegister.Source {
 
 	private long skips;
 
-	SkippedTasks(String queue, LongSupplier clock) {
+	SkippedTasks(String queue, boolean exactlyOnce, LongSupplier clock) {
 		this.queue = queue;
+		this.exactlyOnce = exactlyOnce;
 		this.clock = clock;
+	}
+
+	String cause() {
+		return (this.exactlyOnce ? "the completion record of exactlyOnce could not be written, or " : "")
+				+ "an advice has not let the call reach the listener's method";
 	}
 
 	synchronized void add(long task) {
@@ -85,8 +93,8 @@ final class SkippedTasks implements ProblemRegister.Source {
 		if (isOver() || this.skips < MIN_SKIPS || this.last - this.first < MIN_DURATION) {
 			return null;
 		}
-		return "Tasks of the queue '" + this.queue + "' are postponed again and again, because an advice has not let "
-				+ "the call reach the listener's method. The log shows any exception of that advice. " + REMEDY;
+		return "Tasks of the queue '" + this.queue + "' are postponed again and again, because " + cause()
+				+ ". The log shows any exception. " + REMEDY;
 	}
 
 }

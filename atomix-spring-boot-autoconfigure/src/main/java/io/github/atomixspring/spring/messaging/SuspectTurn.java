@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class SuspectTurn {
 
-	private final AtomicReference<@Nullable SettledTask<?>> last = new AtomicReference<>();
+	private final AtomicReference<@Nullable ListenerTask<?>> last = new AtomicReference<>();
 
 	/**
 	 * Gives a task the turn, until it is settled or lost.
 	 * @return false if another task has the turn
 	 */
-	boolean take(SettledTask<?> task) {
-		SettledTask<?> other = this.last.get();
+	boolean take(ListenerTask<?> task) {
+		ListenerTask<?> other = this.last.get();
 		return (other == null || other.isSettled() || !other.isHeld()) && this.last.compareAndSet(other, task);
 	}
 

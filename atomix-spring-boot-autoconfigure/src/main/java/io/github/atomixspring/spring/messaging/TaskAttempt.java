@@ -39,7 +39,7 @@ import io.github.atomixspring.internal.spring.work.Reason;
 import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.spring.messaging.SettledTask.Settlement;
+import io.github.atomixspring.spring.messaging.ListenerTask.Settlement;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +59,7 @@ final class TaskAttempt<T> {
 
 	private final AttemptSetup setup;
 
-	private final SettledTask<T> task;
+	private final ListenerTask<T> task;
 
 	private final Settler<T> settler;
 
@@ -75,7 +75,7 @@ final class TaskAttempt<T> {
 
 	private volatile @Nullable Throwable failure;
 
-	TaskAttempt(AttemptSetup setup, SettledTask<T> task, Settler<T> settler) {
+	TaskAttempt(AttemptSetup setup, ListenerTask<T> task, Settler<T> settler) {
 		this.setup = setup;
 		this.task = task;
 		this.settler = settler;
@@ -172,7 +172,7 @@ final class TaskAttempt<T> {
 	}
 
 	private Rejected lost() {
-		return new Rejected(new AtomixException("This node may have lost the task"), false, false);
+		return new Rejected(new AtomixException("This node may have lost the task"), "lost task", false);
 	}
 
 	private Failed timedOut(@Nullable Throwable cause) {
@@ -184,7 +184,7 @@ final class TaskAttempt<T> {
 
 	private void settle(CallOutcome outcome) {
 		boolean expired = this.task.isExpired();
-		SettledTask<T> handle = expired ? this.task.reclaim() : this.task;
+		ListenerTask<T> handle = expired ? this.task.reclaim() : this.task;
 		if (!(outcome instanceof Failed failed)) {
 			this.settler.settle(handle, outcome, false);
 			return;
@@ -225,8 +225,9 @@ final class TaskAttempt<T> {
 		TaskAttemptObserver observer = context.observer();
 		if (observer != null) {
 			this.startedAt = context.scheduler().nanoTime();
-			if (this.task.dueAt() > 0) {
-				observer.started(this.setup.queue(), Math.max(0, context.scheduler().wallMillis() - this.task.dueAt()));
+			if (this.task.delivery().dueAt() > 0) {
+				observer.started(this.setup.queue(),
+						Math.max(0, context.scheduler().wallMillis() - this.task.delivery().dueAt()));
 			}
 		}
 		if (context.observations() != null) {
@@ -263,7 +264,7 @@ final class TaskAttempt<T> {
 		 * @param fencedOff whether a transaction was rolled back because this node could
 		 * not be sure that it still had the task
 		 */
-		void settle(SettledTask<T> task, CallOutcome outcome, boolean fencedOff);
+		void settle(ListenerTask<T> task, CallOutcome outcome, boolean fencedOff);
 
 	}
 

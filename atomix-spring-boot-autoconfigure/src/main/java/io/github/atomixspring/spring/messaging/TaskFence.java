@@ -34,11 +34,11 @@ final class TaskFence implements ReleasableHold {
 
 	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
-	private final SettledTask<?> task;
+	private final ListenerTask<?> task;
 
 	private volatile boolean refused;
 
-	TaskFence(SettledTask<?> task) {
+	TaskFence(ListenerTask<?> task) {
 		this.task = task;
 	}
 

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.messaging;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
@@ -218,7 +219,8 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 	}
 
 	@Override
-	public CompletableFuture<CallOutcome> handle(Task<Object> task, Duration patience, WorkScope scope) {
+	public CompletableFuture<CallOutcome> handle(Task<Object> task, Function<String, Duration> patience,
+			WorkScope scope) {
 		Object[] arguments = new Object[this.method.parameterCount()];
 		for (int i = 0; i < arguments.length; i++) {
 			arguments[i] = (i == this.taskParameter) ? task : task.value();

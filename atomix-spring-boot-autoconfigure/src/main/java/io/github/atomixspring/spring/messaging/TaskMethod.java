@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.messaging;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.internal.spring.guard.LeaderGuard;
@@ -35,10 +36,11 @@ interface TaskMethod<T> {
 
 	/**
 	 * Does a task.
-	 * @param patience how long to wait by default for a lock that only this task needs
+	 * @param patience tells by its name how long to wait by default for a lock that not
+	 * all tasks need
 	 * @return completes when the work has ended, and never fails
 	 */
-	CompletableFuture<CallOutcome> handle(Task<T> task, Duration patience, WorkScope scope);
+	CompletableFuture<CallOutcome> handle(Task<T> task, Function<String, Duration> patience, WorkScope scope);
 
 	/**
 	 * Returns the guards that let the method run only on a leader.

@@ -33,9 +33,9 @@ final class TaskObservation {
 
 	private final Observation observation;
 
-	private TaskObservation(ObservationRegistry registry, AttemptSetup setup, SettledTask<?> task) {
+	private TaskObservation(ObservationRegistry registry, AttemptSetup setup, ListenerTask<?> task) {
 		ReceiverContext<Map<String, String>> receiver = new ReceiverContext<>(Map::get);
-		receiver.setCarrier(task.headers());
+		receiver.setCarrier(task.delivery().headers());
 		this.observation = Observation.createNotStarted("atomix.task.process", () -> receiver, registry)
 			.contextualName("process " + setup.queue())
 			.lowCardinalityKeyValue("queue", setup.queue())
@@ -70,7 +70,7 @@ final class TaskObservation {
 	@FunctionalInterface
 	interface Factory {
 
-		TaskObservation start(AttemptSetup setup, SettledTask<?> task);
+		TaskObservation start(AttemptSetup setup, ListenerTask<?> task);
 
 	}
 

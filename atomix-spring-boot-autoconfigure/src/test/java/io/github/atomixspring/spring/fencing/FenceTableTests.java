@@ -32,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
@@ -356,6 +357,21 @@ class FenceTableTests {
 		try (Registration lost = new Fence(Fence.LOCK, "a", 1, () -> false).bind()) {
 			assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> inNewTransaction(Assertions::fail));
 		}
+	}
+
+	@Test
+	void cleanupDeletesManyRowsAndPassesOverOneThatIsLocked() {
+		under("a", 1, () -> inNewTransaction(this::increment));
+		this.jdbc.update("UPDATE ATOMIX_FENCE SET WRITTEN_AT = 0");
+		this.jdbc.update("INSERT INTO ATOMIX_FENCE VALUES " + IntStream.range(0, 600)
+			.mapToObj((i) -> "('lock:b" + i + "', 1, 0)")
+			.collect(Collectors.joining(",")));
+		under("a", 2,
+				() -> inNewTransaction(
+						() -> assertThat(this.threads.submit(() -> this.table.deleteUnused(Duration.ofHours(1))))
+							.succeedsWithin(Duration.ofSeconds(30))
+							.isEqualTo(600L)));
+		assertThat(rows()).hasSize(1);
 	}
 
 	void increment() {

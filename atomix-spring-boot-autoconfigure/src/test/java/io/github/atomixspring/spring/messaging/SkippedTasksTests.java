@@ -29,7 +29,8 @@ class SkippedTasksTests {
 
 	private long seconds;
 
-	private final SkippedTasks skipped = new SkippedTasks("events", () -> TimeUnit.SECONDS.toNanos(this.seconds));
+	private final SkippedTasks skipped = new SkippedTasks("events", false,
+			() -> TimeUnit.SECONDS.toNanos(this.seconds));
 
 	@Test
 	void problemBeginsWhenSkippingLastsAndEndsWhenTheTaskStaysAway() {

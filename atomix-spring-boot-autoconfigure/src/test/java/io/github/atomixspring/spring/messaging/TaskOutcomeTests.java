@@ -18,8 +18,11 @@ package io.github.atomixspring.spring.messaging;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -54,6 +57,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,6 +66,8 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
@@ -149,6 +155,28 @@ class TaskOutcomeTests {
 				lock.unlock();
 			}
 			awaitCalls("free1", "taken1");
+		});
+	}
+
+	@Test
+	void newTaskPassesThoseThatAnAdviceKeepsSkipping() {
+		DistributedTaskQueue<String> queue = cluster.replica().taskQueue("duplicates", String.class);
+		Set<Long> skipped = ConcurrentHashMap.newKeySet();
+		CompletableFuture<Void> submitted = new CompletableFuture<>();
+		submit("duplicates", Collections.nCopies(20, "old").toArray(String[]::new));
+		advised("duplicates", (invocation) -> {
+			Task<?> task = (Task<?>) invocation.getArguments()[0];
+			if (task.value().equals("old") && skipped.add(task.id())) {
+				return null;
+			}
+			submitted.join();
+			return invocation.proceed();
+		}).run((context) -> {
+			await().until(() -> skipped.size() == 20 && counts("duplicates").pending() == 19);
+			queue.submit("new");
+			submitted.complete(null);
+			await().untilAsserted(() -> assertThat(this.calls).hasSize(21));
+			assertThat(this.calls.indexOf("new1")).isLessThan(2);
 		});
 	}
 
@@ -328,6 +356,15 @@ class TaskOutcomeTests {
 		submit(queue, broken, broken);
 		application(queue, Broken.class).withPropertyValues("atomix.listeners.shutdown-timeout=1s")
 			.run((context) -> await().until(() -> counts(queue).dead() == 2));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void manyFailuresDoNotFloodTheLog(CapturedOutput output) {
+		submit("outage", Collections.nCopies(30, "a").toArray(String[]::new));
+		application("outage", AsyncFailing.class).run((context) -> await().until(() -> counts("outage").dead() == 30));
+		assertThat(output.getAll().lines().filter((line) -> line.contains("failed on task"))).hasSizeBetween(10, 25);
+		assertThat(output).contains("DEBUG");
 	}
 
 	@Test

@@ -19,10 +19,6 @@ package io.github.atomixspring.internal.spring.fencing;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
-
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * The completion records of one task queue or job, in the fence table. The token of a
@@ -37,10 +33,6 @@ final class CompletionTable {
 
 	/** Much longer than any instance caches the horizon. */
 	private static final int HORIZON_NOTICE_SECONDS = 600;
-
-	private static final int PAGE = 500;
-
-	private static final String INTEGRITY_VIOLATION = "23";
 
 	private final FenceDatabase database;
 
@@ -60,25 +52,9 @@ final class CompletionTable {
 	 * @return false if it is committed already
 	 */
 	boolean insert(Connection connection, String id, long position) throws SQLException {
-		return insertRow(connection, this.prefix + id, position);
-	}
-
-	private boolean insertRow(Connection connection, String name, long token) throws SQLException {
-		FenceDialect dialect = this.database.dialect();
-		// On PostgreSQL, a statement that fails would abort the transaction.
-		String sql = "INSERT INTO " + this.database.nameFor(connection) + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, "
-				+ dialect.epochSeconds() + ")"
-				+ ((dialect == FenceDialect.POSTGRESQL) ? " ON CONFLICT (NAME) DO NOTHING" : "");
-		try {
-			return FenceDatabase.execute(connection, FenceDatabase.MAX_WAIT_SECONDS, sql, name, token) > 0;
-		}
-		catch (SQLException ex) {
-			if (dialect != FenceDialect.POSTGRESQL
-					&& String.valueOf(ex.getSQLState()).startsWith(INTEGRITY_VIOLATION)) {
-				return false;
-			}
-			throw ex;
-		}
+		String row = this.prefix + id;
+		return this.database.awaitRow(row, FenceDatabase.MAX_WAIT_SECONDS,
+				(timeout) -> this.database.insert(connection, timeout, row, position));
 	}
 
 	/**
@@ -88,7 +64,7 @@ final class CompletionTable {
 	boolean isStillWritten(Connection connection, String id) throws SQLException {
 		// PostgreSQL refuses any statement then, and this one takes no predicate lock.
 		return (this.database.dialect() == FenceDialect.POSTGRESQL)
-				? FenceDatabase.execute(connection, 0, "SELECT 1") > 0 : exists(connection, id);
+				? this.database.execute(connection, 0, "SELECT 1") > 0 : exists(connection, id);
 	}
 
 	boolean exists(Connection connection, String id) throws SQLException {
@@ -110,40 +86,21 @@ final class CompletionTable {
 				this.horizon)) {
 			return;
 		}
-		String expired = "NAME LIKE ? AND TOKEN < ? AND WRITTEN_AT < " + now + " - " + retention.toSeconds();
+		String expired = "WRITTEN_AT < " + now + " - " + retention.toSeconds();
 		if (current > 0) {
-			delete(connection, expired, Math.min(current, oldest));
+			this.database.delete(connection, this.prefix, expired + " AND TOKEN < " + Math.min(current, oldest));
 		}
-		long newest = query(connection, "MAX(TOKEN)", expired, this.prefix + "%", oldest);
-		if (newest > 0 && newest >= current && (current > 0 || !insertRow(connection, this.horizon, newest + 1))) {
-			FenceDatabase.execute(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS,
+		long newest = query(connection, "MAX(TOKEN)", expired + " AND NAME LIKE ? AND TOKEN < ?", this.prefix + "%",
+				oldest);
+		if (newest > 0 && newest >= current && (current > 0 || !this.database.insert(connection,
+				FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, this.horizon, newest + 1))) {
+			this.database.execute(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS,
 					this.database.dialect().raise(this.database.nameFor(connection)), this.horizon, newest + 1);
 		}
 	}
 
-	// By their keys, since a range would lock the gaps in which new records are written.
-	private void delete(Connection connection, String expired, long below) throws SQLException {
-		JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
-		String table = this.database.nameFor(connection);
-		String last = this.prefix;
-		List<String> page;
-		do {
-			page = jdbc.queryForList(
-					"SELECT NAME FROM " + table + " WHERE NAME > ? AND " + expired + " ORDER BY NAME LIMIT " + PAGE,
-					String.class, last, this.prefix + "%", below);
-			if (!page.isEmpty()) {
-				FenceDatabase.execute(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS,
-						"DELETE FROM " + table + " WHERE NAME IN (?" + ", ?".repeat(page.size() - 1) + ")",
-						page.toArray());
-				FenceDatabase.commit(connection);
-				last = page.get(page.size() - 1);
-			}
-		}
-		while (page.size() == PAGE && !Thread.currentThread().isInterrupted());
-	}
-
 	private long query(Connection connection, String column, String condition, Object... values) throws SQLException {
-		return FenceDatabase.execute(connection, FenceDatabase.MAX_WAIT_SECONDS,
+		return this.database.execute(connection, FenceDatabase.MAX_WAIT_SECONDS,
 				"SELECT " + column + " FROM " + this.database.nameFor(connection) + " WHERE " + condition, values);
 	}
 

@@ -26,9 +26,9 @@ import io.github.atomixspring.primitive.AtomixException;
 public final class ExpiredRecordException extends AtomixException {
 
 	ExpiredRecordException(String work) {
-		super("The method is not called for " + work + ", because it may have been done already. A backup has brought "
-				+ "it back, and completion records of its age have been deleted after atomix.fencing.retention. "
-				+ "Check your data, and submit or trigger the work again only if it is missing");
+		super("The method is not called for " + work + ", because it may have been done already. "
+				+ "Completion records of its age have been deleted after atomix.fencing.retention. "
+				+ "Check your data. If the work is missing, submit it as a new task, or use Run now for a job");
 	}
 
 }

@@ -22,6 +22,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +33,8 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.internal.runtime.Sha256;
+import io.github.atomixspring.internal.spring.work.Grant;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.ExecutableMode;
@@ -59,6 +63,18 @@ public final class FenceDatabase {
 	 * The timeout of a statement outside of the application's transactions.
 	 */
 	public static final int HOUSEKEEPING_TIMEOUT_SECONDS = 10;
+
+	private static final int TASK_WAIT_SECONDS = 1;
+
+	/**
+	 * A method that has begun would have to run again, which a slow moment must not
+	 * cause.
+	 */
+	private static final int BEGUN_TASK_WAIT_SECONDS = 5;
+
+	private static final int PAGE = 500;
+
+	private static final String INTEGRITY_VIOLATION = "23";
 
 	private static final Pattern TABLE = Pattern.compile("[A-Za-z_]\\w*(\\.[A-Za-z_]\\w*){0,2}");
 
@@ -180,8 +196,8 @@ public final class FenceDatabase {
 	}
 
 	private static @Nullable SQLException attempt(Connection connection, String sql) throws SQLException {
-		try {
-			execute(connection, 0, sql);
+		try (Statement statement = connection.createStatement()) {
+			statement.execute(sql);
 			commit(connection);
 			return null;
 		}
@@ -210,17 +226,131 @@ public final class FenceDatabase {
 		}
 	}
 
+	/**
+	 * Runs statements that wait for a row, which a lost instance can lock for hours. A
+	 * task only waits briefly, since it can come again, and its listener has other work.
+	 * @param timeout the seconds that other work waits
+	 */
+	public <T> T awaitRow(String row, int timeout, RowStatements<T> statements) throws SQLException {
+		WorkScope task = WorkScope.current(Grant.TASK);
+		if (task == null) {
+			return statements.run(timeout);
+		}
+		try {
+			return statements.run(Math.min(timeout, task.wasEntered() ? BEGUN_TASK_WAIT_SECONDS : TASK_WAIT_SECONDS));
+		}
+		catch (SQLException ex) {
+			if (dialect().isTimeout(ex)) {
+				task.lockedOutOf(row);
+			}
+			throw ex;
+		}
+	}
+
+	/**
+	 * Inserts a row. If another transaction is inserting it, this waits for its end.
+	 * @return false if the row exists
+	 */
+	public boolean insert(Connection connection, int timeout, String row, long token) throws SQLException {
+		// On PostgreSQL, a statement that fails would abort the transaction.
+		boolean postgres = dialect() == FenceDialect.POSTGRESQL;
+		String sql = "INSERT INTO " + nameFor(connection) + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, "
+				+ dialect().epochSeconds() + ")" + (postgres ? " ON CONFLICT (NAME) DO NOTHING" : "");
+		try {
+			return execute(connection, timeout, sql, row, token) > 0;
+		}
+		catch (SQLException ex) {
+			if (!postgres && String.valueOf(ex.getSQLState()).startsWith(INTEGRITY_VIOLATION)) {
+				return false;
+			}
+			throw ex;
+		}
+	}
+
+	/**
+	 * Deletes rows in batches, each in its own transaction, until the thread is
+	 * interrupted.
+	 * @param prefix what their names begin with
+	 * @param condition what else they must meet, as SQL
+	 * @return how many rows were deleted
+	 */
+	public long delete(Connection connection, String prefix, String condition) throws SQLException {
+		String name = nameFor(connection);
+		long deleted = 0;
+		String last = prefix;
+		while (!Thread.currentThread().isInterrupted()) {
+			List<String> page = names(connection, "SELECT NAME FROM " + name + " WHERE NAME > ? AND NAME LIKE ? AND "
+					+ condition + " ORDER BY NAME LIMIT " + PAGE, last, prefix + "%");
+			commit(connection);
+			if (page.isEmpty()) {
+				break;
+			}
+			deleted += deleteUnlessLocked(connection, name, page, condition);
+			last = page.get(page.size() - 1);
+		}
+		return deleted;
+	}
+
+	// By their keys, since a range would lock the gaps in which new rows are written. It
+	// waits for no row, so it cannot deadlock with the application.
+	private long deleteUnlessLocked(Connection connection, String name, List<String> rows, String condition)
+			throws SQLException {
+		boolean autoCommit = connection.getAutoCommit();
+		connection.setAutoCommit(false);
+		try {
+			List<String> free = names(connection,
+					"SELECT NAME FROM " + name + whereNameIn(rows) + " AND " + condition + dialect().skipLocked(),
+					rows.toArray());
+			// For a long list, MySQL may scan the table, and wait for rows that are not
+			// listed.
+			int step = (dialect() == FenceDialect.MYSQL) ? 1 : free.size();
+			for (int i = 0; i < free.size(); i += step) {
+				List<String> part = free.subList(i, i + step);
+				execute(connection, HOUSEKEEPING_TIMEOUT_SECONDS, "DELETE FROM " + name + whereNameIn(part),
+						part.toArray());
+			}
+			connection.commit();
+			return free.size();
+		}
+		catch (SQLException ex) {
+			connection.rollback();
+			throw ex;
+		}
+		finally {
+			connection.setAutoCommit(autoCommit);
+		}
+	}
+
+	private static String whereNameIn(List<String> rows) {
+		return " WHERE NAME IN (?" + ", ?".repeat(rows.size() - 1) + ")";
+	}
+
+	private List<String> names(Connection connection, String sql, Object... values) throws SQLException {
+		try (PreparedStatement statement = connection.prepareStatement(sql);
+				ResultSet rows = bind(statement, MAX_WAIT_SECONDS, values).executeQuery()) {
+			List<String> names = new ArrayList<>();
+			while (rows.next()) {
+				names.add(rows.getString(1));
+			}
+			return names;
+		}
+	}
+
+	private PreparedStatement bind(PreparedStatement statement, int timeout, Object[] values) throws SQLException {
+		for (int i = 0; i < values.length; i++) {
+			statement.setObject(i + 1, values[i]);
+		}
+		// H2 would keep it for the connection, and has a lock timeout of its own.
+		if (timeout > 0 && dialect() != FenceDialect.H2) {
+			statement.setQueryTimeout(timeout);
+		}
+		return statement;
+	}
+
 	// Returns the count of an update, or the number that a query finds, or else zero.
-	public static long execute(Connection connection, int timeout, String sql, Object... values) throws SQLException {
+	public long execute(Connection connection, int timeout, String sql, Object... values) throws SQLException {
 		try (PreparedStatement statement = connection.prepareStatement(sql)) {
-			for (int i = 0; i < values.length; i++) {
-				statement.setObject(i + 1, values[i]);
-			}
-			// H2 would keep it for the connection, and has a lock timeout of its own.
-			if (timeout > 0 && FenceDialect.of(connection.getMetaData().getDatabaseProductName()) != FenceDialect.H2) {
-				statement.setQueryTimeout(timeout);
-			}
-			if (!statement.execute()) {
+			if (!bind(statement, timeout, values).execute()) {
 				return statement.getUpdateCount();
 			}
 			try (ResultSet row = statement.getResultSet()) {
@@ -238,6 +368,18 @@ public final class FenceDatabase {
 	public static DataAccessException translate(String task, SQLException failure) {
 		DataAccessException known = new SQLExceptionSubclassTranslator().translate(task, null, failure);
 		return (known != null) ? known : new UncategorizedSQLException(task, null, failure);
+	}
+
+	/**
+	 * Statements that wait for a row.
+	 *
+	 * @param <T> the type of their result
+	 */
+	@FunctionalInterface
+	public interface RowStatements<T> {
+
+		T run(int timeoutSeconds) throws SQLException;
+
 	}
 
 }

@@ -16,6 +16,9 @@
 
 package io.github.atomixspring.internal.spring.fencing;
 
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +53,23 @@ public enum FenceDialect {
 
 	public String epochSeconds() {
 		return (this == MYSQL) ? "UNIX_TIMESTAMP()" : "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) AS BIGINT)";
+	}
+
+	// MySQL before 8.0 and MariaDB before 10.6 ignore these comments, and wait instead.
+	String skipLocked() {
+		return (this == MYSQL) ? " FOR UPDATE /*!80001 SKIP LOCKED */ /*M!100600 SKIP LOCKED */"
+				: " FOR UPDATE SKIP LOCKED";
+	}
+
+	/**
+	 * Returns whether the timeout of a statement or of a lock has caused a failure.
+	 */
+	boolean isTimeout(SQLException failure) {
+		return failure instanceof SQLTimeoutException || switch (this) {
+			case POSTGRESQL -> "57014".equals(failure.getSQLState()) || "55P03".equals(failure.getSQLState());
+			case MYSQL -> failure.getErrorCode() == 1205;
+			case H2 -> false;
+		};
 	}
 
 	// Answers alike on all connections that reach the same table, through whatever pool.

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Succeeded;
@@ -80,12 +81,12 @@ public final class AdvisedMethod {
 
 	/**
 	 * Calls the method for a caller that can come back later, and has other work.
-	 * @param patience the longest default wait for a lock that depends on the arguments,
-	 * or null to leave it as it is
+	 * @param patience gives the longest default wait for a lock whose name depends on the
+	 * arguments, or null to leave it as it is
 	 * @param scope follows the call to each thread that it is known to use, or null
 	 */
-	public CompletableFuture<CallOutcome> call(Object bean, @Nullable Duration patience, @Nullable WorkScope scope,
-			Invoker invoker) {
+	public CompletableFuture<CallOutcome> call(Object bean, @Nullable Function<String, Duration> patience,
+			@Nullable WorkScope scope, Invoker invoker) {
 		AdvisedCall call = new AdvisedCall(patience, scope);
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
 		CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();

@@ -92,17 +92,18 @@ interface Guard {
 	 *
 	 * @param guarded the method, with the annotation that rejects the call
 	 * @param exception says why; is only asked if the caller is still there
-	 * @param anyArguments whether a call with other arguments would be rejected too
+	 * @param obstacle the name of the lock or limit, or null if a call with other
+	 * arguments would be rejected too
 	 */
 	record Rejection(GuardedMethod<?> guarded, Supplier<RuntimeException> exception,
-			boolean anyArguments) implements Decision {
+			@Nullable String obstacle) implements Decision {
 
 		/**
 		 * Returns the exception, and tells whoever follows the call.
 		 */
 		RuntimeException report(MethodInvocation invocation) {
 			RuntimeException reason = this.exception.get();
-			AdvisedCall.reject(invocation, reason, this.anyArguments);
+			AdvisedCall.reject(invocation, reason, this.obstacle);
 			return reason;
 		}
 

@@ -49,7 +49,7 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 		Leadership leadership = this.elections.leadership(this.election).orElse(null);
 		Registration work = (leadership != null) ? beginWork(leadership) : null;
 		Decision decision = (leadership != null && work != null) ? new LeaderPermit(this, leadership)
-				: new Rejection(this.guarded, this::notLeader, true);
+				: new Rejection(this.guarded, this::notLeader, null);
 		return new Request(CompletableFuture.completedFuture(decision), () -> {
 			if (work != null) {
 				work.close();
@@ -129,7 +129,7 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 				if (ex != check.refusal) {
 					throw ex;
 				}
-				AdvisedCall.reject(invocation, ex, true);
+				AdvisedCall.reject(invocation, ex, null);
 				return this.guard.guarded.reject(ex);
 			}
 		}

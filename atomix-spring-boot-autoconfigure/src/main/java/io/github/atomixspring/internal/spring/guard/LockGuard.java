@@ -62,7 +62,8 @@ public record LockGuard(LockedMethod method, String name, Acquisition acquisitio
 
 	private Decision decide(Optional<LockHandle> handle) {
 		return (handle.isPresent()) ? new LockPermit(this.method, HeldLock.of(this.name, handle.get()))
-				: new Rejection(guarded(), () -> this.method.notAcquired(this.name), this.method.name().isConstant());
+				: new Rejection(guarded(), () -> this.method.notAcquired(this.name),
+						this.method.name().isConstant() ? null : this.name);
 	}
 
 	private CompletableFuture<Void> end(CompletableFuture<Optional<LockHandle>> wait) {

@@ -64,9 +64,9 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 * Returns this method with the wait that applies to a call. By default, a task
 	 * listener hardly waits for the lock of one task, since its other tasks could run.
 	 */
-	public LockedMethod forCall(MethodInvocation invocation) {
+	public LockedMethod forCall(MethodInvocation invocation, String lock) {
 		AdvisedCall call = AdvisedCall.of(invocation);
-		Duration patience = (call != null) ? call.patience() : null;
+		Duration patience = (call != null) ? call.patience(lock) : null;
 		if (patience == null || patience.compareTo(this.maxWait) >= 0 || this.name.isConstant()
 				|| !this.guarded.annotation().maxWait().isEmpty()) {
 			return this;
@@ -93,7 +93,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 */
 	@Nullable Object reject(MethodInvocation invocation, String lock, Waiter waiter) {
 		LockNotAcquiredException reason = notAcquired(lock, waiter);
-		AdvisedCall.reject(invocation, reason, this.name.isConstant());
+		AdvisedCall.reject(invocation, reason, this.name.isConstant() ? null : lock);
 		return this.guarded.reject(reason);
 	}
 

@@ -101,7 +101,7 @@ public final class RateLimitedMethod {
 				answer.completeExceptionally(ex);
 			}
 			else {
-				answer.complete(request.limit().rejection(decision));
+				answer.complete(request.limit().rejection(decision, request.name()));
 			}
 		});
 	}
@@ -129,13 +129,13 @@ public final class RateLimitedMethod {
 			this.observer.onCall("rate", this.name, permitted);
 		}
 
-		LimitAnswer rejection(RateDecision decision) {
+		LimitAnswer rejection(RateDecision decision, String evaluatedName) {
 			String reason = (decision.outcome() == RateDecision.Outcome.TOO_MANY_NAMES)
 					? " cannot track a new name, because the cluster already has as many as "
 							+ "'atomix.limits.max-names' allows"
 					: " is reached";
 			return new LimitAnswer.Rejection(() -> report(false), this.guarded, describe() + reason,
-					decision.retryAfter(), this.names.isConstant());
+					decision.retryAfter(), this.names.isConstant() ? null : evaluatedName);
 		}
 
 	}

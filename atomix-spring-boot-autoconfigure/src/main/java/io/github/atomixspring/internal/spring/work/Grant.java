@@ -30,6 +30,11 @@ import java.util.function.BooleanSupplier;
  */
 public record Grant(String kind, String name, long token, BooleanSupplier held, boolean fenced, boolean currentRows) {
 
+	/**
+	 * The kind for tasks.
+	 */
+	public static final String TASK = "task";
+
 	@Override
 	public String toString() {
 		return this.kind + " '" + this.name + "'";

@@ -89,6 +89,8 @@ public final class WorkScope {
 	/** Whether any transaction that may write has committed. */
 	private volatile boolean hasWritten;
 
+	private volatile @Nullable String lockedRow;
+
 	public WorkScope(Grant grant) {
 		this(grant, () -> null, null);
 	}
@@ -110,6 +112,13 @@ public final class WorkScope {
 	 */
 	public static List<Grant> currentGrants() {
 		return WorkThread.scopes().stream().map((scope) -> scope.grant).toList();
+	}
+
+	/**
+	 * Returns the scope of the calling thread that has a kind of grant, or null.
+	 */
+	public static @Nullable WorkScope current(String kind) {
+		return WorkThread.scopes().stream().filter((scope) -> scope.grant.kind().equals(kind)).findFirst().orElse(null);
 	}
 
 	/**
@@ -322,6 +331,17 @@ public final class WorkScope {
 	 */
 	public @Nullable Reason reason() {
 		return this.reason;
+	}
+
+	/**
+	 * Notes that the work has waited in vain for a row of the fence table.
+	 */
+	public void lockedOutOf(String row) {
+		this.lockedRow = row;
+	}
+
+	public @Nullable String lockedRow() {
+		return this.lockedRow;
 	}
 
 	public boolean wasEntered() {

@@ -81,14 +81,14 @@ class AdvisedMethodTests {
 		Worker worker = proxy(new Worker(),
 				advice((call) -> (calls.getAndIncrement() == 0) ? call.proceed() : reject(call)));
 		assertThat(call(worker, () -> worker.run(this::succeed))).isCompletedWithValue(new Failed(FAILURE));
-		assertThat(call(worker, this::succeed)).isCompletedWithValue(new Rejected(FAILURE, true, false));
+		assertThat(call(worker, this::succeed)).isCompletedWithValue(new Rejected(FAILURE, null, false));
 	}
 
 	@Test
 	void failureStandsWhenItsRetryIsSkipped() {
 		Worker worker = proxy(new Worker(), advice((call) -> {
 			assertThatIllegalStateException().isThrownBy(call::proceed);
-			AdvisedCall.reject(call, new IllegalArgumentException("rejected"), true);
+			AdvisedCall.reject(call, new IllegalArgumentException("rejected"), null);
 			return null;
 		}));
 		assertThat(call(worker, this::fail)).isCompletedWithValue(new Failed(FAILURE));
@@ -141,7 +141,7 @@ class AdvisedMethodTests {
 	}
 
 	private static Object reject(MethodInvocation call) {
-		AdvisedCall.reject(call, FAILURE, true);
+		AdvisedCall.reject(call, FAILURE, null);
 		throw FAILURE;
 	}
 

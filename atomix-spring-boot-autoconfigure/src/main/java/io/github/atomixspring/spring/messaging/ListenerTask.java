@@ -17,7 +17,6 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -30,27 +29,26 @@ import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.UnreadableTask;
 import io.github.atomixspring.spring.messaging.Postponements.Pauses;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
 /**
- * A task that tells when it was settled.
+ * A task as a listener gets it. It applies the listener's retries and timeout, and tells
+ * when it was settled.
  *
  * @param <T> the type of the tasks
  */
-final class SettledTask<T> implements Task<T> {
-
-	private static final Log logger = LogFactory.getLog(TaskListenerContainer.class);
+final class ListenerTask<T> implements Task<T> {
 
 	private static final String KEY_IS_BLOCKED = ". Its ordering key is blocked: no later task of that key runs "
 			+ "until you retry or delete this one, in the console or with TaskQueueAdmin";
 
-	private final ListenerContainer listener;
+	private final FailureLog log;
 
 	private final Task<T> task;
+
+	private final TaskDelivery delivery;
 
 	private final CompletableFuture<Settlement> settlement;
 
@@ -70,14 +68,15 @@ final class SettledTask<T> implements Task<T> {
 	 * @param task the task as it was handed over
 	 * @param retries what follows a failure, or null for the default pauses
 	 */
-	SettledTask(ListenerContainer listener, Task<T> task, @Nullable TaskRetries retries) {
-		this(listener, task, retries, new CompletableFuture<>(), false);
+	ListenerTask(FailureLog log, Task<T> task, @Nullable TaskRetries retries) {
+		this(log, task, retries, new CompletableFuture<>(), false);
 	}
 
-	private SettledTask(ListenerContainer listener, Task<T> task, @Nullable TaskRetries retries,
+	private ListenerTask(FailureLog log, Task<T> task, @Nullable TaskRetries retries,
 			CompletableFuture<Settlement> settlement, boolean reclaimed) {
-		this.listener = listener;
+		this.log = log;
 		this.task = task;
+		this.delivery = (task instanceof TaskDelivery own) ? own : new WrappedDelivery(task);
 		this.retries = retries;
 		this.settlement = settlement;
 		this.reclaimed = reclaimed;
@@ -109,6 +108,15 @@ final class SettledTask<T> implements Task<T> {
 		return work != null && work.reason() == Reason.TIMEOUT;
 	}
 
+	/**
+	 * Returns the row of the fence table for which the attempt has waited in vain, or
+	 * null.
+	 */
+	@Nullable String lockedRow() {
+		WorkScope work = this.scope;
+		return (work != null && !isExpired()) ? work.lockedRow() : null;
+	}
+
 	private boolean hasRun() {
 		WorkScope work = this.scope;
 		return work != null && work.wasEntered();
@@ -118,45 +126,20 @@ final class SettledTask<T> implements Task<T> {
 	 * Returns the number of this attempt, to which excused deliveries do not count.
 	 */
 	int attempt() {
-		return deliveryCount() - ((this.task instanceof TaskDelivery delivery) ? delivery.excusedDeliveries() : 0);
+		return deliveryCount() - this.delivery.excusedDeliveries();
 	}
 
 	/**
 	 * Returns a copy through which the container can settle an expired task.
 	 */
-	SettledTask<T> reclaim() {
-		SettledTask<T> copy = new SettledTask<>(this.listener, this.task, this.retries, this.settlement, true);
+	ListenerTask<T> reclaim() {
+		ListenerTask<T> copy = new ListenerTask<>(this.log, this.task, this.retries, this.settlement, true);
 		copy.scope = this.scope;
 		return copy;
 	}
 
-	Map<String, String> headers() {
-		return (this.task instanceof TaskDelivery delivery) ? delivery.headers() : Map.of();
-	}
-
-	long dueAt() {
-		return (this.task instanceof TaskDelivery delivery) ? delivery.dueAt() : 0;
-	}
-
-	boolean isSuspect() {
-		return this.task instanceof TaskDelivery delivery && delivery.isSuspect();
-	}
-
-	boolean announce(boolean lastAttempt) {
-		return !(this.task instanceof TaskDelivery delivery) || delivery.announce(lastAttempt);
-	}
-
-	CompletableFuture<Boolean> isClusterAvailable() {
-		return (this.task instanceof TaskDelivery delivery) ? delivery.isClusterAvailable()
-				: CompletableFuture.completedFuture(true);
-	}
-
-	boolean crashedUnannounced() {
-		return this.task instanceof TaskDelivery delivery && delivery.crashedUnannounced();
-	}
-
-	boolean isExcused() {
-		return this.task instanceof TaskDelivery delivery && delivery.isExcused();
+	TaskDelivery delivery() {
+		return this.delivery;
 	}
 
 	/**
@@ -164,19 +147,27 @@ final class SettledTask<T> implements Task<T> {
 	 * method, it still counts as a delivery.
 	 */
 	void postpone(Pauses pauses) {
-		settle(Outcome.POSTPONED, null, () -> {
-			if (this.task instanceof TaskDelivery delivery) {
-				if (hasRun()) {
-					delivery.excuse(pauses.task(), pauses.listener());
-				}
-				else {
-					delivery.postpone(pauses.task(), pauses.listener());
-				}
-				return CompletableFuture.completedFuture(true);
-			}
-			// The task of a queue that the application has wrapped.
-			return this.task.fail();
-		});
+		settle(Outcome.POSTPONED, null, () -> giveBack(pauses));
+	}
+
+	/**
+	 * Like {@link #postpone}, for a task that waits for something that others do not
+	 * need.
+	 * @param brake gives the pause of the listener, if the cluster cannot set tasks aside
+	 */
+	void setAside(String obstacle, Duration delay, Supplier<Duration> brake) {
+		settle(Outcome.POSTPONED, null, () -> this.delivery.setAside(obstacle, delay, hasRun())
+				? CompletableFuture.completedFuture(true) : giveBack(new Pauses(delay, brake.get())));
+	}
+
+	private CompletableFuture<Boolean> giveBack(Pauses pauses) {
+		if (hasRun()) {
+			this.delivery.excuse(pauses.task(), pauses.listener());
+		}
+		else {
+			this.delivery.postpone(pauses.task(), pauses.listener());
+		}
+		return CompletableFuture.completedFuture(true);
 	}
 
 	boolean isReadable() {
@@ -242,8 +233,7 @@ final class SettledTask<T> implements Task<T> {
 	 * answer.
 	 */
 	void acknowledge() {
-		settle(Outcome.SUCCEEDED, null,
-				(this.task instanceof TaskDelivery delivery) ? delivery::acknowledge : this.task::complete);
+		settle(Outcome.SUCCEEDED, null, this.delivery::acknowledge);
 	}
 
 	@Override
@@ -256,8 +246,7 @@ final class SettledTask<T> implements Task<T> {
 	 */
 	CompletableFuture<Boolean> fail(Throwable failure) {
 		if (this.retries == null) {
-			return settle(Outcome.FAILED, failure,
-					() -> (this.task instanceof TaskDelivery delivery) ? delivery.fail(failure) : this.task.fail());
+			return settle(Outcome.FAILED, failure, () -> this.delivery.fail(failure));
 		}
 		return retryAfter(this.retries.pauseAfter(attempt()), failure);
 	}
@@ -277,8 +266,8 @@ final class SettledTask<T> implements Task<T> {
 	CompletableFuture<Boolean> deadLetter(String reason, Throwable failure) {
 		return settle(Outcome.FAILED, failure, () -> {
 			if (!isSettled()) {
-				logger.error(this.listener + " moves " + TaskNames.of(this) + ", which " + reason
-						+ ", to the dead-letter queue" + ((orderingKey() != null) ? KEY_IS_BLOCKED : ""));
+				this.log.error("moves " + TaskNames.of(this) + ", which " + reason + ", to the dead-letter queue"
+						+ ((orderingKey() != null) ? KEY_IS_BLOCKED : ""), null);
 			}
 			return this.task.deadLetter(failure);
 		});
