@@ -53,7 +53,7 @@ import org.springframework.core.env.Environment;
  */
 record QueueWatcher(ApplicationContext context, Duration timeout) {
 
-	private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
 	private static final int PAGE_SIZE = 100;
 
