@@ -25,6 +25,10 @@ cd "$work"
 # Not the default one, which another application on this machine may have.
 address=127.0.0.1:$((20000 + RANDOM % 10000))
 
+# These processes are short, and start sooner without the optimizing compiler.
+quick=-XX:TieredStopAtLevel=1
+export MAVEN_OPTS="${MAVEN_OPTS:-} $quick"
+
 # Links what a directory has to another one, but for one entry.
 link() {
 	mkdir "$2"
@@ -41,13 +45,10 @@ link "$local/io/github" "$work/local/io/github" atomixspring
 cp -R "$root/verification/consumer" "$work/consumer"
 cd "$work/consumer"
 
-# These processes are short, and start sooner without the optimizing compiler.
-quick=-XX:TieredStopAtLevel=1
-
 # Builds the application. Arguments go to Maven.
 build() {
 	rm -rf target data
-	MAVEN_OPTS="${MAVEN_OPTS:-} $quick" mvn -q -B -Dmaven.repo.local="$work/local" -Datomix.repository="file:$repository" \
+	mvn -q -B -Dmaven.repo.local="$work/local" -Datomix.repository="file:$repository" \
 		-Datomix.version="$version" -Dspring-boot.version="$boot" "$@" package
 }
 
@@ -114,6 +115,6 @@ done
 if command -v gradle > /dev/null; then
 	echo "An application that Gradle builds with the starter $version:"
 	rm -rf data
-	gradle -q --no-daemon -PatomixRepository="file:$repository" -PatomixVersion="$version" run \
+	JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-} $quick" gradle -q --no-daemon -PatomixRepository="file:$repository" -PatomixVersion="$version" run \
 		--args="--atomix.node.address=$address"
 fi
