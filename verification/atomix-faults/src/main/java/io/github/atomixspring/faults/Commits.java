@@ -52,11 +52,11 @@ record Commits(Play play, Cluster cluster, Pods pods, Postgres database, Books b
 
 	private static final int BEFORE_THE_FAULT = 40;
 
-	private static final Duration FORWARDING = Duration.ofSeconds(20);
+	static final Duration FORWARDING = Duration.ofSeconds(20);
 
 	private static final long OUTAGE_MILLIS = 5_000;
 
-	private static final String OUTBOX = "atomix_outbox";
+	static final String OUTBOX = "atomix_outbox";
 
 	void play(int kills) throws IOException {
 		for (int i = 0; i < this.cluster.members().size(); i++) {
@@ -111,6 +111,7 @@ record Commits(Play play, Cluster cluster, Pods pods, Postgres database, Books b
 		strike.noMajority();
 		this.play.expectRestore();
 		List<Host> successors = this.pods.launch(this.pods.killAll(strike));
+		Clock.await(Host.START, () -> successors.stream().anyMatch((host) -> host.view().isPresent()));
 		measureForwarding("the kill of all");
 		this.pods.admit(successors);
 	}

@@ -53,7 +53,7 @@ record ExactlyOnceRound(boolean bug, long seed) implements TaskRow {
 		try (Postgres database = new Postgres(network, directory)) {
 			database.create();
 			try (Statements statements = new Statements(database.url());
-					Cluster cluster = cluster(LedgerProcess.class, network, database, directory,
+					Cluster cluster = cluster(LedgerProcess.class, network, database.url(), directory,
 							"-D" + LedgerApplication.JOB + "=" + twin);
 					Play play = new Play(this, cluster, 1)) {
 				Transfers script = new Transfers(play, cluster, new Pods(cluster, members()), statements, figures,

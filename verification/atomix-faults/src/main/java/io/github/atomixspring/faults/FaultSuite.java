@@ -30,6 +30,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.faults.depot.Parcels;
 import io.github.atomixspring.faults.host.LoopbackNetwork;
 import io.github.atomixspring.faults.host.MountedDisk;
 import io.github.atomixspring.faults.host.NamespaceNetwork;
@@ -93,8 +94,8 @@ public final class FaultSuite implements Callable<Integer> {
 	@Option(names = "--faults", split = ",", paramLabel = "NAME",
 			description = "What happens to them, one after the other, each to a new cluster; several joined by '+' "
 					+ "happen to the same; 'fixed', 'registry', 'persistent' and 'outage' stand for all rows of their kind; default: all.")
-	private List<String> faults = List.of("fixed", "registry", "persistent", OutboxRound.NAME, OrderingRound.NAME,
-			ExactlyOnceRound.NAME, StoreRound.GROUP);
+	private List<String> faults = List.of("fixed", "registry", "persistent", OutboxRound.NAME, OutboxRound.POOLED_NAME,
+			OrderingRound.NAME, ExactlyOnceRound.NAME, BacklogRound.NAME, StoreRound.GROUP);
 
 	@Option(names = "--repeats", defaultValue = "100", paramLabel = "N",
 			description = "How often a row with a registry repeats its fault at most; default: ${DEFAULT-VALUE}.")
@@ -107,6 +108,14 @@ public final class FaultSuite implements Callable<Integer> {
 	@Option(names = "--members", defaultValue = "3", paramLabel = "N",
 			description = "How many members a cluster has; default: ${DEFAULT-VALUE}.")
 	private int members;
+
+	@Option(names = "--tasks", defaultValue = "500000", paramLabel = "N",
+			description = "How many tasks pile up in the row 'backlog'; default: ${DEFAULT-VALUE}.")
+	private int tasks;
+
+	@Option(names = "--heap", defaultValue = "256", paramLabel = "MB",
+			description = "The heap of each instance in the row 'backlog'; default: ${DEFAULT-VALUE}.")
+	private int heap;
 
 	@Option(names = "--seed", defaultValue = "1", paramLabel = "N",
 			description = "Decides when which fault hits whom; default: ${DEFAULT-VALUE}.")
@@ -164,6 +173,10 @@ public final class FaultSuite implements Callable<Integer> {
 		if (this.repeats < 1) {
 			throw new CommandLine.ParameterException(this.spec.commandLine(),
 					"--repeats must be at least 1, not " + this.repeats);
+		}
+		if (this.tasks < 1 || this.tasks % Parcels.BATCH != 0) {
+			throw new CommandLine.ParameterException(this.spec.commandLine(),
+					"--tasks must be a positive multiple of " + Parcels.BATCH + ", not " + this.tasks);
 		}
 		Path work = WorkDirectory.create(this.directory.toAbsolutePath());
 		List<RoundResult> results = new ArrayList<>();
@@ -330,7 +343,8 @@ public final class FaultSuite implements Callable<Integer> {
 		List<Workload> chosen = this.workloads.stream().map(Workload::of).toList();
 		int slack = (this.shortCut) ? SHORT_SLACK : 1;
 		if (this.bug != null
-				&& (List.of(OutboxRound.NAME, OrderingRound.NAME).contains(name) || StoreRound.NAMES.contains(name))) {
+				&& (List.of(OutboxRound.NAME, OutboxRound.POOLED_NAME, OrderingRound.NAME, BacklogRound.NAME)
+					.contains(name) || StoreRound.NAMES.contains(name))) {
 			throw new CommandLine.ParameterException(this.spec.commandLine(),
 					"--seed-bug has no bug for the row " + name + ": use --faults fixed or --faults persistent");
 		}
@@ -339,8 +353,12 @@ public final class FaultSuite implements Callable<Integer> {
 			int longest = this.spec.commandLine().getParseResult().matchedOptionValue("--seconds", Integer.MAX_VALUE);
 			return StoreRound.of(name, this.repeats, Duration.ofSeconds(longest), chosen, this.seed);
 		}
-		if (name.equals(OutboxRound.NAME)) {
-			return new OutboxRound(Math.min(OutboxRound.KILLS, this.repeats), this.seed);
+		if (name.equals(OutboxRound.NAME) || name.equals(OutboxRound.POOLED_NAME)) {
+			return new OutboxRound(name.equals(OutboxRound.POOLED_NAME), Math.min(OutboxRound.KILLS, this.repeats),
+					this.seed);
+		}
+		if (name.equals(BacklogRound.NAME)) {
+			return new BacklogRound(this.tasks, this.heap);
 		}
 		if (name.equals(OrderingRound.NAME)) {
 			return new OrderingRound(this.seed);

@@ -48,7 +48,7 @@ record OrderingRound(long seed) implements TaskRow {
 		try (Postgres database = new Postgres(network, directory)) {
 			database.create();
 			try (Audit audit = new Audit(database.url());
-					Cluster cluster = cluster(BankProcess.class, network, database, directory);
+					Cluster cluster = cluster(BankProcess.class, network, database.url(), directory);
 					Play play = new Play(this, cluster, 1)) {
 				new OrderedTasks(play, cluster, start(cluster), database, audit, figures, new Random(this.seed)).run();
 				return play.end(CELL, audit.history().judge()).with(figures);

@@ -31,8 +31,8 @@ import io.github.atomixspring.faults.node.RegistryConfig;
 import io.github.atomixspring.registry.RegistryOptions;
 
 /**
- * A row with three instances of a Spring Boot application on PostgreSQL, whose tasks are
- * judged by what they leave in its tables.
+ * A row with instances of a Spring Boot application on PostgreSQL, whose tasks are judged
+ * by what they leave in its tables.
  */
 interface TaskRow extends Row {
 
@@ -40,6 +40,11 @@ interface TaskRow extends Row {
 	 * The name of its only cell.
 	 */
 	String CELL = "tasks";
+
+	/**
+	 * How many instances vote at most, by default.
+	 */
+	int VOTERS = 3;
 
 	@Override
 	default List<String> cells() {
@@ -66,21 +71,25 @@ interface TaskRow extends Row {
 		return Postgres.obstacle();
 	}
 
-	default Cluster cluster(Class<?> main, Network network, Postgres database, Path directory, String... options)
+	default Cluster cluster(Class<?> main, Network network, String url, Path directory, String... options)
 			throws IOException {
 		return new Cluster(network, directory, main, List.of(options),
-				(node) -> config(node, network.member(node).host(), database, directory));
+				(node) -> config(node, network.member(node).host(), url, directory));
 	}
 
 	default Pods start(Cluster cluster) throws IOException {
-		Pods pods = new Pods(cluster, members());
-		pods.start(members());
+		return start(cluster, members());
+	}
+
+	default Pods start(Cluster cluster, int instances) throws IOException {
+		Pods pods = new Pods(cluster, VOTERS);
+		pods.start(instances);
 		pods.await("all say that they are persistent", () -> Pods.all(cluster.members(), NodeView::isPersistent));
 		return pods;
 	}
 
-	private static NodeConfig config(String node, String host, Postgres database, Path directory) {
-		RegistryConfig registry = new RegistryConfig(database.url(), RegistryOptions.defaults().withHost(host), null,
+	private static NodeConfig config(String node, String host, String url, Path directory) {
+		RegistryConfig registry = new RegistryConfig(url, RegistryOptions.defaults().withHost(host), null,
 				ArchiveUse.SYNCHRONOUS, false);
 		return new NodeConfig(node, 0, null, List.of(), directory.toString(), 0, LogSize.USUAL, null, registry);
 	}

@@ -17,7 +17,6 @@
 package io.github.atomixspring.faults;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -42,8 +41,6 @@ final class Transfers {
 	private static final String TASK = "task";
 
 	private static final String TICK = "tick";
-
-	private static final Duration START = Duration.ofMinutes(3);
 
 	private static final int BATCH = Statements.TRANSFERS / 10;
 
@@ -83,7 +80,7 @@ final class Transfers {
 	}
 
 	Judgment run(int instances) throws IOException {
-		start(instances);
+		this.pods.start(instances);
 		this.pods.await("all say that they are persistent",
 				() -> Pods.all(this.cluster.members(), NodeView::isPersistent));
 		this.play.begin();
@@ -104,14 +101,6 @@ final class Transfers {
 		return this.statements.judge(history);
 	}
 
-	// On a busy machine, three starts of Hibernate take longer than a host waits.
-	private void start(int count) throws IOException {
-		List<Host> hosts = this.pods.launch(count);
-		Clock.await(START, () -> hosts.stream().allMatch((host) -> !host.isAlive() || host.view().isPresent()));
-		this.pods.admit(hosts);
-		this.pods.awaitVoters();
-	}
-
 	private void strike(String fault, Strike.Action action) throws IOException {
 		this.play.strike(fault, this.random, action);
 		this.pods.awaitVoters();
@@ -123,7 +112,7 @@ final class Transfers {
 	}
 
 	private void update(Strike strike) throws IOException {
-		start(1);
+		this.pods.start(1);
 		Batch batch = submit(this.queue, BATCH);
 		this.pods.await("the batch has begun", () -> this.statements.bookings(batch) >= BATCH / 10);
 		long booked = this.statements.bookings(batch);
@@ -160,7 +149,7 @@ final class Transfers {
 		List<Host> victims = (all) ? strike.shuffled() : List.of(victim);
 		this.pods.kill(strike, victims);
 		strike.inEffect();
-		start(victims.size());
+		this.pods.start(victims.size());
 		drain();
 		proveRedelivery(strike, kind, work);
 	}

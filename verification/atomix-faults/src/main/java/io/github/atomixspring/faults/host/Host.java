@@ -50,7 +50,10 @@ import tools.jackson.databind.JsonNode;
  */
 public final class Host implements AutoCloseable {
 
-	private static final Duration START = Duration.ofSeconds(60);
+	/**
+	 * The limit for a start. On a busy machine, Hibernate needs more than a minute.
+	 */
+	public static final Duration START = Duration.ofMinutes(3);
 
 	private static final Duration DEATH = Duration.ofSeconds(10);
 

@@ -58,6 +58,8 @@ public final class Postgres implements AutoCloseable {
 
 	private static final String USER = "postgres";
 
+	private static final String ORDINARY_USER = "application";
+
 	private static final String DATABASE = "postgres";
 
 	private static final long SECONDS = 60;
@@ -198,7 +200,54 @@ public final class Postgres implements AutoCloseable {
 	public String createDatabase(String name) throws IOException {
 		execute(DATABASE, "create database " + name);
 		execute(name, schema());
-		return url(name, this.address);
+		return url(name, USER, this.address);
+	}
+
+	/**
+	 * Creates the other tables of Atomix, with the script that the manual names.
+	 * @throws IOException if that fails
+	 */
+	public void createAllTables() throws IOException {
+		execute(DATABASE, script("/io/github/atomixspring/schema-postgresql.sql"));
+	}
+
+	/**
+	 * Creates a user who may use all tables, but is subject to limits on connections.
+	 * @return that user's URL for JDBC
+	 * @throws IOException if that fails
+	 */
+	public String createOrdinaryUser() throws IOException {
+		execute(DATABASE, "set log_statement = none",
+				"create user %s password '%s' in role %s".formatted(ORDINARY_USER, this.password, USER));
+		return url(DATABASE, ORDINARY_USER, this.address);
+	}
+
+	/**
+	 * Ends the connections of the ordinary user and refuses new ones as too many, or
+	 * accepts them again.
+	 * @throws IOException if that fails
+	 */
+	public void outOfConnections(boolean exhausted) throws IOException {
+		execute(DATABASE, "alter user %s connection limit %d".formatted(ORDINARY_USER, (exhausted) ? 0 : -1));
+		if (exhausted) {
+			execute(DATABASE, "select pg_terminate_backend(pid) from pg_stat_activity where usename = '%s'"
+				.formatted(ORDINARY_USER));
+		}
+	}
+
+	/**
+	 * Starts a PgBouncer for the ordinary user, on the loopback interface.
+	 * @throws IOException if it does not start
+	 */
+	public PgBouncer startPgBouncer() throws IOException {
+		Path directory = this.data.resolveSibling(PgBouncer.NODE);
+		createEmpty(directory);
+		Member pooler = this.network.member(PgBouncer.NODE);
+		Files.writeString(directory.resolve(PgBouncer.USERS),
+				"\"%s\" \"%s\"%n".formatted(ORDINARY_USER, this.password));
+		PgBouncer started = new PgBouncer(directory, pooler, this.address, url(DATABASE, ORDINARY_USER, pooler));
+		await("the PgBouncer in " + directory + " does not start", started::listens);
+		return started;
 	}
 
 	private static String schema() throws IOException {
@@ -235,7 +284,15 @@ public final class Postgres implements AutoCloseable {
 	 * @throws IOException if that fails
 	 */
 	public void lockArchive() throws IOException {
-		execute(DATABASE, "begin", "lock table atomix_archive", "prepare transaction 'lock'");
+		lockTable("atomix_archive");
+	}
+
+	/**
+	 * Locks a table against reads and writes.
+	 * @throws IOException if that fails
+	 */
+	public void lockTable(String table) throws IOException {
+		execute(DATABASE, "begin", "lock table " + table, "prepare transaction 'lock'");
 	}
 
 	/**
@@ -284,6 +341,15 @@ public final class Postgres implements AutoCloseable {
 	}
 
 	/**
+	 * Keeps the statements of new connections out of the log, for a row that has
+	 * millions.
+	 * @throws IOException if that fails
+	 */
+	public void logNoStatements() throws IOException {
+		execute(DATABASE, "alter database %s set log_statement = none".formatted(DATABASE));
+	}
+
+	/**
 	 * Counts the lines of the server's log that contain a text.
 	 * @throws IOException if the log cannot be read
 	 */
@@ -294,7 +360,7 @@ public final class Postgres implements AutoCloseable {
 	}
 
 	/**
-	 * Ends what {@link #lockRows()} or {@link #lockArchive()} has begun.
+	 * Ends what {@link #lockRows()} or {@link #lockTable} has begun.
 	 * @throws IOException if the rows are not locked
 	 */
 	public void unlockRows() throws IOException {
@@ -324,7 +390,7 @@ public final class Postgres implements AutoCloseable {
 		List<String> command = new ArrayList<>(this.network.launcher(this.address.id()));
 		command.addAll(command("postgres", "-D", this.data.toString(), "-k", this.data.toString(), "-h",
 				this.address.host(), "-p", port(), "-c", "log_statement=all", "-c", "log_parameter_max_length=0", "-c",
-				"log_line_prefix=%m %d ", "-c", "max_prepared_transactions=1"));
+				"log_line_prefix=%m %d ", "-c", "max_prepared_transactions=1", "-c", "log_lock_waits=on"));
 		this.process = new ProcessBuilder(command).redirectErrorStream(true)
 			.redirectOutput(ProcessBuilder.Redirect.appendTo(this.log.toFile()))
 			.start();
@@ -389,7 +455,7 @@ public final class Postgres implements AutoCloseable {
 	 * @return the URL for JDBC
 	 */
 	public String url() {
-		return url(DATABASE, this.address);
+		return url(DATABASE, USER, this.address);
 	}
 
 	/**
@@ -397,14 +463,14 @@ public final class Postgres implements AutoCloseable {
 	 * {@linkplain #otherServer() other one}.
 	 */
 	public String urlOfBothServers() {
-		return url(DATABASE, this.address, this.network.member(OTHER_NODE)) + "&targetServerType=primary";
+		return url(DATABASE, USER, this.address, this.network.member(OTHER_NODE)) + "&targetServerType=primary";
 	}
 
-	private String url(String database, Member... servers) {
+	private String url(String database, String user, Member... servers) {
 		String hosts = Stream.of(servers)
 			.map((server) -> server.host() + ":" + server.port())
 			.collect(Collectors.joining(","));
-		return "jdbc:postgresql://%s/%s?user=%s&password=%s".formatted(hosts, database, USER, this.password);
+		return "jdbc:postgresql://%s/%s?user=%s&password=%s".formatted(hosts, database, user, this.password);
 	}
 
 	/**
@@ -437,11 +503,16 @@ public final class Postgres implements AutoCloseable {
 	}
 
 	// PostgreSQL refuses to run as root, and must not outlive a suite that is killed.
-	private static List<String> command(String program, String... arguments) throws IOException {
+	static List<String> launcher() throws IOException {
 		List<String> command = new ArrayList<>(List.of("setpriv", "--pdeathsig", "QUIT"));
 		if (Shell.isRoot()) {
 			command.addAll(List.of("--reuid", USER, "--regid", USER, "--clear-groups"));
 		}
+		return command;
+	}
+
+	private static List<String> command(String program, String... arguments) throws IOException {
+		List<String> command = launcher();
 		try (Stream<Path> versions = Files.list(VERSIONS)) {
 			Path server = versions.map((version) -> version.resolve("bin/postgres"))
 				.filter(Files::isExecutable)

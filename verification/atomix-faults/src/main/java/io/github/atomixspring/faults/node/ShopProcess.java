@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.faults.shop.Customers;
+import io.github.atomixspring.faults.shop.Installments;
 import io.github.atomixspring.faults.shop.Moment;
 import io.github.atomixspring.faults.shop.Shop;
 import io.github.atomixspring.faults.shop.ShopApplication;
@@ -48,13 +49,18 @@ public final class ShopProcess implements Conversation.Program {
 
 	private final Customers customers;
 
+	private final Installments installments;
+
 	private ShopProcess(NodeConfig config) {
 		this.context = new SpringApplicationBuilder(ShopApplication.class).web(WebApplicationType.NONE)
 			.properties(properties(config))
+			// Otherwise the application cannot start without a connection.
+			.properties("spring.jpa.database=postgresql", "atomix.registry.jdbc.initialize-schema=never")
 			.run();
 		this.atomix = this.context.getBean(AtomixReplica.class);
 		this.shop = this.context.getBean(Shop.class);
 		this.customers = this.context.getBean(Customers.class);
+		this.installments = this.context.getBean(Installments.class);
 	}
 
 	/**
@@ -88,6 +94,9 @@ public final class ShopProcess implements Conversation.Program {
 			// lost.
 			case "halt", "filter" -> CompletableFuture.completedFuture(null);
 			case "reach" -> this.customers.reach(this.lines.value(request.argument(), Moment.class));
+			case "pay" -> CompletableFuture.completedFuture(this.installments.pay());
+			case "pay-directly" -> CompletableFuture.completedFuture(this.installments.payDirectly());
+			case "buy-and-hang" -> this.installments.buyAndHang();
 			case "write" -> this.atomix.atomicLong("writes").async().incrementAndGet();
 			case "deliver-delayed" -> CompletableFuture.completedFuture(this.shop.deliverDelayed());
 			case "count-tasks" -> this.shop.remainingTasks();

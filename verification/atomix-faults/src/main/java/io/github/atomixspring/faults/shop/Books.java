@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.faults.shop;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -36,6 +37,7 @@ public final class Books implements AutoCloseable {
 			create table quota as select 0::bigint as drawn, 0::bigint as allowed;
 			create table purchase (id bigint primary key, doomed boolean, canceled boolean, nanos bigint);
 			create index on purchase (id) where doomed and not canceled;
+			create table installment (id bigint, nanos bigint);
 			create table run (id bigint, nanos bigint)""";
 
 	private static final String MISTAKES = """
@@ -45,6 +47,8 @@ public final class Books implements AutoCloseable {
 				else ' never ran' end
 			from purchase p full join (select distinct id from run) r using (id)
 			where (r.id is not null) <> coalesce(not canceled, false) order by id""";
+
+	private final List<Long> installments = new ArrayList<>();
 
 	private final HikariDataSource pool = new HikariDataSource();
 
@@ -85,6 +89,13 @@ public final class Books implements AutoCloseable {
 	}
 
 	/**
+	 * Notes an installment that has to run, and after those that were noted before.
+	 */
+	public void expectInstallment(long id) {
+		this.installments.add(id);
+	}
+
+	/**
 	 * Counts rows.
 	 * @param rows a table, and perhaps a condition
 	 * @return their number
@@ -98,14 +109,25 @@ public final class Books implements AutoCloseable {
 	}
 
 	/**
-	 * Judges whether exactly those tasks ran that were committed and not canceled.
+	 * Judges whether exactly those tasks ran that were committed and not canceled, and
+	 * the installments in order.
 	 * @return the judgment, in which a call lasts from a purchase to the run of its task
 	 */
 	public Judgment judge() {
 		List<Completion> runs = this.jdbc.query(
 				"select p.nanos, min(r.nanos) from purchase p join run r using (id) group by p.id",
 				(row, number) -> new Completion(row.getLong(1), row.getLong(2), Outcome.OK));
-		List<String> mistakes = this.jdbc.query(MISTAKES, (row, number) -> row.getString(1));
+		List<String> mistakes = new ArrayList<>(this.jdbc.query(MISTAKES, (row, number) -> row.getString(1)));
+		// A call that has failed may have taken effect at any time.
+		List<Long> booked = this.jdbc
+			.query("select id from installment order by nanos", (row, number) -> row.getLong(1))
+			.stream()
+			.filter(this.installments::contains)
+			.distinct()
+			.toList();
+		if (!booked.equals(this.installments)) {
+			mistakes.add("The installments %s ran as %s".formatted(this.installments, booked));
+		}
 		return new Judgment(Workload.verdict(runs.size(), mistakes), runs);
 	}
 
