@@ -60,6 +60,7 @@ tests:
       - {series: 'atomix_tasks_blocked_keys{queue="mails"}', values: 1x60}
       - {series: 'atomix_tasks_listeners{queue="mails"}', values: 0x60}
       - {series: 'atomix_tasks_paused{queue="mails"}', values: 1x60}
+      - {series: 'atomix_outbox_bypassed_total', values: 0+1x60}
       - {series: 'atomix_outbox_oldest_seconds', values: 0+60x60}
       - {series: 'atomix_registry_paused', values: 1x60}
       - {series: 'atomix_registry_reachable', values: 0x60}
@@ -92,6 +93,7 @@ tests:
           - {labels: '{alertname="AtomixQueueGrowing"}', value: 1}
           - {labels: '{alertname="AtomixQueuePaused"}', value: 1}
           - {labels: '{alertname="AtomixOutboxStuck"}', value: 1}
+          - {labels: '{alertname="AtomixOutboxBypassed"}', value: 1}
           - {labels: '{alertname="AtomixClusterPaused"}', value: 1}
           - {labels: '{alertname="AtomixRegistryUnreachable"}', value: 1}
           - {labels: '{alertname="AtomixNoLeader"}', value: 1}

@@ -92,6 +92,12 @@ groups:
         annotations:
           summary: Committed tasks are not reaching their queue, because the cluster is unavailable or the queue is full.
 
+      - alert: AtomixOutboxBypassed
+        expr: sum by (namespace, job) (increase(atomix_outbox_bypassed_total[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Tasks are sent from memory, and a kill can lose them. The health details say why.
+
   - name: atomix-cluster
     rules:
       - alert: AtomixClusterPaused
