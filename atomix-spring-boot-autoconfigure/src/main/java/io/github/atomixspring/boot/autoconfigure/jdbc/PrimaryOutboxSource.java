@@ -24,6 +24,7 @@ import javax.sql.DataSource;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties.SchemaInitialization;
+import io.github.atomixspring.internal.spring.outbox.OutboxConnections;
 import io.github.atomixspring.internal.spring.outbox.OutboxSource;
 import org.jspecify.annotations.Nullable;
 

@@ -18,34 +18,24 @@ package io.github.atomixspring.boot.autoconfigure.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
-import java.util.Properties;
 import java.util.function.Function;
 
 import javax.sql.DataSource;
 
-import com.zaxxer.hikari.HikariConfigMXBean;
-import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.util.Credentials;
-import com.zaxxer.hikari.util.DriverDataSource;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.SingleNode;
-import io.github.atomixspring.internal.spring.jdbc.OwnLoginTimeout;
-import io.github.atomixspring.internal.spring.jdbc.RegistryPool;
+import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
+import io.github.atomixspring.internal.spring.jdbc.HikariPools;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.jdbc.DataSourceBuilder;
-import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
-import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 import org.springframework.util.ClassUtils;
 
@@ -57,8 +47,6 @@ import org.springframework.util.ClassUtils;
 final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 
 	private static final Log logger = LogFactory.getLog(RegistryDatabase.class);
-
-	private static final String HIKARI = "com.zaxxer.hikari.HikariDataSource";
 
 	private final DataSource dataSource;
 
@@ -88,8 +76,8 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	static RegistryDatabase at(String url, @Nullable String user, @Nullable String password) {
 		try {
 			DataSourceBuilder<?> builder = DataSourceBuilder.create().url(url).username(user).password(password);
-			if (ClassUtils.isPresent(HIKARI, RegistryDatabase.class.getClassLoader())) {
-				return Hikari.copy(Hikari.configure(builder), null, null);
+			if (ClassUtils.isPresent(HikariPools.POOL_CLASS, RegistryDatabase.class.getClassLoader())) {
+				return of(HikariPools.copy(HikariPools.configure(builder), null, null));
 			}
 			logger.warn("The registry and the archive open a connection for each statement, which makes writes slow."
 					+ " Add HikariCP to the class path");
@@ -112,10 +100,10 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	 * @param user the user of the registry, or null for that of the application
 	 */
 	static RegistryDatabase derivedFrom(DataSource primary, @Nullable String user, @Nullable String password) {
-		DataSource dataSource = withoutProxies(primary);
+		DataSource dataSource = DataSourceProxies.targetOf(primary);
 		// Subclasses and other wrappers may route or log in as no copy would.
-		if (dataSource.getClass().getName().equals(HIKARI)) {
-			return Hikari.copy(dataSource, user, password);
+		if (dataSource.getClass().getName().equals(HikariPools.POOL_CLASS)) {
+			return of(HikariPools.copy(dataSource, user, password));
 		}
 		if (user != null) {
 			throw new InvalidConfigurationException(
@@ -132,25 +120,8 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 		return new RegistryDatabase(dataSource, null, true);
 	}
 
-	/**
-	 * Returns the pool behind any wrappers if it can be copied, or else null.
-	 */
-	static @Nullable DataSource copyablePoolOf(DataSource dataSource) {
-		return ClassUtils.isPresent(HIKARI, RegistryDatabase.class.getClassLoader()) ? Hikari.unwrap(dataSource) : null;
-	}
-
-	/**
-	 * Copies such a pool for the outbox.
-	 */
-	static RegistryDatabase forOutbox(DataSource pool) {
-		return Hikari.copyForOutbox(pool);
-	}
-
-	static DataSource withoutProxies(DataSource dataSource) {
-		DataSource target = (dataSource instanceof LazyConnectionDataSourceProxy
-				|| dataSource instanceof TransactionAwareDataSourceProxy)
-						? ((DelegatingDataSource) dataSource).getTargetDataSource() : null;
-		return (target != null) ? withoutProxies(target) : dataSource;
+	private static RegistryDatabase of(HikariPools.Copy copy) {
+		return new RegistryDatabase(copy.dataSource(), copy::close, false);
 	}
 
 	/**
@@ -208,84 +179,6 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 		if (this.closer != null) {
 			this.closer.run();
 		}
-	}
-
-	/**
-	 * What needs HikariCP on the class path.
-	 */
-	private static final class Hikari {
-
-		// Two for the registry, and one for the archive.
-		private static final int CONNECTIONS = 3;
-
-		// Before the node gives the call up, so that it learns the cause.
-		private static final long CONNECTION_TIMEOUT_MILLIS = 4000;
-
-		private static final long VALIDATION_TIMEOUT_MILLIS = 2000;
-
-		// The result only holds settings: it never connects, and needs no closing.
-		static DataSource configure(DataSourceBuilder<?> builder) {
-			return builder.type(HikariDataSource.class).build();
-		}
-
-		static RegistryDatabase copy(DataSource dataSource, @Nullable String user, @Nullable String password) {
-			HikariDataSource original = (HikariDataSource) dataSource;
-			HikariDataSource pool = new RegistryPool();
-			original.copyStateTo(pool);
-			pool.setPoolName("atomix-registry");
-			pool.setRegisterMbeans(false);
-			pool.setMaximumPoolSize(CONNECTIONS);
-			pool.setMinimumIdle(0);
-			pool.setAutoCommit(true);
-			// HikariCP would set it for the session, and no statement of Atomix needs it.
-			pool.setTransactionIsolation(null);
-			if (user != null) {
-				Credentials credentials = Credentials.of(user, password);
-				pool.setCredentials(credentials);
-				pool.setCredentialsProvider(() -> credentials);
-			}
-			DataSource driver = driver(pool, user != null);
-			if (driver != null) {
-				pool.setDataSource(new OwnLoginTimeout(driver));
-			}
-			pool.setConnectionTimeout(Math.min(original.getConnectionTimeout(), CONNECTION_TIMEOUT_MILLIS));
-			pool.setValidationTimeout(Math.min(original.getValidationTimeout(), VALIDATION_TIMEOUT_MILLIS));
-			if (pool.getCredentialsProvider() == null) {
-				// Passwords are rotated by setting them on the pool of the application.
-				pool.setCredentialsProvider(original::getCredentials);
-			}
-			return new RegistryDatabase(pool, pool::close, false);
-		}
-
-		static @Nullable DataSource unwrap(DataSource dataSource) {
-			HikariDataSource pool = DataSourceUnwrapper.unwrap(dataSource, HikariConfigMXBean.class,
-					HikariDataSource.class);
-			return (pool != null && pool.getClass() == HikariDataSource.class) ? pool : null;
-		}
-
-		static RegistryDatabase copyForOutbox(DataSource dataSource) {
-			RegistryDatabase copy = copy(dataSource, null, null);
-			HikariDataSource pool = (HikariDataSource) copy.dataSource;
-			pool.setPoolName("atomix-outbox");
-			pool.setMaximumPoolSize(1);
-			pool.setKeepaliveTime(0);
-			return copy;
-		}
-
-		// Null if each pool creates or looks up its own.
-		private static @Nullable DataSource driver(HikariDataSource pool, boolean ownUser) {
-			String url = pool.getJdbcUrl();
-			if (pool.getDataSource() != null || pool.getDataSourceClassName() != null || url == null) {
-				return pool.getDataSource();
-			}
-			Properties properties = OwnLoginTimeout.addTo(pool.getDataSourceProperties(), url);
-			if (ownUser) {
-				properties.keySet().removeAll(List.of("user", "username", "password"));
-			}
-			return new DriverDataSource(url, pool.getDriverClassName(), properties, pool.getUsername(),
-					pool.getPassword());
-		}
-
 	}
 
 }

@@ -20,8 +20,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-import io.github.atomixspring.boot.autoconfigure.DeclaredPrimitive.Number;
-
 /**
  * Builds a statement with values. On most databases the values go into the text, because
  * a plan that was prepared for an empty table would scan all rows of a backlog. Oracle

@@ -177,6 +177,12 @@ class IsolationTests {
 	}
 
 	@Test
+	void numbersAreNotComparedAsText() throws SQLException {
+		connect(Connection.TRANSACTION_READ_COMMITTED);
+		assertThat(this.database.sql("X").in(List.of(17L, "digest")).text()).isEqualTo("X IN (17, 'digest')");
+	}
+
+	@Test
 	void deletionsOnOracleShareOneText() throws SQLException {
 		connect(Connection.TRANSACTION_READ_COMMITTED);
 		this.table.insert(jdbc(this.own), CALL);

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.boot.autoconfigure.jdbc;
+package io.github.atomixspring.internal.spring.outbox;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -26,7 +26,9 @@ import java.util.List;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.internal.spring.outbox.OutboxSource;
+import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
+import io.github.atomixspring.internal.spring.jdbc.HikariPools;
+import io.github.atomixspring.internal.spring.jdbc.HikariPools.Copy;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
@@ -37,18 +39,22 @@ import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.util.ClassUtils;
 
 /**
  * Gives the thread of the outbox a connection for which the application does not compete.
  * It comes from a copy of the application's pool, even if that is behind a wrapper, as
  * for tracing. Of a pool that cannot be copied, one connection is reserved.
  */
-final class OutboxConnections extends AbstractDataSource implements OutboxSource.Connections {
+public final class OutboxConnections extends AbstractDataSource implements OutboxSource.Connections {
 
 	/** The archive may reserve one too, and a caller needs two for REQUIRES_NEW. */
 	private static final int MIN_POOL_SIZE_TO_RESERVE = 4;
 
 	private static final int VALIDATION_TIMEOUT_SECONDS = 2;
+
+	private static final boolean HIKARI_PRESENT = ClassUtils.isPresent(HikariPools.POOL_CLASS,
+			OutboxConnections.class.getClassLoader());
 
 	private final DataSource application;
 
@@ -58,13 +64,13 @@ final class OutboxConnections extends AbstractDataSource implements OutboxSource
 
 	private volatile @Nullable DataSource copiedPool;
 
-	private volatile @Nullable RegistryDatabase copy;
+	private volatile @Nullable Copy copy;
 
 	private volatile @Nullable Connection reserved;
 
-	OutboxConnections(DataSource application, DataSourcePoolMetadataProvider pools) {
+	public OutboxConnections(DataSource application, DataSourcePoolMetadataProvider pools) {
 		this.application = application;
-		this.target = RegistryDatabase.withoutProxies(application);
+		this.target = DataSourceProxies.targetOf(application);
 		this.pools = pools;
 	}
 
@@ -75,13 +81,16 @@ final class OutboxConnections extends AbstractDataSource implements OutboxSource
 
 	@Override
 	public boolean hasOneDatabase() {
-		return hasNoPool() || RegistryDatabase.copyablePoolOf(this.target) != null
-				|| this.pools.getDataSourcePoolMetadata(this.target) != null;
+		return hasNoPool() || copyablePool() != null || this.pools.getDataSourcePoolMetadata(this.target) != null;
 	}
 
 	@Override
 	public boolean areShared() {
 		return this.copy == null && this.reserved == null && !hasNoPool();
+	}
+
+	private @Nullable DataSource copyablePool() {
+		return HIKARI_PRESENT ? HikariPools.unwrap(this.target) : null;
 	}
 
 	private boolean hasNoPool() {
@@ -92,13 +101,13 @@ final class OutboxConnections extends AbstractDataSource implements OutboxSource
 	@Override
 	public Connection getConnection() throws SQLException {
 		// A wrapper can replace its pool, for example to change the login.
-		DataSource pool = RegistryDatabase.copyablePoolOf(this.target);
+		DataSource pool = copyablePool();
 		if (pool != this.copiedPool) {
 			release();
 			this.copy = (pool != null) ? copyIfEquivalent(pool) : null;
 			this.copiedPool = pool;
 		}
-		RegistryDatabase own = this.copy;
+		Copy own = this.copy;
 		if (own != null) {
 			return own.dataSource().getConnection();
 		}
@@ -106,15 +115,15 @@ final class OutboxConnections extends AbstractDataSource implements OutboxSource
 	}
 
 	// A wrapper may also choose the database, the schema or the role.
-	private @Nullable RegistryDatabase copyIfEquivalent(DataSource pool) throws SQLException {
+	private @Nullable Copy copyIfEquivalent(DataSource pool) throws SQLException {
 		if (pool != this.target) {
-			try (RegistryDatabase trial = RegistryDatabase.forOutbox(pool)) {
+			try (Copy trial = HikariPools.copyForOutbox(pool)) {
 				if (!identify(trial.dataSource()).equals(identify(this.target))) {
 					return null;
 				}
 			}
 		}
-		return RegistryDatabase.forOutbox(pool);
+		return HikariPools.copyForOutbox(pool);
 	}
 
 	private static List<@Nullable String> identify(DataSource dataSource) throws SQLException {
@@ -158,7 +167,7 @@ final class OutboxConnections extends AbstractDataSource implements OutboxSource
 
 	@Override
 	public void release() {
-		RegistryDatabase own = this.copy;
+		Copy own = this.copy;
 		Connection connection = this.reserved;
 		this.copiedPool = null;
 		this.copy = null;

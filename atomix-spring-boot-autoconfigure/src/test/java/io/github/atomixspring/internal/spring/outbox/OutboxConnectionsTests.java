@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.boot.autoconfigure.jdbc;
+package io.github.atomixspring.internal.spring.outbox;
 
 import java.sql.Connection;
 import java.sql.SQLException;
