@@ -34,24 +34,29 @@ import org.jspecify.annotations.Nullable;
 final class BenchmarkOptions {
 
 	static final String USAGE = """
-			Usage: ClusterBenchmark [--quick | --full | --goals | --tasks | --published] [options]
+			Usage: ClusterBenchmark [--quick | --full | --goals | --tasks | --annotations | --published] [options]
 			  --quick                  about a minute for each system (the default)
 			  --full                   up to three minutes of warm-up for each system, seven rounds of 2 s
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
 			                           options after it change what it sets
 			  --tasks                  the same for the goals on tasks and young JVMs, with steps of 5 s
+			  --annotations            about 23 minutes with --release: locks, limits and caches as an
+			                           application calls them, and tasks and puts
 			  --published              about 35 minutes with --release: --tasks, and the other figures of
 			                           the recommended setup that the manual and the README show
 			  --release JAR            also measure this atomix-core, as the first system, named release,
 			                           and for the goal on idle time with a registry, as release-registry;
-			                           with --tasks or --published, only as release-persistent
+			                           with --tasks or --published, only as release-persistent; with
+			                           --annotations, beside each of our systems, which needs the jar of
+			                           atomix-spring-boot-autoconfigure in the same directory
 			  --system TYPE[:NAME:OPTION;...]
 			                           a system; repeat it for several, the first is what the others
 			                           are compared with; TYPE is atomix (fixed members, the default),
 			                           registry or persistent (both need PostgreSQL), redisson (needs
 			                           redis-server), hazelcast, zookeeper or jgroups, or for tasks
 			                           starter, db-scheduler or jobrunr, or for the cost of the starter
-			                           without-starter or with-starter (all need PostgreSQL);
+			                           without-starter or with-starter (all need PostgreSQL), or for methods
+			                           annotations, redisson-replicated or jdbc-locks;
 			                           an OPTION is one of the JVM, or core=JAR for another build
 			  --steps A,B,...          some of the loads: put_1 put_32 put_async_256 get_1 get_32
 			                           get_async_256 mixed_1 mixed_32 lock_1 lock_32 handover_8
@@ -60,7 +65,9 @@ final class BenchmarkOptions {
 			                           tasks_24 tasks_outbox tasks_submit tasks_delayed tasks_backlog
 			                           tasks_heap young_tasks (as long as 4 steps) young_lock young_put
 			                           (together as long as 12 steps), and of: application_start
-			                           application_memory
+			                           application_memory, and of: locked_1 locked_24 young_locked
+			                           rate_name_24 rate_users_24 rate_new_1 concurrency_1 concurrency_24
+			                           shared_cache_1 near_cache_1 local_cache_1 map_1 near_map_1
 			  --places A,B,...         some of client leader follower, where a system has the choice
 			  --rounds N               rounds that are measured
 			  --trials N               how often start, idle, snapshots, failover, backlogs and young
@@ -70,8 +77,9 @@ final class BenchmarkOptions {
 			  --snapshot-entries N     the size of the state in a snapshot (default 1000000)
 			  --step-millis N          length of a step
 			  --warm-up-seconds MIN MAX
-			                           warm-up of each system; with --published, 2.15 times as long for
-			                           starter and db-scheduler, and half as long for redisson and jobrunr
+			                           warm-up of each system; with --published or --annotations, 2.15 times
+			                           as long for starter, annotations and db-scheduler, and half as long
+			                           for redisson and jobrunr
 			  --heap SIZE              -Xmx of each process (default 1g)
 			  --jvm-option OPTION      one more option for all processes; may be repeated
 			  --output FILE            the report (default target/cluster-benchmark.md)
@@ -91,6 +99,8 @@ final class BenchmarkOptions {
 	private boolean goals;
 
 	private boolean tasks;
+
+	private boolean annotations;
 
 	private boolean published;
 
@@ -146,10 +156,20 @@ final class BenchmarkOptions {
 		if (options.systems.stream().map(SystemSpec::name).distinct().count() < options.systems.size()) {
 			throw new IllegalArgumentException("Two systems have the same name: use --system TYPE:NAME");
 		}
+		// A jar that is missing is reported now, not after minutes.
+		options.systems.forEach(SystemSpec::jarsOfOtherBuild);
 		return options;
 	}
 
 	private void addRelease(Path core) {
+		if (this.annotations) {
+			Stream.of(Goal.ANNOTATIONS, Goal.STARTER, Goal.PERSISTENT)
+				.map((ours) -> SystemSpec.parse(ours.system()))
+				.filter(this.systems::contains)
+				.forEach((ours) -> this.systems
+					.add(new SystemSpec("release-" + ours.name(), ours.type(), List.of(), core)));
+			return;
+		}
 		if (this.tasks) {
 			// The published ratios are those to Redisson, so it stays the first.
 			this.systems.add(this.published ? 1 : 0,
@@ -169,6 +189,7 @@ final class BenchmarkOptions {
 			case "--full" -> full();
 			case "--goals" -> goals();
 			case "--tasks" -> tasks();
+			case "--annotations" -> annotations();
 			case "--published" -> published();
 			case "--backlog" -> this.backlog = Integer.parseInt(value(name, rest));
 			case "--release" -> this.release = SystemSpec.requireCore(Path.of(value(name, rest)));
@@ -219,6 +240,19 @@ final class BenchmarkOptions {
 		this.step = Duration.ofSeconds(5);
 		this.minWarmUp = Duration.ofSeconds(40);
 		this.maxWarmUp = Duration.ofSeconds(90);
+	}
+
+	private void annotations() {
+		this.annotations = true;
+		this.defaultSystems = List.of("redisson-replicated", "annotations", "jdbc-locks", "starter", "persistent");
+		this.steps = Stream
+			.concat(Stream.of(Step.values()).filter(Step::callsMethods), Goal.OF_ANNOTATIONS.stream().map(Goal::step))
+			.distinct()
+			.toList();
+		this.rounds = 5;
+		this.step = Duration.ofSeconds(2);
+		this.minWarmUp = Duration.ofSeconds(45);
+		this.maxWarmUp = this.minWarmUp;
 	}
 
 	private void published() {
@@ -370,18 +404,18 @@ final class BenchmarkOptions {
 	}
 
 	WarmUp beginWarmUp(SystemSpec system) {
-		int percent = this.published ? publishedWarmUpPercent(system.type()) : 100;
+		int percent = (this.published || this.annotations) ? publishedWarmUpPercent(system.type()) : 100;
 		return new WarmUp(this.minWarmUp.multipliedBy(percent).dividedBy(100),
 				this.maxWarmUp.multipliedBy(percent).dividedBy(100));
 	}
 
 	/**
-	 * Shares out the time. Tasks pass through the most code, Redisson has only one JVM to
-	 * warm up, and no goal depends on JobRunr.
+	 * Shares out the time. Tasks and annotations pass through the most code, Redisson has
+	 * only one JVM to warm up, and no goal depends on JobRunr.
 	 */
 	private static int publishedWarmUpPercent(SystemType type) {
 		return switch (type) {
-			case STARTER, DB_SCHEDULER -> 215;
+			case STARTER, ANNOTATIONS, DB_SCHEDULER -> 215;
 			case REDISSON, JOBRUNR -> 50;
 			default -> 100;
 		};

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.jspecify.annotations.Nullable;
 
@@ -176,6 +178,9 @@ final class Cluster implements AutoCloseable {
 	 * @throws IOException if a process failed
 	 */
 	Sample run(Place place, Step step, Duration duration) throws IOException {
+		if (step.callsMethods()) {
+			return (step.concurrency() == 1) ? callInTurn(step, duration) : callAtOnce(this.members, step, duration);
+		}
 		if (step.hasTasks()) {
 			Duration before = processorTimeWithoutCompiler();
 			return new Sample(tasks().run(step, duration), processorTimeWithoutCompiler().minus(before));
@@ -187,6 +192,31 @@ final class Cluster implements AutoCloseable {
 		Duration before = processorTimeWithoutCompiler();
 		StepResult result = worker.run(step, duration);
 		return new Sample(result, processorTimeWithoutCompiler().minus(before));
+	}
+
+	/**
+	 * Returns the sample of the median instance, so that the faster calls of a leader do
+	 * not count, or a sample with failures.
+	 */
+	private Sample callInTurn(Step step, Duration duration) throws IOException {
+		List<Sample> samples = new ArrayList<>();
+		for (String member : this.members) {
+			samples.add(callAtOnce(List.of(member), step, duration.dividedBy(this.members.size())));
+		}
+		samples.sort(Comparator.comparingDouble(Sample::median));
+		return samples.stream()
+			.filter((sample) -> sample.result().errors() > 0)
+			.findFirst()
+			.orElse(samples.get(samples.size() / 2));
+	}
+
+	private Sample callAtOnce(List<String> callers, Step step, Duration duration) throws IOException {
+		Duration before = processorTimeWithoutCompiler();
+		List<StepResult> results = new CopyOnWriteArrayList<>();
+		Parallel.forEach(callers,
+				(caller) -> results.add(worker(caller).call(step, step.concurrency() / callers.size(), duration)));
+		return new Sample(results.stream().reduce(StepResult::plus).orElseThrow(),
+				processorTimeWithoutCompiler().minus(before));
 	}
 
 	private StepResult trial(Worker client, Step step, Duration duration) throws IOException {
@@ -234,7 +264,7 @@ final class Cluster implements AutoCloseable {
 			case CLIENT -> WorkerProcess.CLIENT;
 			case LEADER -> awaitLeader();
 			case FOLLOWER -> follower();
-			case ALL -> throw new IllegalArgumentException("Only tasks run in all members");
+			case ALL -> throw new IllegalArgumentException("Only tasks and methods run in all members");
 		};
 	}
 

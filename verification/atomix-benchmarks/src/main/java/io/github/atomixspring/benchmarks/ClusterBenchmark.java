@@ -115,6 +115,7 @@ public final class ClusterBenchmark {
 		attempt("the starts of applications", () -> measureNewClusters(directory, Step.Kind.APPLICATION));
 		attempt("the starts of clusters", () -> measureNewClusters(directory, Step.Kind.START));
 		attempt("the heap of tasks", () -> measureNewClusters(directory, Step.Kind.TASK_HEAP));
+		attempt("annotations", () -> measureMethods(directory));
 		attempt("tasks", () -> measureTasks(directory));
 		attempt("maps and locks", () -> measureCalls(directory));
 		System.out.println(writeReport());
@@ -158,6 +159,13 @@ public final class ClusterBenchmark {
 		writeReport();
 	}
 
+	private void measureMethods(Path directory) throws IOException {
+		startSystems(directory, Step::callsMethods);
+		rounds(this.options.rounds(), steps(Step.YOUNG_LOCKED::equals));
+		warmUp();
+		measureLoads(Step::callsMethods);
+	}
+
 	private void measureTasks(Path directory) throws IOException {
 		Duration youth = this.options.step().multipliedBy(YOUNG_TASK_STEPS);
 		for (int trial = 1; trial <= this.options.trials(); trial++) {
@@ -178,7 +186,7 @@ public final class ClusterBenchmark {
 	}
 
 	private void measureCalls(Path directory) throws IOException {
-		Predicate<Step> calls = (step) -> !step.hasTasks() && !step.needsOwnCluster();
+		Predicate<Step> calls = (step) -> !step.hasTasks() && !step.callsMethods() && !step.needsOwnCluster();
 		for (int trial = 1; trial <= this.options.trials(); trial++) {
 			keepOnly((step) -> false);
 			startSystems(directory, calls.and(Step::isYoung));
@@ -295,7 +303,7 @@ public final class ClusterBenchmark {
 	 * measured in the same seconds, and so grow old together.
 	 */
 	private void measureYoungCalls() throws IOException {
-		List<Step> steps = steps((step) -> step.isYoung() && !step.hasTasks());
+		List<Step> steps = steps((step) -> step.isYoung() && !step.hasTasks() && !step.callsMethods());
 		if (steps.isEmpty()) {
 			return;
 		}
@@ -382,7 +390,7 @@ public final class ClusterBenchmark {
 				+ System.getProperty("os.name") + " " + System.getProperty("os.version") + ", Java " + Runtime.version()
 				+ ", -Xmx" + this.options.heap() + " for each process, load average at the start "
 				+ Spread.number(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage()));
-		if (!steps(Step::isYoung).isEmpty()) {
+		if (!steps((step) -> step.isYoung() && !step.callsMethods()).isEmpty()) {
 			this.environment.add("Young JVMs: the first %d ms of tasks, or %d ms of other calls; trials: %d".formatted(
 					this.options.step().toMillis() * YOUNG_TASK_STEPS,
 					this.options.step().toMillis() * YOUNG_CALL_STEPS, this.options.trials()));

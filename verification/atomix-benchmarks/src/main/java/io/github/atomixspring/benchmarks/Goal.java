@@ -56,11 +56,24 @@ record Goal(Subject subject, Step step, @Nullable Subject base, double bound, @N
 
 	static final Subject DB_SCHEDULER = new Subject("db-scheduler", Place.ALL);
 
+	static final Subject RELEASE_STARTER = new Subject("release-starter", Place.ALL);
+
+	static final Subject ANNOTATIONS = new Subject("annotations", Place.ALL);
+
+	static final Subject RELEASE_ANNOTATIONS = new Subject("release-annotations", Place.ALL);
+
+	static final Subject REDISSON_REPLICATED = new Subject("redisson-replicated", Place.ALL);
+
+	static final Subject JDBC_LOCKS = new Subject("jdbc-locks", Place.ALL);
+
 	/** All that {@code --goals} measures. */
 	static final List<Goal> ALL = all();
 
 	/** All that {@code --tasks} measures. */
 	static final List<Goal> OF_TASKS = ofTasks();
+
+	/** The goals of {@code --annotations}. */
+	static final List<Goal> OF_ANNOTATIONS = ofAnnotations();
 
 	Goal(Subject subject, Step step, @Nullable Subject base, double bound) {
 		this(subject, step, base, bound, null);
@@ -102,6 +115,25 @@ record Goal(Subject subject, Step step, @Nullable Subject base, double bound, @N
 			.forEach((step) -> goals.add(new Goal(PERSISTENT, step, RELEASE_PERSISTENT, 0.6)));
 		List.of(Step.LOCK_1, Step.LOCK_32, Step.PUT_1, Step.PUT_32)
 			.forEach((step) -> goals.add(new Goal(PERSISTENT, step, RELEASE_PERSISTENT, 1)));
+		return List.copyOf(goals);
+	}
+
+	private static List<Goal> ofAnnotations() {
+		List<Goal> goals = new ArrayList<>();
+		List<Step> locks = List.of(Step.LOCKED_1, Step.LOCKED_24, Step.YOUNG_LOCKED);
+		goals.add(new Goal(ANNOTATIONS, Step.RATE_USERS_24, REDISSON_REPLICATED, 3));
+		goals.add(new Goal(ANNOTATIONS, Step.RATE_NEW_1, RELEASE_ANNOTATIONS, 0.8));
+		locks.forEach((step) -> goals.add(new Goal(ANNOTATIONS, step, RELEASE_ANNOTATIONS, 1)));
+		List.of(Step.TASKS_24, Step.TASKS_OUTBOX)
+			.forEach((step) -> goals.add(new Goal(STARTER, step, RELEASE_STARTER, 1)));
+		List.of(Step.PUT_1, Step.PUT_32)
+			.forEach((step) -> goals.add(new Goal(PERSISTENT, step, RELEASE_PERSISTENT, 1)));
+		goals.add(new Goal(ANNOTATIONS, Step.RATE_USERS_24, REDISSON_REPLICATED, 20));
+		goals.add(new Goal(ANNOTATIONS, Step.RATE_NEW_1, REDISSON_REPLICATED, 1));
+		goals.add(new Goal(ANNOTATIONS, Step.LOCKED_1, REDISSON_REPLICATED, 1));
+		goals.add(new Goal(ANNOTATIONS, Step.LOCKED_24, REDISSON_REPLICATED, 2));
+		goals.add(new Goal(ANNOTATIONS, Step.YOUNG_LOCKED, REDISSON_REPLICATED, 1.5));
+		locks.forEach((step) -> goals.add(new Goal(ANNOTATIONS, step, JDBC_LOCKS, 1)));
 		return List.copyOf(goals);
 	}
 

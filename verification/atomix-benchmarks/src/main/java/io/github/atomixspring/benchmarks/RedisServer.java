@@ -17,26 +17,42 @@
 package io.github.atomixspring.benchmarks;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * One Redis server without replicas, which forces each write to disk before it answers.
+ * A Redis server. It either forces each write to disk before it answers, or has a replica
+ * and does so once a second.
  */
 final class RedisServer extends Server {
 
 	private final Path program;
 
-	RedisServer() throws IOException {
+	private final boolean replicated;
+
+	RedisServer(boolean replicated) throws IOException {
 		this.program = findProgram("redis-server", List.of(), "redis-server");
+		this.replicated = replicated;
 	}
 
 	@Override
 	String start(Path directory, int port) throws IOException {
-		run(List.of(this.program.toString(), "--bind", Topology.HOST, "--port", Integer.toString(port), "--dir",
-				directory.toString(), "--appendonly", "yes", "--appendfsync", "always", "--save", ""),
-				directory.resolve("redis.log"), "Ready to accept connections");
+		start(directory, port, "Ready to accept connections", List.of());
+		if (this.replicated) {
+			start(Files.createDirectory(directory.resolve("replica")),
+					Topology.withFreePorts(List.of("replica")).port("replica"), "Finished with success",
+					List.of("--replicaof", Topology.HOST, Integer.toString(port)));
+		}
 		return "redis://" + Topology.HOST + ":" + port;
+	}
+
+	private void start(Path directory, int port, String readyText, List<String> options) throws IOException {
+		Stream<String> command = Stream.of(this.program.toString(), "--bind", Topology.HOST, "--port",
+				Integer.toString(port), "--dir", directory.toString(), "--appendonly", "yes", "--appendfsync",
+				this.replicated ? "everysec" : "always", "--save", "");
+		run(Stream.concat(command, options.stream()).toList(), directory.resolve("redis.log"), readyText);
 	}
 
 }

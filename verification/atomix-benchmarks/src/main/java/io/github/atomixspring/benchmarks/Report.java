@@ -64,7 +64,8 @@ final class Report {
 		costOfStarter();
 		trials();
 		goals(Goal.ALL);
-		goals(Goal.OF_TASKS);
+		goals((subjects.contains(Goal.ANNOTATIONS) || subjects.contains(Goal.RELEASE_STARTER)) ? Goal.OF_ANNOTATIONS
+				: Goal.OF_TASKS);
 		return this.text.toString();
 	}
 

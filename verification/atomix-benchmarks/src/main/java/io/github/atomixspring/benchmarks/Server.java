@@ -23,10 +23,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
 
 /**
  * A server program of this machine that the benchmark runs on loopback, with data of its
@@ -37,7 +36,7 @@ abstract class Server implements AutoCloseable {
 	/** Tells workers the URL. Other users could read its password in an argument. */
 	static final String URL_VARIABLE = "BENCHMARK_SERVER_URL";
 
-	private @Nullable Process process;
+	private final List<Process> processes = new CopyOnWriteArrayList<>();
 
 	/**
 	 * Starts the server and waits until it accepts connections.
@@ -74,12 +73,12 @@ abstract class Server implements AutoCloseable {
 	}
 
 	/**
-	 * Runs the server until it is closed.
+	 * Runs a process of the server until it is closed.
 	 * @param readyText what it logs when it accepts connections
 	 */
 	final void run(List<String> command, Path log, String readyText) throws IOException {
 		Process started = launch(command, log);
-		this.process = started;
+		this.processes.add(started);
 		Polling.await("'" + readyText + "' in " + log, () -> {
 			if (!started.isAlive()) {
 				throw new IOException("The server has ended: see " + log);
@@ -92,7 +91,7 @@ abstract class Server implements AutoCloseable {
 	 * Returns the processor time of the server and of its running child processes.
 	 */
 	final Duration processorTime() {
-		return Stream.ofNullable(this.process)
+		return this.processes.stream()
 			.flatMap((server) -> Stream.concat(Stream.of(server.toHandle()), server.descendants()))
 			.flatMap((handle) -> handle.info().totalCpuDuration().stream())
 			.reduce(Duration.ZERO, Duration::plus);
@@ -100,8 +99,7 @@ abstract class Server implements AutoCloseable {
 
 	@Override
 	public void close() {
-		Process running = this.process;
-		if (running != null) {
+		for (Process running : this.processes) {
 			running.destroy();
 			running.onExit().completeOnTimeout(running, 10, TimeUnit.SECONDS).join().destroyForcibly();
 		}

@@ -93,6 +93,45 @@ enum Step {
 	/** Ten puts a second, as the first load of new processes. */
 	YOUNG_PUT(Kind.PUT, 1, "put at 10 a second, young JVM"),
 
+	/** A lock with a new name for each call, one caller. */
+	LOCKED_1(Kind.METHOD, 1, "@Locked, 1 caller"),
+
+	/** The same from 24 threads. */
+	LOCKED_24(Kind.METHOD, 24, "@Locked, 24 threads"),
+
+	/** The same at ten a second on each instance, as the first load of new processes. */
+	YOUNG_LOCKED(Kind.METHOD, 3, "@Locked at 10 a second, young JVM"),
+
+	/** A rate limit with one name. */
+	RATE_NAME_24(Kind.METHOD, 24, "@RateLimited, one name, 24 threads"),
+
+	/** A rate limit for each of 3,000 users, who call all instances. */
+	RATE_USERS_24(Kind.METHOD, 24, "@RateLimited, 3,000 busy users, 24 threads"),
+
+	/** A rate limit with a new name for each call. */
+	RATE_NEW_1(Kind.METHOD, 1, "@RateLimited, a new user for each call, 1 caller"),
+
+	/** A concurrency limit that is never reached, one caller. */
+	CONCURRENCY_1(Kind.METHOD, 1, "@ClusterConcurrencyLimit, 1 caller"),
+
+	/** The same from 24 threads. */
+	CONCURRENCY_24(Kind.METHOD, 24, "@ClusterConcurrencyLimit, 24 threads"),
+
+	/** Hits in a shared cache. */
+	SHARED_CACHE_1(Kind.METHOD, 1, "hit in a shared cache, 1 caller"),
+
+	/** Hits in a shared cache with a near cache. */
+	NEAR_CACHE_1(Kind.METHOD, 1, "hit in a shared cache with a near cache, 1 caller"),
+
+	/** Hits in a local cache whose evictions reach all instances. */
+	LOCAL_CACHE_1(Kind.METHOD, 1, "hit in a local cache, 1 caller"),
+
+	/** Reads of a map in an application. */
+	MAP_1(Kind.METHOD, 1, "read of a map, 1 caller"),
+
+	/** The same with a near cache. */
+	NEAR_MAP_1(Kind.METHOD, 1, "read of a map with a near cache, 1 caller"),
+
 	/** The time from the launch of all processes to the client's first lock. */
 	START(Kind.START, 1, "from the start to the first answer, in s"),
 
@@ -170,8 +209,12 @@ enum Step {
 		return this.kind == Kind.TASKS || this.kind == Kind.TASK_HEAP;
 	}
 
+	boolean callsMethods() {
+		return this.kind == Kind.METHOD;
+	}
+
 	boolean isYoung() {
-		return this == YOUNG_TASKS || this == YOUNG_LOCK || this == YOUNG_PUT;
+		return this == YOUNG_TASKS || this == YOUNG_LOCK || this == YOUNG_PUT || this == YOUNG_LOCKED;
 	}
 
 	/**
@@ -179,7 +222,8 @@ enum Step {
 	 * break.
 	 */
 	boolean isPaced() {
-		return this == TASKS_SUBMIT || this == TASKS_DELAYED || this == YOUNG_LOCK || this == YOUNG_PUT;
+		return this == TASKS_SUBMIT || this == TASKS_DELAYED || this == YOUNG_LOCK || this == YOUNG_PUT
+				|| this == YOUNG_LOCKED;
 	}
 
 	/**
@@ -193,6 +237,9 @@ enum Step {
 	 * Returns the figure by which goals judge this step.
 	 */
 	Figure figure() {
+		if (callsMethods()) {
+			return (this.concurrency == 1 || isPaced()) ? Figure.P50 : Figure.RATE;
+		}
 		return switch (this) {
 			case PUT_1, GET_1, LOCK_1, HANDOVER_8, INSERT_1, TASKS_SUBMIT, YOUNG_LOCK, YOUNG_PUT -> Figure.P50;
 			case TASKS_DELAYED -> Figure.P99;
@@ -253,6 +300,11 @@ enum Step {
 
 		/** The instances collect their garbage without and with a backlog. */
 		TASK_HEAP,
+
+		/**
+		 * The instances call an annotated method, or its counterpart in another system.
+		 */
+		METHOD,
 
 		/** A new cluster is started. */
 		START,

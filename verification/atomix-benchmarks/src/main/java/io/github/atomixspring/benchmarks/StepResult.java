@@ -37,6 +37,16 @@ record StepResult(Histogram latencies, Duration elapsed, long errors, long viola
 
 	private static final int FIELDS = 5;
 
+	/**
+	 * Adds the result of another instance, which was measured at the same time.
+	 */
+	StepResult plus(StepResult other) {
+		Histogram all = this.latencies.copy();
+		all.add(other.latencies);
+		return new StepResult(all, this.elapsed, this.errors + other.errors, this.violations + other.violations,
+				(this.problem != null) ? this.problem : other.problem);
+	}
+
 	double rate() {
 		return this.latencies.getTotalCount() / (this.elapsed.toNanos() / 1e9);
 	}

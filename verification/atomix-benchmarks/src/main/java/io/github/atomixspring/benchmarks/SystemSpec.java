@@ -17,6 +17,7 @@
 package io.github.atomixspring.benchmarks;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param core the {@code atomix-core} jar of another build, or null for this one
  */
 record SystemSpec(String name, SystemType type, List<String> jvmOptions, @Nullable Path core) {
+
+	static final String AUTOCONFIGURE = "atomix-spring-boot-autoconfigure";
 
 	private static final int PARTS = 3;
 
@@ -54,6 +57,26 @@ record SystemSpec(String name, SystemType type, List<String> jvmOptions, @Nullab
 			.findFirst()
 			.orElse(null);
 		return new SystemSpec(name, type, options.stream().filter((option) -> !option.startsWith(CORE)).toList(), core);
+	}
+
+	/**
+	 * Returns the jars that take the place of those of this build.
+	 * @throws IllegalArgumentException if one is missing
+	 */
+	List<Path> jarsOfOtherBuild() {
+		if (this.core == null) {
+			return List.of();
+		}
+		if (!List.of(SystemType.STARTER, SystemType.WITH_STARTER, SystemType.ANNOTATIONS).contains(this.type)) {
+			return List.of(this.core);
+		}
+		Path spring = this.core
+			.resolveSibling(AUTOCONFIGURE + this.core.getFileName().toString().replace("atomix-core", ""));
+		if (!Files.isRegularFile(spring)) {
+			throw new IllegalArgumentException(
+					this.name + " also needs " + spring + ". Copy it there from the same build.");
+		}
+		return List.of(this.core, spring);
 	}
 
 	// Java would pass over a wrong jar, and this build would be compared with itself.

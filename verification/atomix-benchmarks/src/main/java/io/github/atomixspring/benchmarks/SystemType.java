@@ -57,6 +57,15 @@ enum SystemType {
 	/** Tasks with the free JobRunr. */
 	JOBRUNR(Place.ALL),
 
+	/** Annotated methods in a Spring Boot application with our starter and Actuator. */
+	ANNOTATIONS(Place.ALL),
+
+	/** Their counterparts in Redisson, on a Redis server with a replica. */
+	REDISSON_REPLICATED(Place.ALL),
+
+	/** The locks of Spring Integration in PostgreSQL. */
+	JDBC_LOCKS(Place.ALL),
+
 	/** One {@link EmptyApplication} without the jars of our starter. */
 	WITHOUT_STARTER(Place.ALL),
 
@@ -73,18 +82,25 @@ enum SystemType {
 		return this == STARTER || this == DB_SCHEDULER || this == JOBRUNR;
 	}
 
+	private boolean hasMethods() {
+		return this == ANNOTATIONS || this == REDISSON_REPLICATED || this == JDBC_LOCKS;
+	}
+
 	private boolean isEmptyApplication() {
 		return this == WITHOUT_STARTER || this == WITH_STARTER;
 	}
 
 	boolean supports(Step step) {
-		if (runsTasks() != step.hasTasks() || isEmptyApplication() != (step.kind() == Step.Kind.APPLICATION)) {
+		if (runsTasks() != step.hasTasks() || hasMethods() != step.callsMethods()
+				|| isEmptyApplication() != (step.kind() == Step.Kind.APPLICATION)) {
 			return false;
 		}
 		return switch (step.kind()) {
 			case PUT, PUT_ASYNC, GET, GET_ASYNC, MIXED, APPLICATION -> true;
 			case LOCK_PAIR, HANDOVER -> this != JGROUPS;
 			case TASKS -> this != JOBRUNR || step != Step.TASKS_OUTBOX;
+			case METHOD ->
+				this != JDBC_LOCKS || List.of(Step.LOCKED_1, Step.LOCKED_24, Step.YOUNG_LOCKED).contains(step);
 			case TASK_HEAP -> this == STARTER;
 			case INSERT -> this == PERSISTENT;
 			case IDLE, HEAP -> !members().isEmpty();
@@ -141,9 +157,11 @@ enum SystemType {
 	 */
 	@Nullable Server server() throws IOException {
 		return switch (this) {
-			case REGISTRY, PERSISTENT, STARTER, DB_SCHEDULER, JOBRUNR, WITHOUT_STARTER, WITH_STARTER ->
+			case REGISTRY, PERSISTENT, STARTER, DB_SCHEDULER, JOBRUNR, WITHOUT_STARTER, WITH_STARTER, ANNOTATIONS,
+					JDBC_LOCKS ->
 				new PostgresServer();
-			case REDISSON -> new RedisServer();
+			case REDISSON -> new RedisServer(false);
+			case REDISSON_REPLICATED -> new RedisServer(true);
 			default -> null;
 		};
 	}
@@ -153,8 +171,11 @@ enum SystemType {
 	 * @throws IOException if it cannot be created
 	 */
 	void prepare(Path directory, String serverUrl) throws IOException {
-		if (this == REGISTRY || this == PERSISTENT || this == STARTER || this == WITH_STARTER) {
+		if (this == REGISTRY || this == PERSISTENT || this == STARTER || this == WITH_STARTER || this == ANNOTATIONS) {
 			InstanceKey.create(directory);
+		}
+		else if (this == JDBC_LOCKS) {
+			JdbcLockSystem.createTables(serverUrl);
 		}
 		else if (this == JOBRUNR) {
 			JobRunrSystem.createTables(serverUrl);
@@ -177,6 +198,9 @@ enum SystemType {
 			case STARTER -> new TaskNode(index, (handler) -> new StarterSystem(topology, self, directory, handler));
 			case DB_SCHEDULER -> new TaskNode(index, (handler) -> new DbSchedulerSystem(self, handler));
 			case JOBRUNR -> new TaskNode(index, JobRunrSystem::new);
+			case ANNOTATIONS -> new AnnotationSystem(topology, self, directory);
+			case REDISSON_REPLICATED -> new RedissonMethodSystem(self);
+			case JDBC_LOCKS -> new JdbcLockSystem(self);
 			case WITHOUT_STARTER -> EmptyApplication.withoutStarter();
 			case WITH_STARTER -> EmptyApplication.withStarter(topology, self, directory);
 			case REDISSON -> throw new UnsupportedOperationException("Redis is not a Java process");

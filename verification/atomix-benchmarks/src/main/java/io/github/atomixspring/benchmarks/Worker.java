@@ -91,6 +91,10 @@ final class Worker implements AutoCloseable {
 		return StepResult.parse(ask("run " + step + " " + duration.toMillis(), duration.plusMinutes(2)));
 	}
 
+	StepResult call(Step step, int threads, Duration duration) throws IOException {
+		return StepResult.parse(ask("call " + step + " " + threads + " " + duration, duration.plusMinutes(2)));
+	}
+
 	List<TaskEvent> tasks(String line) throws IOException {
 		return TaskEvent.parse(ask("tasks " + line, Polling.LIMIT));
 	}

@@ -36,6 +36,12 @@ final class WorkerClassPath {
 	private static final List<String> OF_ALL_SYSTEMS = List.of("atomix-benchmarks", "HdrHistogram", "slf4j-",
 			"logback-");
 
+	/** These jars would change what Spring Boot configures in the other applications. */
+	private static final List<String> ACTUATOR_AND_CACHES = List.of("spring-boot-actuator", "spring-boot-health",
+			"spring-boot-micrometer", "spring-boot-cache", "spring-context-support");
+
+	private static final List<String> INTEGRATION = List.of("spring-integration", "spring-messaging");
+
 	private WorkerClassPath() {
 	}
 
@@ -46,20 +52,27 @@ final class WorkerClassPath {
 	 * @throws IOException if the jar of the benchmark cannot be read or copied
 	 */
 	static String of(SystemSpec system, String own, Path directory) throws IOException {
-		List<Path> entries = new ArrayList<>();
-		if (system.core() != null) {
-			entries.add(system.core());
-		}
+		List<Path> entries = new ArrayList<>(system.jarsOfOtherBuild());
 		for (Path entry : expand(own, directory)) {
 			String name = entry.getFileName().toString();
-			boolean needed = Stream.concat(OF_ALL_SYSTEMS.stream(), libraries(system.type()).stream())
-				.anyMatch(name::startsWith);
-			boolean replaced = system.core() != null && name.startsWith("atomix-core");
+			boolean needed = needs(system.type(), name);
+			boolean replaced = system.core() != null
+					&& (name.startsWith("atomix-core") || name.startsWith(SystemSpec.AUTOCONFIGURE));
 			if (Files.isDirectory(entry) || (needed && !replaced)) {
 				entries.add(entry);
 			}
 		}
 		return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+	}
+
+	private static boolean needs(SystemType type, String jar) {
+		if (ACTUATOR_AND_CACHES.stream().anyMatch(jar::startsWith)) {
+			return type == SystemType.ANNOTATIONS;
+		}
+		if (INTEGRATION.stream().anyMatch(jar::startsWith)) {
+			return type == SystemType.JDBC_LOCKS;
+		}
+		return Stream.concat(OF_ALL_SYSTEMS.stream(), libraries(type).stream()).anyMatch(jar::startsWith);
 	}
 
 	/**
@@ -71,17 +84,19 @@ final class WorkerClassPath {
 			case REGISTRY, PERSISTENT -> List.of("atomix-core", "ratis-", "jackson-", "HikariCP", "postgresql");
 			case ZOOKEEPER -> List.of("zookeeper", "curator-", "netty-", "guava", "failureaccess", "commons-io",
 					"metrics-core", "snappy");
-			case WITHOUT_STARTER -> List.of("HikariCP", "postgresql", "spring-", "commons-logging",
+			case WITHOUT_STARTER, JDBC_LOCKS -> List.of("HikariCP", "postgresql", "spring-", "commons-logging",
 					"jakarta.annotation", "micrometer-observation", "micrometer-commons", "jspecify");
 			case STARTER, WITH_STARTER -> Stream
 				.concat(Stream.of("atomix-", "ratis-", "jackson-"), libraries(SystemType.WITHOUT_STARTER).stream())
 				.toList();
+			case ANNOTATIONS ->
+				Stream.concat(Stream.of("micrometer-", "caffeine"), libraries(SystemType.STARTER).stream()).toList();
 			case DB_SCHEDULER -> List.of("db-scheduler", "HikariCP", "postgresql", "spring-", "commons-logging");
 			case JOBRUNR -> List.of("jobrunr", "asm", "jackson-", "HikariCP", "postgresql");
 			case HAZELCAST -> List.of("hazelcast");
 			case JGROUPS -> List.of("jgroups");
 			// Neither the heap nor the start of this client is measured.
-			case REDISSON -> List.of("");
+			case REDISSON, REDISSON_REPLICATED -> List.of("");
 		};
 	}
 

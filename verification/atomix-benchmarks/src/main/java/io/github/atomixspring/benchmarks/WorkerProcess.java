@@ -88,6 +88,9 @@ public final class WorkerProcess {
 			case "leader" -> Boolean.toString(this.node.isLeader());
 			case "heap" -> Long.toString(reachableHeap());
 			case "run" -> workload().run(Step.valueOf(words[1]), Duration.ofMillis(Long.parseLong(words[2]))).format();
+			case "call" -> ((MethodSystem) this.node)
+				.run(Step.valueOf(words[1]), Integer.parseInt(words[2]), Duration.parse(words[3]))
+				.format();
 			case "tasks" -> ((TaskNode) this.node).answer(Arrays.copyOfRange(words, 1, words.length));
 			case "end-probe" ->
 				Objects.requireNonNull(this.probe).end().get(Polling.LIMIT.toSeconds(), TimeUnit.SECONDS).format();

@@ -97,6 +97,7 @@ final class Workload {
 			case QUEUE -> handOff(step, duration);
 			case INSERT -> insert(step, duration);
 			case TASKS, TASK_HEAP -> throw new IllegalArgumentException(step + " needs a system with tasks");
+			case METHOD -> throw new IllegalArgumentException(step + " needs a system with methods");
 			case START, APPLICATION, IDLE, HEAP, LARGE_STATE, FAILOVER ->
 				throw new IllegalArgumentException(step + " is no load");
 		};
@@ -169,14 +170,33 @@ final class Workload {
 		}
 	}
 
-	private StepResult threads(Step step, Duration duration, OperationFactory factory) throws InterruptedException {
-		return parallel(step, duration, (thread, run) -> {
+	/**
+	 * Runs one instance's share of a step.
+	 */
+	static StepResult repeat(Step step, int threads, Duration duration, Operation operation)
+			throws InterruptedException {
+		return threads(step, threads, duration, (thread, run) -> operation);
+	}
+
+	private static StepResult threads(Step step, Duration duration, OperationFactory factory)
+			throws InterruptedException {
+		return threads(step, step.concurrency(), duration, factory);
+	}
+
+	private static StepResult threads(Step step, int threads, Duration duration, OperationFactory factory)
+			throws InterruptedException {
+		return parallel(threads, duration, (thread, run) -> {
 			Operation operation = factory.create(thread, run);
 			Operation timed = () -> {
 				long start = System.nanoTime();
 				operation.run();
 				run.record(start, System.nanoTime());
 			};
+			if (step.isPaced() && step.callsMethods()) {
+				// The instances of a system have the same phase, and would collide.
+				Pace.repeat(duration, timed);
+				return;
+			}
 			if (step.isPaced()) {
 				Pace.repeatInPhase(duration, timed);
 				return;
@@ -189,7 +209,7 @@ final class Workload {
 
 	private StepResult handOver(Step step, Duration duration) throws InterruptedException {
 		HandOver state = new HandOver();
-		return parallel(step, duration, (thread, run) -> {
+		return parallel(step.concurrency(), duration, (thread, run) -> {
 			BenchmarkLock lock = this.system.lock(this.prefix + "-shared");
 			while (run.goesOn()) {
 				lock.lock();
@@ -200,12 +220,13 @@ final class Workload {
 		});
 	}
 
-	private StepResult parallel(Step step, Duration duration, Contender contender) throws InterruptedException {
+	private static StepResult parallel(int threads, Duration duration, Contender contender)
+			throws InterruptedException {
 		Run run = new Run(new ConcurrentHistogram(MAX_LATENCY, DIGITS), duration);
-		ExecutorService executor = Executors.newFixedThreadPool(step.concurrency());
+		ExecutorService executor = Executors.newFixedThreadPool(threads);
 		try {
-			CountDownLatch ready = new CountDownLatch(step.concurrency());
-			for (int i = 0; i < step.concurrency(); i++) {
+			CountDownLatch ready = new CountDownLatch(threads);
+			for (int i = 0; i < threads; i++) {
 				int thread = i;
 				executor.execute(() -> {
 					ready.countDown();

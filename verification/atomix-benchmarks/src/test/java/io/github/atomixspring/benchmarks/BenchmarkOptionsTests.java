@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.benchmarks;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,6 +90,24 @@ class BenchmarkOptionsTests {
 		assertThat(options.subjects()).startsWith(Goal.REDISSON, Goal.RELEASE_PERSISTENT, Goal.PERSISTENT);
 		assertThat(options.warmUpSteps(options.systems().get(1))).hasSize(10)
 			.isEqualTo(options.warmUpSteps(options.systems().get(2)));
+	}
+
+	@Test
+	void annotationsRunAllThatIsComparedWithBothJarsOfTheRelease(@TempDir Path directory) throws IOException {
+		Path core = Files.move(jar(directory, "io/github/atomixspring/AtomixReplica.class"),
+				directory.resolve("atomix-core-1.jar"));
+		Path spring = directory.resolve("atomix-spring-boot-autoconfigure-1.jar");
+		String[] arguments = { "--annotations", "--release", core.toString() };
+		assertThatIllegalArgumentException().isThrownBy(() -> BenchmarkOptions.parse(arguments))
+			.withMessageContaining(spring.toString());
+		Files.createFile(spring);
+		assertThat(turnsThatCover(Goal.OF_ANNOTATIONS, BenchmarkOptions.parse(arguments)))
+			.contains("redisson-replicated LOCAL_CACHE_1")
+			.doesNotContain("jdbc-locks MAP_1", "annotations PUT_1", "starter LOCKED_1");
+		String own = String.join(File.pathSeparator, "atomix-core-2.jar", "atomix-spring-boot-autoconfigure-2.jar",
+				"spring-boot-actuator-4.jar", "spring-integration-core-7.jar");
+		assertThat(WorkerClassPath.of(SystemSpec.parse("starter:old:core=" + core), own, directory))
+			.isEqualTo(core + File.pathSeparator + spring);
 	}
 
 	@Test
