@@ -40,7 +40,7 @@ import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.internal.proxy.Names;
 import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.runtime.Futures;
-import io.github.atomixspring.internal.runtime.TaskTransfer;
+import io.github.atomixspring.internal.task.TaskTransfer;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;

@@ -25,8 +25,8 @@ import io.github.atomixspring.internal.protocol.TaskControlMessages.WholeTask;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.internal.runtime.Arguments;
-import io.github.atomixspring.internal.runtime.TaskTransfer;
 import io.github.atomixspring.internal.task.TaskHeaders;
+import io.github.atomixspring.internal.task.TaskTransfer;
 import org.jspecify.annotations.Nullable;
 
 /**

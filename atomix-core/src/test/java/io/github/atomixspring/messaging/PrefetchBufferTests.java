@@ -24,7 +24,7 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.runtime.TaskDelivery;
+import io.github.atomixspring.internal.task.TaskDelivery;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.primitive.Registration;
 import org.junit.jupiter.api.Test;

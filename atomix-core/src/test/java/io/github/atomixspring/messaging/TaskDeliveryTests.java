@@ -26,7 +26,7 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
-import io.github.atomixspring.internal.runtime.TaskDelivery;
+import io.github.atomixspring.internal.task.TaskDelivery;
 import io.github.atomixspring.session.Sessions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

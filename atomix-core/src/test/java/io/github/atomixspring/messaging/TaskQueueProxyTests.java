@@ -32,7 +32,7 @@ import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
-import io.github.atomixspring.internal.runtime.TaskDelivery;
+import io.github.atomixspring.internal.task.TaskDelivery;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;

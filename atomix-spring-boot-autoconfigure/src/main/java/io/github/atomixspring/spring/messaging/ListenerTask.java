@@ -21,10 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.keyform.KeptProperties;
-import io.github.atomixspring.internal.runtime.TaskDelivery;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver.Outcome;
 import io.github.atomixspring.internal.spring.work.Reason;
 import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.internal.task.TaskDelivery;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.UnreadableTask;

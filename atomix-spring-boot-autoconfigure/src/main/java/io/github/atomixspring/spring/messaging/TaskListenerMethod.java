@@ -23,12 +23,12 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
-import io.github.atomixspring.internal.runtime.TaskTransfer;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.internal.spring.guard.LeaderGuard;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
 import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.internal.task.TaskTransfer;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;

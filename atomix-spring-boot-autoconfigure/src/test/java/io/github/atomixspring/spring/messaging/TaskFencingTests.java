@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
-import io.github.atomixspring.internal.runtime.TaskDelivery;
+import io.github.atomixspring.internal.task.TaskDelivery;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;

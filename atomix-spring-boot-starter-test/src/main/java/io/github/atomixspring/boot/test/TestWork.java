@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.codec.Codec;
-import io.github.atomixspring.internal.runtime.TaskTransfer;
+import io.github.atomixspring.internal.task.TaskTransfer;
 import io.github.atomixspring.messaging.TaskDetails;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskQueueAdmin;

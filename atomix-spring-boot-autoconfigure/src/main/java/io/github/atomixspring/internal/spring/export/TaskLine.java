@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.internal.runtime.TaskTransfer;
+import io.github.atomixspring.internal.task.TaskTransfer;
 
 /**
  * A task as a line of an export.

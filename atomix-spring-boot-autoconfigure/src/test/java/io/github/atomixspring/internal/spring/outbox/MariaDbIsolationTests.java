@@ -31,7 +31,8 @@ class MariaDbIsolationTests extends IsolationTests {
 
 	@Override
 	String countBlockedStatements() {
-		return "SELECT COUNT(*) FROM INFORMATION_SCHEMA.PROCESSLIST WHERE INFO LIKE 'DELETE%'";
+		// The driver puts the timeout in front of the statement.
+		return "SELECT COUNT(*) FROM INFORMATION_SCHEMA.PROCESSLIST WHERE INFO LIKE '%DELETE%' AND ID <> CONNECTION_ID()";
 	}
 
 }

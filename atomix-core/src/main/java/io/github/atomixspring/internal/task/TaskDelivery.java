@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.runtime;
+package io.github.atomixspring.internal.task;
 
 import java.time.Duration;
 import java.util.Map;
@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 public interface TaskDelivery {
 
 	/**
-	 * Returns what the {@code CallerContext} attached to the task when it was submitted.
+	 * Returns what the {@link CallerContext} attached to the task when it was submitted.
 	 */
 	Map<String, String> headers();
 
