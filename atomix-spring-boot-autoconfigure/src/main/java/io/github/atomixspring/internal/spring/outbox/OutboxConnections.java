@@ -68,6 +68,8 @@ public final class OutboxConnections extends AbstractDataSource implements Outbo
 
 	private volatile @Nullable Connection reserved;
 
+	private volatile boolean closed;
+
 	public OutboxConnections(DataSource application, DataSourcePoolMetadataProvider pools) {
 		this.application = application;
 		this.target = DataSourceProxies.targetOf(application);
@@ -100,6 +102,21 @@ public final class OutboxConnections extends AbstractDataSource implements Outbo
 
 	@Override
 	public Connection getConnection() throws SQLException {
+		if (this.closed) {
+			throw new SQLException("The outbox has stopped");
+		}
+		try {
+			return connect();
+		}
+		finally {
+			// A stop does not wait for the thread of the outbox.
+			if (this.closed) {
+				release();
+			}
+		}
+	}
+
+	private Connection connect() throws SQLException {
 		// A wrapper can replace its pool, for example to change the login.
 		DataSource pool = copyablePool();
 		if (pool != this.copiedPool) {
@@ -118,7 +135,7 @@ public final class OutboxConnections extends AbstractDataSource implements Outbo
 	private @Nullable Copy copyIfEquivalent(DataSource pool) throws SQLException {
 		if (pool != this.target) {
 			try (Copy trial = HikariPools.copyForOutbox(pool)) {
-				if (!identify(trial.dataSource()).equals(identify(this.target))) {
+				if (!identify(this.target).equals(identify(trial.dataSource()))) {
 					return null;
 				}
 			}
@@ -163,6 +180,12 @@ public final class OutboxConnections extends AbstractDataSource implements Outbo
 	@Override
 	public Connection getConnection(String username, String password) throws SQLException {
 		throw new SQLFeatureNotSupportedException("The outbox uses the login of the application");
+	}
+
+	@Override
+	public void close() {
+		this.closed = true;
+		release();
 	}
 
 	@Override

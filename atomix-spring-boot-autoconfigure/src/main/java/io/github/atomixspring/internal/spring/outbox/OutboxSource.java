@@ -80,6 +80,11 @@ public interface OutboxSource {
 		 */
 		void release();
 
+		/**
+		 * Closes the connections for good.
+		 */
+		void close();
+
 	}
 
 }

@@ -31,6 +31,7 @@ import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link OutboxConnections}.
@@ -70,6 +71,14 @@ class OutboxConnectionsTests {
 		assertThat(this.pool.getHikariPoolMXBean().getActiveConnections()).isOne();
 		this.connections.release();
 		assertThat(this.pool.getHikariPoolMXBean().getActiveConnections()).isZero();
+	}
+
+	@Test
+	void turnThatOutlastsTheStopOpensNoFurtherPool() {
+		connect(this.pool);
+		select("1");
+		this.connections.close();
+		assertThatExceptionOfType(SQLException.class).isThrownBy(this.connections::getConnection);
 	}
 
 	@Test
