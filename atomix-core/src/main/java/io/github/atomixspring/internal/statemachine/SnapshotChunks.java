@@ -16,9 +16,12 @@
 
 package io.github.atomixspring.internal.statemachine;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
@@ -36,15 +39,17 @@ final class SnapshotChunks<T> implements Iterator<SnapshotPart> {
 
 	private final SnapshotPart head;
 
-	private final List<T> entries;
+	/**
+	 * The entries that are not written yet. A queue that is refilled as it drains has no
+	 * room for a second backlog, which the written ones would amount to.
+	 */
+	private final Queue<T> entries;
 
 	private final ToIntFunction<T> size;
 
 	private final Function<List<T>, SnapshotPart> portion;
 
 	private boolean begun;
-
-	private int position;
 
 	/**
 	 * Creates the parts.
@@ -55,14 +60,14 @@ final class SnapshotChunks<T> implements Iterator<SnapshotPart> {
 	 */
 	SnapshotChunks(SnapshotPart head, List<T> entries, ToIntFunction<T> size, Function<List<T>, SnapshotPart> portion) {
 		this.head = head;
-		this.entries = entries;
+		this.entries = new ArrayDeque<>(entries);
 		this.size = size;
 		this.portion = portion;
 	}
 
 	@Override
 	public boolean hasNext() {
-		return !this.begun || this.position < this.entries.size();
+		return !this.begun || !this.entries.isEmpty();
 	}
 
 	@Override
@@ -74,13 +79,14 @@ final class SnapshotChunks<T> implements Iterator<SnapshotPart> {
 			this.begun = true;
 			return this.head;
 		}
-		int begin = this.position;
+		List<T> part = new ArrayList<>();
 		int bytes = 0;
-		while (this.position < this.entries.size() && this.position - begin < ENTRIES_PER_PART
-				&& bytes < BYTES_PER_PART) {
-			bytes += this.size.applyAsInt(this.entries.get(this.position++));
+		while (!this.entries.isEmpty() && part.size() < ENTRIES_PER_PART && bytes < BYTES_PER_PART) {
+			T entry = this.entries.remove();
+			bytes += this.size.applyAsInt(entry);
+			part.add(entry);
 		}
-		return this.portion.apply(List.copyOf(this.entries.subList(begin, this.position)));
+		return this.portion.apply(part);
 	}
 
 }
