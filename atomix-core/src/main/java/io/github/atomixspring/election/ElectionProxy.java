@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.ListenerSet;
 import io.github.atomixspring.internal.proxy.Names;
+import io.github.atomixspring.internal.runtime.TermAwareElection;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * no event came between question and answer: only then it is certain that the answer is
  * not older than an event.
  */
-final class ElectionProxy extends AbstractPrimitive implements DistributedLeaderElection {
+final class ElectionProxy extends AbstractPrimitive implements DistributedLeaderElection, TermAwareElection {
 
 	private static final Duration PAUSE = Duration.ofMillis(250);
 
@@ -131,15 +132,20 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 
 	@Override
 	public boolean isLeader(String candidate) {
+		return termLedBy(candidate) != 0;
+	}
+
+	@Override
+	public long termLedBy(String candidate) {
 		check(candidate);
 		checkOpen();
 		// Asked first, since the leadership is up to date once that is true. Looked up
 		// again afterwards, in case the candidate was elected after it had resigned.
 		boolean mayLead = this.candidacies.mayLead(candidate);
 		ElectionMessages.Leadership leadership = this.known;
-		return mayLead && leadership != null && candidate.equals(leadership.leader())
+		return (mayLead && leadership != null && candidate.equals(leadership.leader())
 				&& this.candidacies.contains(candidate) && session().isLive()
-				&& leadership.leaderSession() == session().id();
+				&& leadership.leaderSession() == session().id()) ? leadership.term() : 0;
 	}
 
 	@Override

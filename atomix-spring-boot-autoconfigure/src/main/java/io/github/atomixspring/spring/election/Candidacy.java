@@ -26,6 +26,7 @@ import java.util.concurrent.ThreadFactory;
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.election.LeadershipEvent;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.TermAwareElection;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
@@ -123,7 +124,7 @@ class Candidacy {
 	}
 
 	boolean leads(long term) {
-		return term > 0 && this.state.term() == term && isElected();
+		return term > 0 && this.state.term() == term && isElected(term);
 	}
 
 	/**
@@ -131,12 +132,13 @@ class Candidacy {
 	 * given up comes to its end.
 	 */
 	boolean excludesOthers(long term) {
-		return this.state.term() <= term && isElected();
+		return this.state.term() <= term && isElected(term);
 	}
 
-	private boolean isElected() {
+	private boolean isElected(long term) {
 		try {
-			return this.election.isLeader(this.candidate);
+			return (this.election instanceof TermAwareElection terms) ? terms.termLedBy(this.candidate) == term
+					: this.election.isLeader(this.candidate);
 		}
 		catch (PrimitiveClosedException ex) {
 			// Whoever closed the instance ended the candidacy.
