@@ -25,7 +25,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -292,6 +296,39 @@ class WorkTransferTests {
 	@Test
 	void exportOfSeveralPagesIsTheSameAfterAnImportIntoAnEmptyCluster() throws IOException {
 		assertRoundTrip(1000, 10_000);
+	}
+
+	@Test
+	@Tag("long")
+	void exportOfTenTimesTheTasksTakesAtMostFifteenTimesTheCpu() throws IOException {
+		AsyncDistributedTaskQueue<String> queue = this.atomix
+			.taskQueue("reminders", TaskQueueOptions.of(Codecs.strings()).withCapacity(1_000_000))
+			.async();
+		Duration few = cpuOfAnExportAfterAdding(queue, 100_000);
+		Duration many = cpuOfAnExportAfterAdding(queue, 900_000);
+		LogFactory.getLog(getClass()).info("The exports took " + few + " and " + many + " of CPU time");
+		assertThat(many).isLessThanOrEqualTo(few.multipliedBy(15));
+	}
+
+	private Duration cpuOfAnExportAfterAdding(AsyncDistributedTaskQueue<String> queue, int tasks) throws IOException {
+		Random random = new Random(tasks);
+		for (int first = 0; first < tasks; first += 1_000) {
+			random.longs(1_000, 100_000, 1_000_000)
+				.mapToObj((seconds) -> queue.submit("x".repeat(100), TaskOptions.after(Duration.ofSeconds(seconds))))
+				.toList()
+				.forEach(CompletableFuture::join);
+		}
+		List<Duration> times = new ArrayList<>();
+		for (int round = 0; round < 3; round++) {
+			Duration before = cpuTime();
+			this.transfer.exportTo(OutputStream.nullOutputStream());
+			times.add(cpuTime().minus(before));
+		}
+		return Collections.min(times);
+	}
+
+	private static Duration cpuTime() {
+		return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
 	}
 
 	private void assertRoundTrip(int schedules, int tasks) throws IOException {
