@@ -49,6 +49,7 @@ import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.MapAccessor;
+import org.springframework.expression.spel.support.StandardEvaluationContext;
 import org.springframework.expression.spel.support.StandardTypeLocator;
 import org.springframework.util.StringUtils;
 
@@ -70,12 +71,24 @@ public final class NameTemplate {
 
 	private final BeanExpressionContext root;
 
+	/**
+	 * Lends its accessors and resolvers to each call, which so finds a getter or a type
+	 * in their caches instead of by reflection.
+	 */
+	private final StandardEvaluationContext shared = new StandardEvaluationContext();
+
 	private NameTemplate(GuardedMethod<?> method, String noun, List<Expression> parts,
 			ConfigurableBeanFactory beanFactory) {
 		this.method = method;
 		this.noun = noun;
 		this.parts = parts;
 		this.root = new BeanExpressionContext(beanFactory, null);
+		this.shared.addPropertyAccessor(new BeanExpressionContextAccessor());
+		this.shared.addPropertyAccessor(new BeanFactoryAccessor());
+		this.shared.addPropertyAccessor(new MapAccessor());
+		this.shared.addPropertyAccessor(new EnvironmentAccessor());
+		this.shared.setBeanResolver(new BeanFactoryResolver(beanFactory));
+		this.shared.setTypeLocator(new StandardTypeLocator(beanFactory.getBeanClassLoader()));
 	}
 
 	/**
@@ -199,13 +212,7 @@ public final class NameTemplate {
 		Method method = this.method.method();
 		MethodBasedEvaluationContext context = new MethodBasedEvaluationContext(this.root, method, arguments,
 				PARAMETER_NAMES);
-		ConfigurableBeanFactory beanFactory = this.root.getBeanFactory();
-		context.addPropertyAccessor(new BeanExpressionContextAccessor());
-		context.addPropertyAccessor(new BeanFactoryAccessor());
-		context.addPropertyAccessor(new MapAccessor());
-		context.addPropertyAccessor(new EnvironmentAccessor());
-		context.setBeanResolver(new BeanFactoryResolver(beanFactory));
-		context.setTypeLocator(new StandardTypeLocator(beanFactory.getBeanClassLoader()));
+		this.shared.applyDelegatesTo(context);
 		return context;
 	}
 
