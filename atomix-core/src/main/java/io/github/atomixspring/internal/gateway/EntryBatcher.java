@@ -313,7 +313,10 @@ final class EntryBatcher {
 		if (current.bootstrap().nextItem() != null) {
 			return (current.bootstrap().isPrepared() && current.entriesInFlight() == 0) ? 0 : CHECK_INTERVAL;
 		}
-		if (current.entriesInFlight() >= MAX_ENTRIES_IN_FLIGHT) {
+		// An entry costs about the same whatever its size, so a second one waits until it
+		// has as many commands as the one in flight.
+		if (current.entriesInFlight() >= MAX_ENTRIES_IN_FLIGHT
+				|| current.commandsInFlight() > Math.max(1, this.queue.commands())) {
 			return CHECK_INTERVAL;
 		}
 		if (this.queue.hasUrgent()) {
@@ -349,7 +352,7 @@ final class EntryBatcher {
 			LongFunction<LogEntry.Item> bootstrapItem = current.bootstrap().nextItem();
 			List<Submission> submissions = (bootstrapItem != null) ? List.of() : this.queue.take();
 			Batch batch = new Batch(current, bootstrapItem, submissions, this.queue.takeDeferred());
-			current.appendStarted();
+			current.appendStarted(submissions.stream().mapToInt(Submission::commands).sum());
 			this.appending = true;
 			return batch;
 		}

@@ -59,9 +59,11 @@ final class LeaderTenure {
 	private final Map<Long, PendingEntry> pending = new ConcurrentHashMap<>();
 
 	/**
-	 * Guarded by the lock of the {@link EntryBatcher}, like the next two fields.
+	 * Guarded by the lock of the {@link EntryBatcher}, like the next three fields.
 	 */
 	private int entriesInFlight;
+
+	private int commandsOfLastEntry;
 
 	/**
 	 * When an append last started or finished.
@@ -139,6 +141,13 @@ final class LeaderTenure {
 	}
 
 	/**
+	 * Returns the number of commands in the last entry, or 0 if it is not in flight.
+	 */
+	int commandsInFlight() {
+		return (this.entriesInFlight > 0) ? this.commandsOfLastEntry : 0;
+	}
+
+	/**
 	 * Returns whether entries have been in flight for so long that another one has to
 	 * follow, even an empty one. When the connection to a follower of the first release
 	 * breaks, its acknowledgments are lost, and only that of a later entry shows that it
@@ -148,11 +157,12 @@ final class LeaderTenure {
 		return this.entriesInFlight > 0 && this.nanoClock.getAsLong() - this.lastProgress >= this.stallTimeout;
 	}
 
-	void appendStarted() {
+	void appendStarted(int commands) {
 		if (isStalled()) {
 			this.stallTimeout *= STALL_TIMEOUT_FACTOR;
 		}
 		this.entriesInFlight++;
+		this.commandsOfLastEntry = commands;
 		this.lastProgress = this.nanoClock.getAsLong();
 	}
 

@@ -60,6 +60,10 @@ record Submission(LogEntry.@Nullable Item item, int bytes, Completion completion
 		}, urgency);
 	}
 
+	int commands() {
+		return (this.item instanceof LogEntry.Batch batch) ? batch.commands().size() : 0;
+	}
+
 	boolean mayLinger() {
 		return this.urgency == Urgency.LINGERING;
 	}

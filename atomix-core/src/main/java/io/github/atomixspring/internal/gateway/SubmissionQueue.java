@@ -63,6 +63,8 @@ final class SubmissionQueue {
 
 	private volatile long bytes;
 
+	private int commands;
+
 	/**
 	 * How many queued submissions must not linger.
 	 */
@@ -89,6 +91,7 @@ final class SubmissionQueue {
 		}
 		((overtakes) ? this.overtaking : this.queue).add(submission);
 		this.bytes += submission.bytes();
+		this.commands += submission.commands();
 		if (!submission.mayLinger()) {
 			this.urgent++;
 		}
@@ -116,6 +119,7 @@ final class SubmissionQueue {
 			this.overtaking.clear();
 		}
 		this.bytes -= taken;
+		batch.forEach((submission) -> this.commands -= submission.commands());
 		return batch;
 	}
 
@@ -160,6 +164,7 @@ final class SubmissionQueue {
 		this.deferred.clear();
 		this.queue.clear();
 		this.bytes = 0;
+		this.commands = 0;
 		this.urgent = 0;
 		return dropped;
 	}
@@ -177,6 +182,13 @@ final class SubmissionQueue {
 	 */
 	long bytes() {
 		return this.bytes;
+	}
+
+	/**
+	 * Returns the number of commands in the queued submissions.
+	 */
+	int commands() {
+		return this.commands;
 	}
 
 	boolean isEmpty() {

@@ -89,6 +89,37 @@ class GatewayTests {
 	}
 
 	@Test
+	void secondEntryWaitsUntilItIsAsLargeAsTheOneInFlight() {
+		this.member.lead();
+		TestLink first = TestLink.open(this.member, "first");
+		TestLink second = TestLink.open(this.member, "second");
+		this.member.hold();
+		first.submit(1, INCREMENT, INCREMENT, INCREMENT);
+		this.member.runUntil(() -> this.member.inFlight() == 1);
+		second.submit(1, INCREMENT, INCREMENT);
+		this.member.time().runFor(Duration.ofMillis(100));
+		assertThat(this.member.inFlight()).isEqualTo(1);
+		second.submit(3, INCREMENT);
+		this.member.time().runDueTasks();
+		assertThat(this.member.inFlight()).isEqualTo(2);
+	}
+
+	@Test
+	void smallerEntryLeavesAsSoonAsTheOneInFlightIsCommitted() {
+		this.member.lead();
+		TestLink first = TestLink.open(this.member, "first");
+		TestLink second = TestLink.open(this.member, "second");
+		int before = this.member.entries().size();
+		this.member.hold();
+		first.submit(1, INCREMENT, INCREMENT);
+		this.member.runUntil(() -> this.member.inFlight() == 1);
+		second.submit(1, INCREMENT);
+		this.member.release();
+		this.member.time().runDueTasks();
+		assertThat(this.member.entries()).hasSize(before + 2);
+	}
+
+	@Test
 	void anotherEntryFollowsThoseThatAreInFlightForLong() {
 		this.member.lead();
 		TestLink link = TestLink.open(this.member, "t");

@@ -48,7 +48,7 @@ class LeaderTenureTests {
 	}
 
 	private long secondsUntilStalled() {
-		this.tenure.appendStarted();
+		this.tenure.appendStarted(1);
 		long begun = this.seconds.get();
 		while (!this.tenure.isStalled()) {
 			this.seconds.incrementAndGet();

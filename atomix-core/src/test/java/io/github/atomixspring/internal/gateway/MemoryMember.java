@@ -196,7 +196,7 @@ public class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 		return this.resumeAttempts.get();
 	}
 
-	List<LogEntry> entries() {
+	public List<LogEntry> entries() {
 		return this.entries;
 	}
 
