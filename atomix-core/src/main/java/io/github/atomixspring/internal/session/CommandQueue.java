@@ -132,6 +132,16 @@ final class CommandQueue {
 	}
 
 	/**
+	 * Returns whether the next batch should grow while earlier commands wait for the
+	 * archive. Those count as in flight, but only for blocking writes whose answers would
+	 * be held behind them anyway, so a lock never waits for the database.
+	 */
+	boolean mayGrowBehind(HeldAnswers held) {
+		return this.resend.isEmpty() && held.commands() > 0 && this.queued.size() < this.sent.size() + held.commands()
+				&& this.queued.stream().allMatch((next) -> next.awaited && next.counted && held.holds(next.primitive));
+	}
+
+	/**
 	 * Takes answers.
 	 * @return the commands whose answers can be given out now, in order
 	 */

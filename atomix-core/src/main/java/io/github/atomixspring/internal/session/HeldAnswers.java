@@ -151,6 +151,13 @@ final class HeldAnswers {
 		return this.barriers.containsKey(primitive);
 	}
 
+	/**
+	 * Returns the number of commands.
+	 */
+	int commands() {
+		return this.commands.items.size();
+	}
+
 	boolean hasCalls() {
 		return !this.commands.items.isEmpty() || !this.reads.items.isEmpty();
 	}

@@ -87,6 +87,8 @@ class ArchiveWaitsTests {
 		this.time.runFor(Duration.ofSeconds(14));
 		assertThat(calls).noneMatch(CompletableFuture::isDone);
 		recover();
+		// The parked writes leave behind the held ones, and are in the next run.
+		this.archive.storeAll();
 		assertThat(calls).allSatisfy((call) -> assertThat(call).isCompleted());
 		assertCount(3051);
 	}
@@ -108,6 +110,50 @@ class ArchiveWaitsTests {
 		assertThat(make(1, () -> this.session.submitAwaited(ACQUIRE, null)).get(0)).isCompleted();
 		recover();
 		assertCount(101);
+	}
+
+	@Test
+	void writesShareAnEntryWhileMoreOfThemWaitForTheArchive() {
+		connect(this.config);
+		List<CompletableFuture<Result>> calls = new ArrayList<>(holdFourWrites());
+		int before = this.member.entries().size();
+		for (int i = 0; i < 4; i++) {
+			calls.addAll(make(1, this::write));
+		}
+		assertThat(this.member.entries()).hasSize(before + 1);
+		this.archive.storeAll();
+		assertThat(calls).allSatisfy((call) -> assertThat(call).isCompleted());
+	}
+
+	@Test
+	void singleWriteLeavesWhenTheArchiveAdvances() {
+		connect(this.config);
+		holdFourWrites();
+		CompletableFuture<Result> call = make(1, this::write).get(0);
+		this.archive.storeAll();
+		this.archive.storeAll();
+		assertThat(call).isCompleted();
+	}
+
+	@Test
+	void lockDoesNotWaitWithWritesForALargerBatch() {
+		connect(this.config);
+		holdFourWrites();
+		make(1, this::write);
+		assertThat(make(1, () -> this.session.submit(ACQUIRE)).get(0)).isCompleted();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 1000 })
+	void writeThatWaitsForALargerBatchKeepsItsTimeLimit(int maxWaitMillis) {
+		connect(this.config.withArchiveLimits(new ArchiveLimits(Duration.ofMillis(maxWaitMillis), 100)));
+		holdFourWrites();
+		List<CompletableFuture<Result>> calls = make(1, this::write);
+		beginOutage();
+		this.time.runFor(Duration.ofMillis(maxWaitMillis + 200));
+		assertFailed(calls, UnavailableException.class, DOWN);
+		recover();
+		assertCount(4);
 	}
 
 	@Test
@@ -215,6 +261,10 @@ class ArchiveWaitsTests {
 		this.session.start();
 		make(1, () -> this.session.submit(new LongMessages.Add(PrimitiveId.of(PrimitiveType.LONG, "other"), 1)));
 		this.archive.storeAll();
+	}
+
+	private List<CompletableFuture<Result>> holdFourWrites() {
+		return Stream.of(1, 1, 2).flatMap((count) -> make(count, this::write).stream()).toList();
 	}
 
 	private void beginOutage() {
