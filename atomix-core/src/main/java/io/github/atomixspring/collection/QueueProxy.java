@@ -26,6 +26,7 @@ import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.internal.protocol.Event;
@@ -313,7 +314,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	}
 
 	@Override
-	protected void onClosed(PrimitiveClosedException reason) {
+	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.waits.close(reason);
 	}
 

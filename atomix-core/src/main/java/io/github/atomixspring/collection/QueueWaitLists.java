@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
@@ -224,9 +225,9 @@ final class QueueWaitLists {
 
 	/**
 	 * Called in the mailbox when the queue is closed.
-	 * @param reason the exception for those who wait
+	 * @param reason creates the exception for those who wait
 	 */
-	void close(PrimitiveClosedException reason) {
+	void close(Supplier<PrimitiveClosedException> reason) {
 		this.takes.close(reason);
 		this.puts.close(reason);
 	}

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.GroupMessages;
@@ -223,7 +224,7 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 	}
 
 	@Override
-	protected void onClosed(PrimitiveClosedException reason) {
+	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.members.close();
 		this.sender.waits().close(reason);
 		this.leaderListeners.clear();

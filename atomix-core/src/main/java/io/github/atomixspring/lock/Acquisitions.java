@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
@@ -324,9 +325,9 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	/**
 	 * Called in the mailbox when the lock is closed.
-	 * @param reason the exception for those who wait
+	 * @param reason creates the exception for those who wait
 	 */
-	void close(PrimitiveClosedException reason) {
+	void close(Supplier<PrimitiveClosedException> reason) {
 		this.waits.close(reason);
 		List.copyOf(this.held.values()).forEach(this::release);
 	}

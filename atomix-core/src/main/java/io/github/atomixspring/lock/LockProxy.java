@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
@@ -306,7 +307,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 	}
 
 	@Override
-	protected void onClosed(PrimitiveClosedException reason) {
+	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.acquisitions.close(reason);
 		this.listeners.clear();
 		this.holds.clear();

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
@@ -209,9 +210,9 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 	}
 
 	@Override
-	protected void onClosed(PrimitiveClosedException reason) {
+	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.requests.waits().close(reason);
-		this.localConsumers.close(reason);
+		this.localConsumers.close(reason.get());
 	}
 
 	/**

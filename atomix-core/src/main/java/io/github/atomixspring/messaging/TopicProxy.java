@@ -172,7 +172,7 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 	}
 
 	@Override
-	protected void onClosed(PrimitiveClosedException reason) {
+	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.leased.gapBegan();
 		this.requests.waits().close(reason);
 	}

@@ -23,6 +23,7 @@ import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.BarrierMessages;
 import io.github.atomixspring.internal.protocol.Command;
@@ -227,7 +228,7 @@ final class BarrierProxy extends AbstractPrimitive
 	}
 
 	@Override
-	protected void onClosed(PrimitiveClosedException reason) {
+	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.waits.close(reason);
 	}
 

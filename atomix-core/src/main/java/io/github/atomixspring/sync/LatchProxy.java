@@ -18,6 +18,7 @@ package io.github.atomixspring.sync;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
@@ -114,7 +115,7 @@ final class LatchProxy extends AbstractPrimitive implements DistributedCountDown
 	}
 
 	@Override
-	protected void onClosed(PrimitiveClosedException reason) {
+	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.waits.close(reason);
 	}
 

@@ -17,6 +17,7 @@
 package io.github.atomixspring.value;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.IdMessages;
@@ -75,8 +76,8 @@ final class IdGeneratorProxy extends AbstractPrimitive implements DistributedIdG
 	}
 
 	@Override
-	protected void onClosed(PrimitiveClosedException reason) {
-		this.ranges.close(reason);
+	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
+		this.ranges.close(reason.get());
 	}
 
 }

@@ -219,7 +219,7 @@ class AcquisitionsTests {
 	void closeGivesUpGrantsAndWaits() {
 		this.node.lock(0);
 		Wait<Grant> wait = this.node.acquisitions.begin(true, 0);
-		this.node.mailbox.execute(() -> this.node.acquisitions.close(new PrimitiveClosedException("Closed")));
+		this.node.mailbox.execute(() -> this.node.acquisitions.close(() -> new PrimitiveClosedException("Closed")));
 		assertThat(failureOf(wait.outcome())).isInstanceOf(PrimitiveClosedException.class);
 		assertThat(state().held()).isFalse();
 	}

@@ -296,7 +296,7 @@ class WaitListTests {
 		this.session.expire();
 		this.session.connect();
 		Wait<Long> last = this.own.begin();
-		this.own.mailbox.execute(() -> this.own.waits.close(new PrimitiveClosedException("closed")));
+		this.own.mailbox.execute(() -> this.own.waits.close(() -> new PrimitiveClosedException("closed")));
 		assertThat(this.own.forgotten).containsExactly(granted.number(), refused.number(), withdrawn.number(), number,
 				again.number(), last.number());
 		assertThat(this.own.waits.isIdle()).isTrue();
@@ -500,7 +500,7 @@ class WaitListTests {
 	void closeEndsWaitsAndWithdrawsThem() {
 		Wait<Long> first = this.other.begin();
 		Wait<Long> wait = this.own.begin();
-		this.own.mailbox.execute(() -> this.own.waits.close(new PrimitiveClosedException("closed")));
+		this.own.mailbox.execute(() -> this.own.waits.close(() -> new PrimitiveClosedException("closed")));
 		this.other.waits.withdraw(first);
 		assertThat(state().held()).isFalse();
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(() -> this.session.await(wait.outcome()));
