@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class BenchmarkOptions {
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
 			                           options after it change what it sets
 			  --tasks                  the same for the goals on tasks and young JVMs, with steps of 5 s
-			  --annotations            about 23 minutes with --release: locks, limits and caches as an
+			  --annotations            about 45 minutes with --release: locks, limits and caches as an
 			                           application calls them, and tasks and puts
 			  --published              about 35 minutes with --release: --tasks, and the other figures of
 			                           the recommended setup that the manual and the README show
@@ -77,9 +78,9 @@ final class BenchmarkOptions {
 			  --snapshot-entries N     the size of the state in a snapshot (default 1000000)
 			  --step-millis N          length of a step
 			  --warm-up-seconds MIN MAX
-			                           warm-up of each system; with --published or --annotations, 2.15 times
-			                           as long for starter, annotations and db-scheduler, and half as long
-			                           for redisson and jobrunr
+			                           warm-up of each system; with --published or --annotations, 4 times as
+			                           long for annotations, 2.15 times for starter and db-scheduler, and
+			                           half as long for redisson, jobrunr and jdbc-locks
 			  --heap SIZE              -Xmx of each process (default 1g)
 			  --jvm-option OPTION      one more option for all processes; may be repeated
 			  --output FILE            the report (default target/cluster-benchmark.md)
@@ -249,9 +250,9 @@ final class BenchmarkOptions {
 			.concat(Stream.of(Step.values()).filter(Step::callsMethods), Goal.OF_ANNOTATIONS.stream().map(Goal::step))
 			.distinct()
 			.toList();
-		this.rounds = 5;
-		this.step = Duration.ofSeconds(2);
-		this.minWarmUp = Duration.ofSeconds(45);
+		this.rounds = 9;
+		this.step = Duration.ofMillis(1500);
+		this.minWarmUp = Duration.ofSeconds(100);
 		this.maxWarmUp = this.minWarmUp;
 	}
 
@@ -356,7 +357,10 @@ final class BenchmarkOptions {
 	List<Step> warmUpSteps(SystemSpec system) {
 		Stream<Step> always = system.type().runsTasks() ? Stream.of(Step.TASKS_24) : Stream.empty();
 		Stream<Step> measured = this.steps.stream().filter((load) -> load.warmsUp() && system.type().supports(load));
-		return Stream.concat(always, measured).distinct().toList();
+		return Stream.concat(always, measured)
+			.distinct()
+			.flatMap((load) -> Collections.nCopies(load.warmUpTurns(), load).stream())
+			.toList();
 	}
 
 	/**
@@ -411,12 +415,14 @@ final class BenchmarkOptions {
 
 	/**
 	 * Shares out the time. Tasks and annotations pass through the most code, Redisson has
-	 * only one JVM to warm up, and no goal depends on JobRunr.
+	 * only one JVM to warm up, and JobRunr and JdbcLockRegistry mostly wait for
+	 * PostgreSQL.
 	 */
 	private static int publishedWarmUpPercent(SystemType type) {
 		return switch (type) {
-			case STARTER, ANNOTATIONS, DB_SCHEDULER -> 215;
-			case REDISSON, JOBRUNR -> 50;
+			case ANNOTATIONS -> 400;
+			case STARTER, DB_SCHEDULER -> 215;
+			case REDISSON, JOBRUNR, JDBC_LOCKS -> 50;
 			default -> 100;
 		};
 	}

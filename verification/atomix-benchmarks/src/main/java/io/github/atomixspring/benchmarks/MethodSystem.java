@@ -39,7 +39,7 @@ abstract class MethodSystem implements Node {
 
 	static final int CALLS_A_SECOND_OF_ONE_NAME = 100_000_000;
 
-	static final int CALLS_A_SECOND_OF_A_BUSY_USER = 10_000;
+	static final int CALLS_A_SECOND_OF_A_BUSY_USER = 1000;
 
 	static final int CALLS_A_MINUTE_OF_A_NEW_USER = 100;
 

@@ -258,6 +258,14 @@ enum Step {
 	}
 
 	/**
+	 * Returns how often each pass of a warm-up runs this step. Each of the 3,000 users
+	 * has to call each instance several times before it counts as busy there.
+	 */
+	int warmUpTurns() {
+		return (this == RATE_USERS_24) ? 3 : 1;
+	}
+
+	/**
 	 * What is done.
 	 */
 	enum Kind {
