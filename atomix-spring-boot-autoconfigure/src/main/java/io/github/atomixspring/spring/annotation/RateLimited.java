@@ -73,10 +73,11 @@ import org.springframework.aot.hint.annotation.Reflective;
  * failure of an instance lets more calls through. Waiting calls are served in order on
  * each instance, but not in order across instances.
  * <p>
- * A block costs one or two reads and one write in the cluster. To measure the period, an
- * instance also writes a timer into the cluster while it fetches permits. It writes at
- * most 100 timers in a period and at most 40 in a second, however many names there are.
- * With persistence, these writes reach your database in the background, in batches.
+ * A block normally costs one write in the cluster. Reads come before that write while a
+ * name is at its limit, and below feature level 6. To measure the period, the cluster
+ * also stores timers. An instance causes at most 100 of them in a period and at most 40
+ * in a second, however many names there are. With persistence, these writes reach your
+ * database in the background, in batches.
  *
  * <h2>The budget for names</h2>
  * <p>
