@@ -30,6 +30,10 @@ import org.springframework.stereotype.Component;
 @Component
 class Announcements {
 
+	static final String CONSOLE = "Console: ";
+
+	static final String ELECTED = "Elected leader!";
+
 	private final Environment environment;
 
 	private long term;
@@ -42,12 +46,23 @@ class Announcements {
 	void ready() {
 		String port = this.environment.getRequiredProperty("local.server.port");
 		System.out.println("Web: http://localhost:" + port + "/actuator/health");
+		if (isOn("atomix.console.enabled")) {
+			String base = isOn("atomix.console.use-management-port")
+					? "${local.management.port:}${management.server.base-path:}"
+					: "${local.server.port}${server.servlet.context-path:}";
+			System.out.println(CONSOLE + this.environment
+				.resolvePlaceholders("http://localhost:" + base + "${atomix.console.path:/atomix}"));
+		}
+	}
+
+	private boolean isOn(String property) {
+		return this.environment.getProperty(property, Boolean.class, false);
 	}
 
 	@EventListener
 	void elected(LeadershipGrantedEvent event) {
 		// A leader that could not vouch for itself for a while goes on in the same term.
-		System.out.println((event.getTerm() != this.term) ? "Elected leader!" : "Leader again");
+		System.out.println((event.getTerm() != this.term) ? ELECTED : "Leader again");
 		this.term = event.getTerm();
 	}
 

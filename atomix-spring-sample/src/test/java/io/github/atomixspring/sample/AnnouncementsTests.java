@@ -44,6 +44,21 @@ class AnnouncementsTests {
 	}
 
 	@Test
+	void consoleIsLinkedWhereItIsServed(CapturedOutput output) {
+		this.environment.withProperty("local.server.port", "8081").withProperty("local.management.port", "9091");
+		this.announcements.ready();
+		this.environment.setProperty("atomix.console.enabled", "true");
+		this.announcements.ready();
+		this.environment.withProperty("server.servlet.context-path", "/shop").withProperty("atomix.console.path", "/c");
+		this.announcements.ready();
+		this.environment.setProperty("atomix.console.use-management-port", "true");
+		this.announcements.ready();
+		assertThat(output.getOut().lines().filter((line) -> line.startsWith("Console:"))).containsExactly(
+				"Console: http://localhost:8081/atomix", "Console: http://localhost:8081/shop/c",
+				"Console: http://localhost:9091/c");
+	}
+
+	@Test
 	void electionIsAnnouncedOnceInEachTerm(CapturedOutput output) {
 		this.announcements.elected(granted(1));
 		this.announcements.deposed();
