@@ -21,18 +21,24 @@ import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.annotation.ComponentScan;
+import org.springframework.context.annotation.ComponentScan.Filter;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.FilterType;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Profile;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
 /**
- * Runs a member of a cluster, or a client of one, with a small web application on top;
- * with the profile {@code server} the member alone.
+ * Runs a member of a cluster, or a client of one, with a small web application on top.
+ * The profile {@code shop} adds a shop, and the profile {@code server} runs the member
+ * alone.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
-// Only the registry needs a database, and it has its own URL.
+// Only the shop needs a DataSource. The profile "persistent" gives the registry a URL.
 @EnableAutoConfiguration(exclude = DataSourceAutoConfiguration.class)
 public class SampleApplication {
+
+	private static final String SHOP = "io.github.atomixspring.sample.shop";
 
 	public static void main(String[] args) throws InterruptedException {
 		SampleArguments arguments;
@@ -51,7 +57,7 @@ public class SampleApplication {
 			System.exit(1);
 			return;
 		}
-		// H2 would serve the database of the profile "persistent" on all interfaces.
+		// H2 would serve its database on all interfaces.
 		System.getProperties().putIfAbsent("h2.bindAddress", "127.0.0.1");
 		SpringApplication application = new SpringApplication(SampleApplication.class);
 		application.setDefaultProperties(arguments.defaults());
@@ -63,9 +69,20 @@ public class SampleApplication {
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@Profile("!server")
-	@ComponentScan
+	@ComponentScan(excludeFilters = @Filter(type = FilterType.REGEX, pattern = SHOP + "\\..*"))
 	@EnableScheduling
 	static class Demonstration {
+
+	}
+
+	/**
+	 * The shop and its database.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@Profile("shop & !server")
+	@ComponentScan(SHOP)
+	@Import(DataSourceAutoConfiguration.class)
+	static class Shop {
 
 	}
 

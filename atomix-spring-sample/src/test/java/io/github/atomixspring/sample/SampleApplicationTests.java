@@ -68,6 +68,11 @@ class SampleApplicationTests {
 	}
 
 	@Test
+	void thereIsNoShopWithoutItsProfile() {
+		assertThat(this.mvc.post().uri("/orders?article=tea")).hasStatus(HttpStatus.NOT_FOUND);
+	}
+
+	@Test
 	void jobIsShownAndOperated() {
 		String job = "/actuator/atomixjobs/settlement";
 		await().atMost(Limits.TIMEOUT).untilAsserted(() -> assertThat(this.mvc.post().uri(job + "/run")).hasStatusOk());

@@ -19,6 +19,8 @@ package io.github.atomixspring.sample;
 import java.nio.file.Path;
 import java.time.Duration;
 
+import javax.sql.DataSource;
+
 import io.github.atomixspring.Atomix;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -87,6 +89,7 @@ class ServerProfileTests {
 		assertThat(this.context.getBeansWithAnnotation(RestController.class)).isEmpty();
 		assertThat(this.context.getBeansOfType(Reporter.class)).isEmpty();
 		assertThat(this.context.getBeansOfType(Announcements.class)).isEmpty();
+		assertThat(this.context.getBeansOfType(DataSource.class)).isEmpty();
 	}
 
 	@ParameterizedTest
