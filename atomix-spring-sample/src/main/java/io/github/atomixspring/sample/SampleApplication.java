@@ -61,6 +61,7 @@ public class SampleApplication {
 		System.getProperties().putIfAbsent("h2.bindAddress", "127.0.0.1");
 		SpringApplication application = new SpringApplication(SampleApplication.class);
 		application.setDefaultProperties(arguments.defaults());
+		application.addInitializers(new LoopbackOperations());
 		application.run(arguments.options());
 	}
 
