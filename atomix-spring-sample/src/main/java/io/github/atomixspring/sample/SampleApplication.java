@@ -16,10 +16,17 @@
 
 package io.github.atomixspring.sample;
 
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+
+import io.github.atomixspring.Atomix;
+
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.ComponentScan.Filter;
 import org.springframework.context.annotation.Configuration;
@@ -40,7 +47,7 @@ public class SampleApplication {
 
 	private static final String SHOP = "io.github.atomixspring.sample.shop";
 
-	public static void main(String[] args) throws InterruptedException {
+	public static void main(String[] args) throws InterruptedException, IOException, SQLException {
 		SampleArguments arguments;
 		try {
 			BackupCommand command = BackupCommand.parse(args);
@@ -59,10 +66,21 @@ public class SampleApplication {
 		}
 		// H2 would serve its database on all interfaces.
 		System.getProperties().putIfAbsent("h2.bindAddress", "127.0.0.1");
+		if (arguments.threeInstances()) {
+			Launcher.run(List.of(arguments.options()));
+			System.exit(1);
+		}
+		boolean launched = Boolean.getBoolean(LaunchedInstance.PROPERTY);
+		if (launched) {
+			LaunchedInstance.endWithLauncher();
+		}
 		SpringApplication application = new SpringApplication(SampleApplication.class);
 		application.setDefaultProperties(arguments.defaults());
 		application.addInitializers(new LoopbackOperations());
-		application.run(arguments.options());
+		ApplicationContext context = application.run(arguments.options());
+		if (launched) {
+			LaunchedInstance.reportCompleteCluster(context.getBean(Atomix.class));
+		}
 	}
 
 	/**

@@ -37,6 +37,8 @@ final class SampleArguments {
 
 	static final String USAGE = """
 			Usage:
+			- a small shop, with its data in data/shop.mv.db, in one process or in three
+			    java -jar atomix-spring-sample.jar --spring.profiles.active=shop [--three-instances]
 			- a cluster of one member, with its data in data/atomix
 			    java -jar atomix-spring-sample.jar [--property=value ...]
 			- a member of a cluster: its directory, its own address, those of the other members
@@ -53,6 +55,10 @@ final class SampleArguments {
 			The web server is on port 8080, that of a member with an address on the port of the member + 3080,
 			that of a client on any free port; and on any free port where the one wanted is in use.
 			--server.port=NNNN chooses another one.""";
+
+	private static final String THREE_INSTANCES = "--three-instances";
+
+	private static final String SHOP = "--spring.profiles.active=shop";
 
 	private static final int WEB_PORT_OFFSET = 3080;
 
@@ -81,6 +87,10 @@ final class SampleArguments {
 		List<String> options = Arrays.stream(args).filter(SampleArguments::isOption).toList();
 		List<String> plain = Arrays.stream(args).filter((arg) -> !isOption(arg)).toList();
 		boolean client = options.stream().anyMatch("--atomix.mode=client"::equalsIgnoreCase);
+		if (options.contains(THREE_INSTANCES) && (client || !plain.isEmpty() || !options.contains(SHOP))) {
+			throw new IllegalArgumentException(
+					THREE_INSTANCES + " needs " + SHOP + ", and does not work with fixed members or as a client");
+		}
 		if (plain.isEmpty()) {
 			return new SampleArguments(options, (client) ? ANY_PORT : free(SINGLE_WEB_PORT));
 		}
@@ -132,7 +142,11 @@ final class SampleArguments {
 	 * @return properties as options
 	 */
 	String[] options() {
-		return this.options.toArray(String[]::new);
+		return this.options.stream().filter((option) -> !option.equals(THREE_INSTANCES)).toArray(String[]::new);
+	}
+
+	boolean threeInstances() {
+		return this.options.contains(THREE_INSTANCES);
 	}
 
 	/**

@@ -115,6 +115,22 @@ class SampleArgumentsTests {
 			.withMessageContaining("client");
 	}
 
+	@Test
+	void threeInstancesAreNotAskedToStartThreeMore() {
+		SampleArguments arguments = SampleArguments.parse("--spring.profiles.active=shop", "--three-instances");
+		assertThat(arguments.threeInstances()).isTrue();
+		assertThat(arguments.options()).containsExactly("--spring.profiles.active=shop");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "--spring.profiles.active=server", "--spring.profiles.active=shop --atomix.mode=client",
+			"--spring.profiles.active=shop logs/server1 localhost:5000" })
+	void threeInstancesOfAnythingButTheShopAreRejected(String others) {
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> SampleArguments.parse(("--three-instances " + others).split(" ")))
+			.withMessageContaining("--three-instances");
+	}
+
 	private static int freePort() throws IOException {
 		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			return socket.getLocalPort();
