@@ -158,21 +158,6 @@ class SingleMemberIntegrationTests {
 	}
 
 	@Test
-	void secondProcessOnTheSameDirectoryIsRefused() throws Exception {
-		SampleProcess first = member();
-		first.awaitHealthy(Limits.TIMEOUT);
-		SampleProcess second = member();
-		assertThat(second.awaitExit()).isEqualTo(1);
-		assertThat(Limits.measured("start that fails", System.nanoTime() - second.startedAt()))
-			.isLessThan(Limits.of(Duration.ofSeconds(30)));
-		assertThat(second.output()).contains("APPLICATION FAILED TO START", "data/atomix").doesNotContain("\tat ");
-		assertThat(first.put("/map/still", "alive").isOk()).isTrue();
-		try (var files = Files.list(this.root.resolve("data/atomix"))) {
-			assertThat(files).isNotEmpty();
-		}
-	}
-
-	@Test
 	void clientWithoutMembersIsRefused() {
 		SampleProcess process = start("lost", "--atomix.mode=client");
 		assertThat(process.awaitExit()).isEqualTo(1);
@@ -182,11 +167,12 @@ class SingleMemberIntegrationTests {
 
 	@Test
 	void processesThatCannotStartEndSoonAndSayWhy() throws Exception {
-		Path damaged = this.root.resolve("damaged");
-		SampleProcess member = start("whole", "--server.port=0", "--atomix.storage.directory=" + damaged,
-				"--atomix.node.address=127.0.0.1:" + SampleProcesses.freePort());
+		SampleProcess member = member();
 		member.awaitHealthy(Limits.TIMEOUT);
+		assertFails(member(), List.of("data/atomix"));
+		assertThat(member.put("/map/still", "alive").isOk()).isTrue();
 		member.kill();
+		Path damaged = Files.move(this.root.resolve("data/atomix"), this.root.resolve("damaged"));
 		damageLog(damaged);
 		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
 			String taken = "127.0.0.1:" + socket.getLocalPort();
