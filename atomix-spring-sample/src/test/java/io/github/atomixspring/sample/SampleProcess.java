@@ -210,7 +210,11 @@ public final class SampleProcess implements AutoCloseable {
 		return this.process.isAlive();
 	}
 
-	String output() {
+	public List<ProcessHandle> children() {
+		return this.process.children().toList();
+	}
+
+	public String output() {
 		return String.join("\n", this.lines.stream().map(Line::text).toList());
 	}
 
@@ -233,6 +237,20 @@ public final class SampleProcess implements AutoCloseable {
 			return (matcher.find()) ? Stream.of(new Printed(this, matcher.toMatchResult(), line.nanos()))
 					: Stream.empty();
 		}).toList();
+	}
+
+	/**
+	 * Waits until a text is printed.
+	 * @param regex a part of the line
+	 * @return the first group of the first match
+	 */
+	public String awaitPrinted(String regex) {
+		return Awaitility.await(regex)
+			.atMost(Limits.TIMEOUT)
+			.until(() -> printed(Pattern.compile(regex)).stream().findFirst(), (line) -> line.isPresent() || !isAlive())
+			.orElseThrow(() -> new AssertionError(this.name + " has ended: " + output()))
+			.match()
+			.group(1);
 	}
 
 	/**
@@ -315,7 +333,7 @@ public final class SampleProcess implements AutoCloseable {
 			.POST(HttpRequest.BodyPublishers.ofString(json)), REQUEST_TIMEOUT).join();
 	}
 
-	Reply post(String path) {
+	public Reply post(String path) {
 		return postAsync(path, REQUEST_TIMEOUT).join();
 	}
 
@@ -360,7 +378,7 @@ public final class SampleProcess implements AutoCloseable {
 	 * Ends the process in order (SIGTERM).
 	 * @return its exit code
 	 */
-	int stop() {
+	public int stop() {
 		// Process.destroy() would also close the output, which is still to be read.
 		this.process.toHandle().destroy();
 		return awaitExit();

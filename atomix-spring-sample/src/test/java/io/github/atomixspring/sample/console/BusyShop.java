@@ -33,7 +33,6 @@ import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobHandler;
-import io.github.atomixspring.spring.schedule.JobRun;
 import io.github.atomixspring.spring.schedule.JobSchedule;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -127,8 +126,8 @@ class BusyShop {
 	}
 
 	@ClusterScheduled(name = "exchange-rates", fixedRate = "5s")
-	void fetchRates(JobRun run) throws SocketTimeoutException {
-		if (run.number() % 4 == 0 || isOutage()) {
+	void fetchRates() throws SocketTimeoutException {
+		if (isOutage()) {
 			throw new SocketTimeoutException("Read timed out");
 		}
 	}

@@ -34,8 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Watches three processes with a registry and persistence in a browser, while a job and
- * tasks fail, 10,000 schedules are stored, and two processes are killed. Takes most
- * screenshots of the documentation.
+ * tasks fail, 10,000 schedules are stored, and two processes are killed. Takes the
+ * screenshot of these failures for the documentation.
  */
 @Tag("long")
 @EnabledIf(Browser.INSTALLED)
@@ -62,7 +62,9 @@ class ConsolePersistenceIntegrationTests {
 			start(number);
 		}
 		this.browser.open(this.webPort, "/");
-		showsAHealthyCluster();
+		this.browser.awaitText("#locks .count", "4");
+		this.browser.awaitText("#verdict", "if 1 instance");
+		this.browser.resize(1280, 1400);
 		showsFailuresUntilTheyAreOver();
 		staysUsableWithManySchedules();
 		this.instances.subList(1, 3).forEach(SampleProcess::killSoon);
@@ -86,22 +88,6 @@ class ConsolePersistenceIntegrationTests {
 		if (number == 1) {
 			process.awaitHealthy(Limits.TIMEOUT);
 		}
-	}
-
-	private void showsAHealthyCluster() throws IOException {
-		this.browser.awaitText("#locks .count", "4");
-		this.browser.press(HISTORY);
-		this.browser.awaitText("#verdict", "if 1 instance");
-		this.browser.awaitText("#jobs .inset", "shop-2");
-		this.browser.awaitText("#jobs .inset", "shop-3");
-		this.browser.awaitText("#jobs .inset tbody tr:nth-child(3)", "Failed");
-		this.browser.awaitExactText("#verdict h2, #persistent", "Healthy Persistent");
-		this.browser.screenshot("light", "light", 1280, 1145);
-		this.browser.press(HISTORY);
-		this.browser.screenshot("phone", "light", 390, 1000);
-		this.browser.evaluate("document.getElementById('tasks').scrollIntoView()");
-		this.browser.screenshot("phone-locks", "dark", 390, 1000);
-		this.browser.resize(1280, 1400);
 	}
 
 	private void showsFailuresUntilTheyAreOver() throws IOException {
