@@ -41,7 +41,7 @@ final class BenchmarkOptions {
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
 			                           options after it change what it sets
 			  --tasks                  the same for the goals on tasks and young JVMs, with steps of 5 s
-			  --annotations            about 45 minutes with --release: locks, limits and caches as an
+			  --annotations            about 50 minutes with --release: locks, limits and caches as an
 			                           application calls them, and tasks and puts
 			  --published              about 35 minutes with --release: --tasks, and the other figures of
 			                           the recommended setup that the manual and the README show
@@ -79,8 +79,8 @@ final class BenchmarkOptions {
 			  --step-millis N          length of a step
 			  --warm-up-seconds MIN MAX
 			                           warm-up of each system; with --published or --annotations, 4 times as
-			                           long for annotations, 2.15 times for starter and db-scheduler, and
-			                           half as long for redisson, jobrunr and jdbc-locks
+			                           long for annotations, 2.15 times (3 with --annotations) for starter
+			                           and db-scheduler, and half as long for redisson, jobrunr and jdbc-locks
 			  --heap SIZE              -Xmx of each process (default 1g)
 			  --jvm-option OPTION      one more option for all processes; may be repeated
 			  --output FILE            the report (default target/cluster-benchmark.md)
@@ -418,10 +418,10 @@ final class BenchmarkOptions {
 	 * only one JVM to warm up, and JobRunr and JdbcLockRegistry mostly wait for
 	 * PostgreSQL.
 	 */
-	private static int publishedWarmUpPercent(SystemType type) {
+	private int publishedWarmUpPercent(SystemType type) {
 		return switch (type) {
 			case ANNOTATIONS -> 400;
-			case STARTER, DB_SCHEDULER -> 215;
+			case STARTER, DB_SCHEDULER -> (this.annotations) ? 300 : 215;
 			case REDISSON, JOBRUNR, JDBC_LOCKS -> 50;
 			default -> 100;
 		};
