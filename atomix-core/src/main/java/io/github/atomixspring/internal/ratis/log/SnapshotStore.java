@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -80,6 +81,12 @@ public class SnapshotStore {
 
 	private static final long RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+	/**
+	 * The wait has a limit, because a purge can be stuck on a log that has failed. That
+	 * log is only closed after this store.
+	 */
+	private static final long CLOSE_TIMEOUT_SECONDS = 5;
+
 	private final CachingStorage storage = new CachingStorage();
 
 	private final SnapshotThrottle throttle = new SnapshotThrottle(System::nanoTime, LockSupport::parkNanos);
@@ -108,8 +115,6 @@ public class SnapshotStore {
 	private volatile boolean sizeUnknown;
 
 	private volatile boolean required;
-
-	private volatile boolean abandoned;
 
 	private final AtomicLong appliedBytes = new AtomicLong();
 
@@ -299,12 +304,7 @@ public class SnapshotStore {
 			FreeSpace available = (this.required || uncoveredBytes() >= MIN_BYTES_TO_USE_RESERVE)
 					? this.freeSpace.withReserve() : this.freeSpace;
 			available.require((unknown) ? 0 : this.counts.bytes());
-			MD5Hash md5 = MD5Hash.newInstance(SnapshotFile.write(target, level, parts, (bytes) -> {
-				if (this.abandoned) {
-					throw new IOException("the state has gone over to another division");
-				}
-				available.require(bytes);
-			}));
+			MD5Hash md5 = MD5Hash.newInstance(SnapshotFile.write(target, level, parts, available));
 			MD5FileUtil.saveMD5File(file, md5);
 			complete = true;
 			DurableFiles.forceDirectoryOf(target);
@@ -319,7 +319,7 @@ public class SnapshotStore {
 		catch (IOException | RuntimeException ex) {
 			this.retryAt = System.nanoTime() + RETRY_DELAY_NANOS;
 			this.problem = "The snapshot at " + termIndex + " could not be written: " + ex;
-			if (!this.abandoned) {
+			if (!this.throttle.isCanceled()) {
 				this.counts.failed();
 				logger.error("Snapshot at {} could not be written; the log is kept", termIndex, ex);
 				if (!complete) {
@@ -484,7 +484,14 @@ public class SnapshotStore {
 	 */
 	public void computeDigest(long index, Iterator<SnapshotPart> parts) {
 		Iterator<SnapshotPart> throttled = this.throttle.walk(parts);
-		this.executor.execute(() -> this.digest = new StateDigest(index, SnapshotFile.digest(throttled)));
+		this.executor.execute(() -> {
+			try {
+				this.digest = new StateDigest(index, SnapshotFile.digest(throttled));
+			}
+			catch (CancellationException ex) {
+				logger.trace("The digest at {} is no longer needed", index, ex);
+			}
+		});
 	}
 
 	public @Nullable StateDigest digest() {
@@ -504,11 +511,30 @@ public class SnapshotStore {
 	 * writes its own.
 	 */
 	public void abandon() {
-		this.abandoned = true;
+		this.throttle.cancel();
 	}
 
+	/**
+	 * Aborts the snapshot in progress, unless the state cannot be rebuilt without it, and
+	 * waits until the store no longer changes any file. The directory may be deleted or
+	 * opened by another server next.
+	 */
 	public void close() {
+		if (!this.required) {
+			abandon();
+		}
 		this.executor.shutdown();
+		try {
+			if (!this.executor.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+				logger.warn(
+						"The Raft server is being closed, but its snapshot thread is still busy after {} s. "
+								+ "Check whether the disk of {} is slow",
+						CLOSE_TIMEOUT_SECONDS, Objects.requireNonNull(this.directory).getRoot());
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 	/**

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.ratis.log;
 
 import java.util.Iterator;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -49,6 +50,8 @@ final class SnapshotThrottle {
 
 	private volatile long busyUntil;
 
+	private volatile boolean canceled;
+
 	SnapshotThrottle(LongSupplier clock, LongConsumer sleep) {
 		this.clock = clock;
 		this.sleep = sleep;
@@ -60,6 +63,18 @@ final class SnapshotThrottle {
 	 */
 	void applied() {
 		this.busyUntil = this.clock.getAsLong() + BUSY_NANOS;
+	}
+
+	/**
+	 * Lets all iterations, also later ones, throw a {@link CancellationException} at
+	 * their next part.
+	 */
+	void cancel() {
+		this.canceled = true;
+	}
+
+	boolean isCanceled() {
+		return this.canceled;
 	}
 
 	/**
@@ -79,6 +94,9 @@ final class SnapshotThrottle {
 
 			@Override
 			public T next() {
+				if (isCanceled()) {
+					throw new CancellationException("the division is being closed");
+				}
 				long now = SnapshotThrottle.this.clock.getAsLong();
 				if (now - this.lastSleepEnd >= WORK_NANOS && now - SnapshotThrottle.this.busyUntil < 0
 						&& now - begin < MAX_THROTTLED_NANOS) {

@@ -286,6 +286,48 @@ class SnapshotStoreTests {
 	}
 
 	@Test
+	void closeAbortsASnapshotAndLeavesNoFile() throws Exception {
+		closeWhileWriting();
+		assertThat(this.store.lastWrite()).failsWithin(TestCluster.TIMEOUT);
+		assertThat(files()).isEmpty();
+	}
+
+	@Test
+	void closeCompletesASnapshotThatTheStateDependsOn() throws Exception {
+		this.store.assume(TermIndex.valueOf(1, 4));
+		closeWhileWriting();
+		assertThat(files()).containsExactly("snapshot.1_4", "snapshot.1_4.md5");
+	}
+
+	@Test
+	void closeAbortsEvenThatSnapshotIfTheStateIsHandedOver() throws Exception {
+		this.store.assume(TermIndex.valueOf(1, 4));
+		this.store.abandon();
+		closeWhileWriting();
+		assertThat(files()).isEmpty();
+	}
+
+	private void closeWhileWriting() throws InterruptedException {
+		CountDownLatch writing = new CountDownLatch(1);
+		CountDownLatch go = new CountDownLatch(1);
+		this.store.takeNow(TermIndex.valueOf(1, 4), FeatureLevel.BASE,
+				() -> new BlockedParts(TestStates.state(3).capture(), writing, go));
+		writing.await();
+		Thread closing = new Thread(this.store::close);
+		closing.start();
+		try {
+			Awaitility.await()
+				.atMost(TestCluster.TIMEOUT)
+				.until(() -> !closing.isAlive() || closing.getState() == Thread.State.TIMED_WAITING);
+			assertThat(closing.isAlive()).as("close() waits for the thread that writes").isTrue();
+		}
+		finally {
+			go.countDown();
+			closing.join();
+		}
+	}
+
+	@Test
 	void leftoversAreRemoved() throws IOException {
 		Path leftover = Files.write(this.directory.resolve("snapshot.1_9.part"), new byte[] { 1 });
 		SnapshotStore other = reopen();
