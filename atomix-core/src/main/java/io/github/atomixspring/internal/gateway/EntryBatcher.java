@@ -350,9 +350,10 @@ final class EntryBatcher {
 				return null;
 			}
 			LongFunction<LogEntry.Item> bootstrapItem = current.bootstrap().nextItem();
+			int queued = this.queue.commands();
 			List<Submission> submissions = (bootstrapItem != null) ? List.of() : this.queue.take();
 			Batch batch = new Batch(current, bootstrapItem, submissions, this.queue.takeDeferred());
-			current.appendStarted(submissions.stream().mapToInt(Submission::commands).sum());
+			current.appendStarted(queued - this.queue.commands());
 			this.appending = true;
 			return batch;
 		}

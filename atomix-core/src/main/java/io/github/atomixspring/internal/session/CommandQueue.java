@@ -92,18 +92,17 @@ final class CommandQueue {
 	/**
 	 * Returns the next batch to send on the current link.
 	 * @param patient takes the numbers of its patient commands
+	 * @param held the answers that wait for the archive, or null during its outage
 	 * @return the commands, with consecutive numbers, or null if nothing may leave now
 	 */
-	@Nullable List<Sequenced> nextBatch(LongConsumer patient) {
+	@Nullable List<Sequenced> nextBatch(LongConsumer patient, @Nullable HeldAnswers held) {
 		if (this.batches.size() >= this.maxBatches) {
 			return null;
 		}
 		while (!this.resend.isEmpty() && this.resend.element().sequence <= this.acknowledged) {
 			this.resend.remove();
 		}
-		// A log entry costs about the same whatever its size, so a second batch waits
-		// until it is as large as the one in flight.
-		if (this.resend.isEmpty() && this.queued.size() < Math.max(1, this.sent.size())) {
+		if (this.resend.isEmpty() && mustGrow(held)) {
 			return null;
 		}
 		List<Sequenced> batch = new ArrayList<>();
@@ -132,13 +131,17 @@ final class CommandQueue {
 	}
 
 	/**
-	 * Returns whether the next batch should grow while earlier commands wait for the
-	 * archive. Those count as in flight, but only for blocking writes whose answers would
-	 * be held behind them anyway, so a lock never waits for the database.
+	 * Returns whether the next batch is smaller than what is in flight. It then waits,
+	 * because a log entry costs about the same whatever its size.
+	 * <p>
+	 * Commands that wait for the archive count as in flight, but only for blocking writes
+	 * whose answers would be held behind them anyway, so a lock never waits for the
+	 * database.
 	 */
-	boolean mayGrowBehind(HeldAnswers held) {
-		return this.resend.isEmpty() && held.commands() > 0 && this.queued.size() < this.sent.size() + held.commands()
-				&& this.queued.stream().allMatch((next) -> next.awaited && next.counted && held.holds(next.primitive));
+	private boolean mustGrow(@Nullable HeldAnswers held) {
+		int missing = this.sent.size() - this.queued.size();
+		return this.queued.isEmpty() || missing > 0 || (held != null && missing + held.commands() > 0
+				&& this.queued.stream().allMatch((next) -> next.awaited && next.counted && held.holds(next.primitive)));
 	}
 
 	/**
