@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.fencing;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -91,11 +92,13 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	}
 
 	static List<Fence> current() {
-		return WorkScope.currentGrants()
-			.stream()
-			.filter(Grant::fenced)
-			.map((grant) -> new Fence(grant.kind(), grant.name(), grant.token(), grant.held()))
-			.toList();
+		List<Fence> fences = new ArrayList<>();
+		for (Grant grant : WorkScope.currentGrants()) {
+			if (grant.fenced()) {
+				fences.add(new Fence(grant.kind(), grant.name(), grant.token(), grant.held()));
+			}
+		}
+		return fences;
 	}
 
 	boolean isReleased() {

@@ -74,7 +74,11 @@ final class InflightRequests {
 	}
 
 	long bytes() {
-		return this.appends.values().stream().mapToLong(Request::bytes).sum();
+		long bytes = 0;
+		for (Request request : this.appends.values()) {
+			bytes += request.bytes();
+		}
+		return bytes;
 	}
 
 	boolean isOverdue(boolean heartbeat, long millis) {

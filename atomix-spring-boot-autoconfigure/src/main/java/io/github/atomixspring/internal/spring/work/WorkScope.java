@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.spring.work;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -111,7 +112,11 @@ public final class WorkScope {
 	 * Returns the grants under which the calling thread works, the outermost first.
 	 */
 	public static List<Grant> currentGrants() {
-		return WorkThread.scopes().stream().map((scope) -> scope.grant).toList();
+		List<Grant> grants = new ArrayList<>();
+		for (WorkScope scope : WorkThread.scopes()) {
+			grants.add(scope.grant);
+		}
+		return grants;
 	}
 
 	/**

@@ -68,8 +68,17 @@ final class WorkThread {
 	 */
 	static List<WorkScope> scopes() {
 		WorkThread known = current.get();
-		return (known != null && !known.bindings.isEmpty())
-				? known.bindings.stream().map((binding) -> binding.scope).distinct().toList() : List.of();
+		if (known == null) {
+			return List.of();
+		}
+		// Each lock and each transaction comes here, and a stream is slow in a young JVM.
+		List<WorkScope> scopes = new ArrayList<>(known.bindings.size());
+		for (Binding binding : known.bindings) {
+			if (!scopes.contains(binding.scope)) {
+				scopes.add(binding.scope);
+			}
+		}
+		return scopes;
 	}
 
 	/**
