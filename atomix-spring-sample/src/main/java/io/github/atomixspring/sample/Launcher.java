@@ -35,6 +35,8 @@ import java.util.stream.Stream;
  */
 final class Launcher {
 
+	private static final long START_MINUTES = 5;
+
 	private static final long STOP_SECONDS = 60;
 
 	private final List<Instance> instances = new CopyOnWriteArrayList<>();
@@ -105,8 +107,15 @@ final class Launcher {
 
 	private boolean awaitAll(Function<Instance, CompletableFuture<?>> event) {
 		CompletableFuture<?> anyEnded = CompletableFuture.anyOf(events((instance) -> instance.ended));
-		CompletableFuture.anyOf(CompletableFuture.allOf(events(event)), anyEnded).join();
-		return !anyEnded.isDone();
+		boolean inTime = CompletableFuture.anyOf(CompletableFuture.allOf(events(event)), anyEnded)
+			.thenApply((first) -> true)
+			.completeOnTimeout(false, START_MINUTES, TimeUnit.MINUTES)
+			.join();
+		if (!inTime) {
+			System.out.println("The instances have not formed a cluster within " + START_MINUTES
+					+ " minutes, and are stopped. Look for warnings in their output above");
+		}
+		return inTime && !anyEnded.isDone();
 	}
 
 	private CompletableFuture<?>[] events(Function<Instance, CompletableFuture<?>> event) {
