@@ -41,7 +41,7 @@ final class BenchmarkOptions {
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
 			                           options after it change what it sets
 			  --tasks                  the same for the goals on tasks and young JVMs, with steps of 5 s
-			  --annotations            about 50 minutes with --release: locks, limits and caches as an
+			  --annotations            about an hour with --release: locks, limits and caches as an
 			                           application calls them, and tasks and puts
 			  --published              about 35 minutes with --release: --tasks, and the other figures of
 			                           the recommended setup that the manual and the README show
@@ -72,7 +72,7 @@ final class BenchmarkOptions {
 			  --places A,B,...         some of client leader follower, where a system has the choice
 			  --rounds N               rounds that are measured
 			  --trials N               how often start, idle, snapshots, failover, backlogs and young
-			                           JVMs are measured (default 3)
+			                           JVMs are measured (default 3, or 4 with --annotations)
 			  --backlog N              the number of tasks in a backlog (default 50000); jobrunr gets a tenth
 			  --idle-seconds N         length of each measurement of the idle time (default 10)
 			  --snapshot-entries N     the size of the state in a snapshot (default 1000000)
@@ -80,7 +80,8 @@ final class BenchmarkOptions {
 			  --warm-up-seconds MIN MAX
 			                           warm-up of each system; with --published or --annotations, 4 times as
 			                           long for annotations, 2.15 times (3 with --annotations) for starter
-			                           and db-scheduler, and half as long for redisson, jobrunr and jdbc-locks
+			                           and db-scheduler, 1.5 times for jdbc-locks, and half as long for redisson
+			                           and jobrunr
 			  --heap SIZE              -Xmx of each process (default 1g)
 			  --jvm-option OPTION      one more option for all processes; may be repeated
 			  --output FILE            the report (default target/cluster-benchmark.md)
@@ -251,6 +252,7 @@ final class BenchmarkOptions {
 			.distinct()
 			.toList();
 		this.rounds = 9;
+		this.otherTrials = Map.of(Step.Kind.METHOD, 4);
 		this.step = Duration.ofMillis(1500);
 		this.minWarmUp = Duration.ofSeconds(100);
 		this.maxWarmUp = this.minWarmUp;
@@ -415,14 +417,14 @@ final class BenchmarkOptions {
 
 	/**
 	 * Shares out the time. Tasks and annotations pass through the most code, Redisson has
-	 * only one JVM to warm up, and JobRunr and JdbcLockRegistry mostly wait for
-	 * PostgreSQL.
+	 * only one JVM to warm up, and JobRunr mostly waits for PostgreSQL.
 	 */
 	private int publishedWarmUpPercent(SystemType type) {
 		return switch (type) {
 			case ANNOTATIONS -> 400;
 			case STARTER, DB_SCHEDULER -> (this.annotations) ? 300 : 215;
-			case REDISSON, JOBRUNR, JDBC_LOCKS -> 50;
+			case JDBC_LOCKS -> 150;
+			case REDISSON, JOBRUNR -> 50;
 			default -> 100;
 		};
 	}

@@ -160,8 +160,15 @@ public final class ClusterBenchmark {
 	}
 
 	private void measureMethods(Path directory) throws IOException {
-		startSystems(directory, Step::callsMethods);
-		rounds(this.options.rounds(), steps(Step.YOUNG_LOCKED::equals));
+		List<SystemSpec> order = new ArrayList<>(this.options.systems());
+		for (int trial = 1; trial <= this.options.trials(Step.Kind.METHOD); trial++) {
+			keepOnly((step) -> false);
+			// The system that starts first is the oldest when it is measured.
+			Collections.reverse(order);
+			startSystems(directory, order, Step.YOUNG_LOCKED::equals);
+			rounds(this.options.rounds(), steps(Step.YOUNG_LOCKED::equals));
+		}
+		runOnly(directory, (step) -> step.callsMethods() && !step.isYoung());
 		warmUp();
 		measureLoads(Step::callsMethods);
 	}
@@ -289,7 +296,11 @@ public final class ClusterBenchmark {
 	}
 
 	private void startSystems(Path directory, Predicate<Step> filter) throws IOException {
-		for (SystemSpec system : this.options.systems()) {
+		startSystems(directory, this.options.systems(), filter);
+	}
+
+	private void startSystems(Path directory, List<SystemSpec> systems, Predicate<Step> filter) throws IOException {
+		for (SystemSpec system : systems) {
 			if (takesPart(system, filter) && this.clusters.stream().map(Cluster::system).noneMatch(system::equals)) {
 				say("Starting " + system.name());
 				Cluster cluster = newCluster(system, directory);
