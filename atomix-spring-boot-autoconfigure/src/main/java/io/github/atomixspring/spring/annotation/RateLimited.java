@@ -74,10 +74,12 @@ import org.springframework.aot.hint.annotation.Reflective;
  * each instance, but not in order across instances.
  * <p>
  * A block normally costs one write in the cluster. Reads come before that write while a
- * name is at its limit, and below feature level 6. To measure the period, the cluster
- * also stores timers. An instance causes at most 100 of them in a period and at most 40
- * in a second, however many names there are. With persistence, these writes reach your
- * database in the background, in batches.
+ * name is at its limit. They also do so in a cluster that was created by an earlier
+ * release, until its upgrade is complete and it has reached feature level 6.
+ * <p>
+ * To measure the period, the cluster also stores timers. An instance causes at most 100
+ * of them in a period and at most 40 in a second, however many names there are. With
+ * persistence, these writes reach your database in the background, in batches.
  *
  * <h2>The budget for names</h2>
  * <p>
