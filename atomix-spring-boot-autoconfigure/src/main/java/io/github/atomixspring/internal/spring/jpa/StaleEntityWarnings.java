@@ -46,9 +46,14 @@ final class StaleEntityWarnings {
 
 	void unreadable(String entity, RuntimeException failure) {
 		logger.debug(LogMessage.format("%s cannot refresh a JPA entity %s", this.user, entity), failure);
-		warn(Kind.UNREADABLE, "cannot read the JPA entity " + entity + " again, which was loaded before the lock was "
-				+ "acquired. The entity may be stale, and a change to it is rejected if its row has changed. If it only "
-				+ "maps the result of a query, use a projection, or set refreshEntities = false on @Locked. The cause is "
+		// Whoever turned the refresh off because of an outage would lose updates later.
+		boolean mapping = UnreadableTypes.isFaultOfMapping(failure);
+		String advice = (mapping)
+				? "If it only maps the result of a query, use a projection, or set refreshEntities = false on @Locked"
+				: "Check the database";
+		warn((mapping) ? Kind.UNREADABLE : Kind.DATABASE, "cannot read the JPA entity " + entity + " again, which was "
+				+ "loaded before the lock was acquired. The entity may be stale, and a change to it is rejected if its "
+				+ "row has changed. " + advice + ". The cause is "
 				+ NestedExceptionUtils.getMostSpecificCause(failure));
 	}
 
@@ -93,7 +98,7 @@ final class StaleEntityWarnings {
 	 */
 	enum Kind {
 
-		UNREADABLE, CALLBACK, DETACHED, UNSUPPORTED, MANY, SNAPSHOT
+		UNREADABLE, DATABASE, CALLBACK, DETACHED, UNSUPPORTED, MANY, SNAPSHOT
 
 	}
 

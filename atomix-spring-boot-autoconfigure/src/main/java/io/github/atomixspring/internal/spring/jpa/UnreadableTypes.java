@@ -50,9 +50,21 @@ final class UnreadableTypes {
 	}
 
 	static void add(EntityPersister type, boolean inTransaction, RuntimeException failure) {
-		if (causes(failure).anyMatch(SQLGrammarException.class::isInstance)) {
+		if (isRefused(failure)) {
 			failures(inTransaction).put(type, Schedulers.fallback().nanoTime());
 		}
+	}
+
+	/**
+	 * Returns whether the mapping may be to blame, unlike for a lost connection or a
+	 * timeout.
+	 */
+	static boolean isFaultOfMapping(RuntimeException failure) {
+		return isRefused(failure) || !isDatabaseFailure(failure);
+	}
+
+	private static boolean isRefused(RuntimeException failure) {
+		return causes(failure).anyMatch(SQLGrammarException.class::isInstance);
 	}
 
 	static boolean isDatabaseFailure(RuntimeException failure) {
