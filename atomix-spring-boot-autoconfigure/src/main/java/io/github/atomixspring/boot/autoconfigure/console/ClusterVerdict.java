@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster its name, or null if no member answers
  * @param leader the leader of the first partition, or null
  * @param voters how many members have a vote
- * @param answering how many of them run and answer
+ * @param answering how many of them take part and answer
  * @param connected whether this node follows a leader, so that its state is recent
  * @param verdict all of that in a few words
  * @param problems everything that keeps the verdict from being good
@@ -66,7 +66,7 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 			List<String> warnings) {
 		NodeStatus witness = (own != null && own.role() != Role.NONE) ? own : latest(report).orElse(own);
 		List<MemberReport> voters = report.members().stream().filter((member) -> !member.member().listener()).toList();
-		int answering = (int) voters.stream().filter(ClusterVerdict::runs).count();
+		int answering = (int) voters.stream().filter(ClusterVerdict::votes).count();
 		int reserve = answering - (voters.size() / 2 + 1);
 		// The first question of a client also has to open its connections.
 		Verdict outage = (witness == null && session == SessionState.CONNECTED)
@@ -153,7 +153,7 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 		if (witness == null || reserve < 0) {
 			return new Verdict(Severity.CRITICAL, "Too few instances",
 					"The cluster works only while most of the instances that hold the data answer. It needs " + -reserve
-							+ " more" + ((registry != null) ? ", or has to be taken over."
+							+ " more" + ((registry != null) ? ", or the remaining instances have to take over."
 									: ": start the missing members with their data, or check the network."));
 		}
 		if (witness.partitions().stream().anyMatch((partition) -> partition.leader() == null)) {
@@ -232,6 +232,13 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 	private static boolean isFull(NodeStatus status) {
 		return (status.storage() != null && !status.storage().hasRoom())
 				|| (status.memory() != null && !status.memory().hasRoom());
+	}
+
+	// A new voter is joining until it has applied the log, but already confirms writes.
+	private static boolean votes(MemberReport member) {
+		NodeStatus status = member.status();
+		return runs(member) || (status != null && status.state() == NodeState.JOINING && status.leader() != null
+				&& status.members().contains(member.member()));
 	}
 
 	private static boolean runs(MemberReport member) {

@@ -33,6 +33,7 @@ import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.SessionState;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -121,6 +122,24 @@ class ClusterVerdictTests {
 		ClusterReport report = new ClusterReport(List.of(running("a"), running("b"),
 				new MemberReport(new Member("c", "127.0.0.1", 1), null, "UNAVAILABLE: io exception")));
 		assertWarning(ClusterVerdict.of(null, report, SessionState.CONNECTED, null, null, List.of(), List.of()), "'c'");
+	}
+
+	@Test
+	void newVoterThatIsStillApplyingTheLogCountsTowardTheMajority() {
+		Member b = new Member("b", "127.0.0.1", 2);
+		ClusterVerdict voting = withNewcomer(b, "a", List.of(running("a").member(), b));
+		assertWarning(voting, "brought up to date");
+		assertThat(voting.answering()).isEqualTo(2);
+		assertThat(withNewcomer(b, null, List.of()).verdict().severity()).isEqualTo(Severity.CRITICAL);
+	}
+
+	private static ClusterVerdict withNewcomer(Member member, @Nullable String leader, List<Member> members) {
+		NodeStatus joining = new NodeStatus("shop", "1", member.id(), NodeState.JOINING,
+				"It is being brought up to date", (leader != null) ? Role.FOLLOWER : Role.NONE, leader, 1, 9, 9, 3, -1,
+				null, members);
+		ClusterReport report = new ClusterReport(List.of(running("a"), new MemberReport(member, joining, null)));
+		return ClusterVerdict.of(null, report, SessionState.CONNECTED, REGISTRY, archive(State.ON, 0), List.of(),
+				List.of());
 	}
 
 	private static void assertWarning(ClusterVerdict consensus, String problem) {
