@@ -83,9 +83,8 @@ final class PersistenceReporter {
 	}
 
 	private static @Nullable String problemOf(@Nullable Gossip leader) {
-		return (leader != null && leader.archiveProblem() != null)
-				? "The leader '" + leader.peer().node() + "' cannot write to the archive: " + leader.archiveProblem()
-				: null;
+		return (leader != null && leader.archiveProblem() != null) ? "The leader '" + leader.peer().node()
+				+ "' cannot store the data of the cluster: " + leader.archiveProblem() : null;
 	}
 
 	/**

@@ -288,7 +288,7 @@ final class ArchiveWaits {
 	private boolean ends(PendingQuery query) {
 		return fail(query.future,
 				(isOverdue(query.deadline)) ? new UnavailableException(
-						lateReason() + ". The data has a change that is not stored yet, so it cannot be read", null)
+						lateReason() + ". This data cannot be read until its latest change is stored there", null)
 						: refusalOf(query.future, query.counted))
 				&& this.queries.remove(query);
 	}
