@@ -111,7 +111,7 @@ final class RowWriter {
 		}
 		String url = this.transaction
 			.execute((ConnectionCallback<String>) (connection) -> connection.getMetaData().getURL());
-		if (!withoutLogin(this.database.url()).equals(withoutLogin(String.valueOf(url)))) {
+		if (!isSameDatabase(this.database.url(), String.valueOf(url))) {
 			throw new NoRowException(
 					"the DataSource has routed the transaction to another database, where no instance would find a row");
 		}
@@ -120,6 +120,10 @@ final class RowWriter {
 				&& !isCommitting(this.dataSource)) {
 			throw new NoRowException(OTHER_RESOURCE);
 		}
+	}
+
+	private static boolean isSameDatabase(String url, String other) {
+		return url.equals(other) || withoutLogin(url).equals(withoutLogin(other));
 	}
 
 	private static String withoutLogin(String url) {

@@ -152,7 +152,7 @@ final class ThreadTransaction implements TransactionSynchronization {
 		}
 		boolean committed = status == STATUS_COMMITTED;
 		try {
-			if (committed) {
+			if (committed && this.calls.size() > this.committedCalls) {
 				// A callback after the commit still has the connection, and a pool
 				// without auto-commit would roll back what it has written.
 				this.calls.deliveries().stream().skip(this.committedCalls).forEach(PendingCalls.Delivery::commitLate);

@@ -146,7 +146,12 @@ public final class WorkTransactions implements TransactionExecutionListener {
 	}
 
 	private static Optional<OpenTransaction> find(TransactionExecution execution) {
-		return WorkThread.transactions().stream().filter((open) -> open.execution() == execution).findFirst();
+		for (OpenTransaction open : WorkThread.transactions()) {
+			if (open.execution() == execution) {
+				return Optional.of(open);
+			}
+		}
+		return Optional.empty();
 	}
 
 	/**
