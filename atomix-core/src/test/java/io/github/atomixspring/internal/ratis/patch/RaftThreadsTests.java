@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.ratis.patch;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -75,14 +76,14 @@ class RaftThreadsTests {
 	@Test
 	void logIsClosedAlthoughItWasToEvictMeanwhile() throws Exception {
 		this.threads.endEvictions();
-		Thread closing = close();
+		Thread closing = close(Duration.ofMillis(200));
 		closing.join(TimeUnit.SECONDS.toMillis(30));
 		assertThat(closing.isAlive()).isFalse();
 	}
 
 	@Test
 	void logThatRatisClosesByItselfIsClosed() throws Exception {
-		Thread closing = close();
+		Thread closing = close(Duration.ofSeconds(30));
 		assertThat(this.evicting.await(30, TimeUnit.SECONDS)).isTrue();
 		assertThat(closing.isAlive()).isTrue();
 		this.threads.endEvictions();
@@ -90,12 +91,16 @@ class RaftThreadsTests {
 		assertThat(closing.isAlive()).isFalse();
 	}
 
-	private Thread close() {
+	private Thread close(Duration waitForEviction) {
 		Thread thread = new Thread(() -> {
 			this.log.lock();
 			try {
-				this.eviction.signal();
-				this.evicting.await(200, TimeUnit.MILLISECONDS);
+				long deadline = System.nanoTime() + waitForEviction.toNanos();
+				// Ratis loses a signal that comes before its thread waits.
+				do {
+					this.eviction.signal();
+				}
+				while (!this.evicting.await(10, TimeUnit.MILLISECONDS) && System.nanoTime() - deadline < 0);
 				this.eviction.close();
 			}
 			catch (InterruptedException ex) {
