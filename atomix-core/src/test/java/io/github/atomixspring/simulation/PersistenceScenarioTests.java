@@ -269,7 +269,7 @@ class PersistenceScenarioTests extends AbstractScenarioTests {
 		form(1, SHORT_LEASE).get(0).kill(true);
 		this.cluster.archive.deletesFail = true;
 		ServerInstance next = this.cluster.startServer();
-		await(() -> String.valueOf(status(next).problem()).contains("cannot write"));
+		await(() -> String.valueOf(status(next).problem()).contains("The delete has timed out"));
 		String snapshots = this.cluster.record.history() + "-1-s-";
 		this.cluster.archive.rows.keySet().removeIf((key) -> key.startsWith(snapshots));
 		await(() -> this.cluster.archive.rows.keySet().stream().anyMatch((key) -> key.startsWith(snapshots)));
