@@ -527,9 +527,9 @@ public class SnapshotStore {
 		try {
 			if (!this.executor.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
 				logger.warn(
-						"The Raft server is being closed, but its snapshot thread is still busy after {} s. "
-								+ "Check whether the disk of {} is slow",
-						CLOSE_TIMEOUT_SECONDS, Objects.requireNonNull(this.directory).getRoot());
+						"A snapshot is still being written to {} after {} s, so the Raft server closes without "
+								+ "waiting for it. Check whether that disk is slow",
+						Objects.requireNonNull(this.directory).getRoot(), CLOSE_TIMEOUT_SECONDS);
 			}
 		}
 		catch (InterruptedException ex) {
