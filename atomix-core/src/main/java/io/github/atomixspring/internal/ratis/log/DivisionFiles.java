@@ -210,6 +210,13 @@ public final class DivisionFiles {
 	}
 
 	/**
+	 * Returns the commit index of the log, which is never beyond its flush index.
+	 */
+	public long committedIndex() {
+		return this.division.getRaftLog().getLastCommittedIndex();
+	}
+
+	/**
 	 * Retains the state and the log's tail of a division that is being closed. No later
 	 * entry is acknowledged from then on.
 	 * @param state the state, which must not change anymore

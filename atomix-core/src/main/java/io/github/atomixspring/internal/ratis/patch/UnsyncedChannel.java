@@ -28,10 +28,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A file channel that passes on everything but {@link #force}, see {@link UnsyncedLog}.
+ * It also remembers its position and size, for which Ratis asks before each entry. Used
+ * by one thread at a time, which must be the only writer of the file.
  */
 final class UnsyncedChannel extends FileChannel {
 
+	private static final long UNKNOWN = -1;
+
 	private final FileChannel file;
+
+	private long position = UNKNOWN;
+
+	private long size = UNKNOWN;
 
 	UnsyncedChannel(FileChannel file) {
 		this.file = file;
@@ -44,11 +52,13 @@ final class UnsyncedChannel extends FileChannel {
 
 	@Override
 	public int read(ByteBuffer target) throws IOException {
+		forget();
 		return this.file.read(target);
 	}
 
 	@Override
 	public long read(ByteBuffer[] targets, int offset, int length) throws IOException {
+		forget();
 		return this.file.read(targets, offset, length);
 	}
 
@@ -59,37 +69,54 @@ final class UnsyncedChannel extends FileChannel {
 
 	@Override
 	public int write(ByteBuffer source) throws IOException {
-		return this.file.write(source);
+		long start = position();
+		long end = size();
+		// A write that fails may have written a part.
+		forget();
+		int count = this.file.write(source);
+		this.position = start + count;
+		this.size = (count > 0) ? Math.max(end, this.position) : end;
+		return count;
 	}
 
 	@Override
 	public long write(ByteBuffer[] sources, int offset, int length) throws IOException {
+		forget();
 		return this.file.write(sources, offset, length);
 	}
 
 	@Override
 	public int write(ByteBuffer source, long position) throws IOException {
+		forget();
 		return this.file.write(source, position);
 	}
 
 	@Override
 	public long position() throws IOException {
-		return this.file.position();
+		if (this.position == UNKNOWN) {
+			this.position = this.file.position();
+		}
+		return this.position;
 	}
 
 	@Override
 	public FileChannel position(long position) throws IOException {
+		forget();
 		this.file.position(position);
 		return this;
 	}
 
 	@Override
 	public long size() throws IOException {
-		return this.file.size();
+		if (this.size == UNKNOWN) {
+			this.size = this.file.size();
+		}
+		return this.size;
 	}
 
 	@Override
 	public FileChannel truncate(long size) throws IOException {
+		forget();
 		this.file.truncate(size);
 		return this;
 	}
@@ -101,11 +128,13 @@ final class UnsyncedChannel extends FileChannel {
 
 	@Override
 	public long transferFrom(ReadableByteChannel source, long position, long count) throws IOException {
+		forget();
 		return this.file.transferFrom(source, position, count);
 	}
 
 	@Override
 	public MappedByteBuffer map(MapMode mode, long position, long size) throws IOException {
+		forget();
 		return this.file.map(mode, position, size);
 	}
 
@@ -121,7 +150,13 @@ final class UnsyncedChannel extends FileChannel {
 
 	@Override
 	protected void implCloseChannel() throws IOException {
+		forget();
 		this.file.close();
+	}
+
+	private void forget() {
+		this.position = UNKNOWN;
+		this.size = UNKNOWN;
 	}
 
 }
