@@ -41,7 +41,7 @@ final class BenchmarkOptions {
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
 			                           options after it change what it sets
 			  --tasks                  the same for the goals on tasks and young JVMs, with steps of 5 s
-			  --annotations            about an hour with --release: locks, limits and caches as an
+			  --annotations            about 70 minutes with --release: locks, limits and caches as an
 			                           application calls them, and tasks and puts
 			  --published              about 35 minutes with --release: --tasks, and the other figures of
 			                           the recommended setup that the manual and the README show
@@ -70,7 +70,8 @@ final class BenchmarkOptions {
 			                           rate_name_24 rate_users_24 rate_new_1 concurrency_1 concurrency_24
 			                           shared_cache_1 near_cache_1 local_cache_1 map_1 near_map_1
 			  --places A,B,...         some of client leader follower, where a system has the choice
-			  --rounds N               rounds that are measured
+			  --rounds N               rounds that are measured; with --annotations, a load that must not be
+			                           behind --release has 9 times as many, each a third as long
 			  --trials N               how often start, idle, snapshots, failover, backlogs and young
 			                           JVMs are measured (default 3, or 4 with --annotations)
 			  --backlog N              the number of tasks in a backlog (default 50000); jobrunr gets a tenth
@@ -89,6 +90,8 @@ final class BenchmarkOptions {
 			""";
 
 	private static final String NO_PREFETCH = "no-prefetch";
+
+	private static final String RELEASE_PREFIX = "release-";
 
 	private final List<SystemSpec> systems = new ArrayList<>();
 
@@ -169,7 +172,7 @@ final class BenchmarkOptions {
 				.map((ours) -> SystemSpec.parse(ours.system()))
 				.filter(this.systems::contains)
 				.forEach((ours) -> this.systems
-					.add(new SystemSpec("release-" + ours.name(), ours.type(), List.of(), core)));
+					.add(new SystemSpec(RELEASE_PREFIX + ours.name(), ours.type(), List.of(), core)));
 			return;
 		}
 		if (this.tasks) {
@@ -297,6 +300,16 @@ final class BenchmarkOptions {
 
 	int rounds() {
 		return this.rounds;
+	}
+
+	/**
+	 * Returns whether a step has to show that this build is not behind the release.
+	 */
+	boolean isClose(Step load) {
+		return this.annotations && this.release != null
+				&& Goal.OF_ANNOTATIONS.stream()
+					.anyMatch((goal) -> goal.step() == load && goal.bound() == 1 && goal.base() != null
+							&& goal.base().system().startsWith(RELEASE_PREFIX));
 	}
 
 	int trials() {

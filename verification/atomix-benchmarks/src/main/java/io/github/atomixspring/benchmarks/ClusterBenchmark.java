@@ -23,7 +23,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -48,6 +52,14 @@ public final class ClusterBenchmark {
 
 	/** The most time for one pass of a warm-up through all its steps. */
 	private static final Duration WARM_UP_WINDOW = Duration.ofSeconds(10);
+
+	/**
+	 * A close comparison gets many short rounds, because the speed of a shared machine
+	 * changes from one second to the next.
+	 */
+	private static final int CLOSE_ROUNDS_FACTOR = 9;
+
+	private static final int CLOSE_STEP_DIVISOR = 3;
 
 	private final BenchmarkOptions options;
 
@@ -160,12 +172,8 @@ public final class ClusterBenchmark {
 	}
 
 	private void measureMethods(Path directory) throws IOException {
-		List<SystemSpec> order = new ArrayList<>(this.options.systems());
 		for (int trial = 1; trial <= this.options.trials(Step.Kind.METHOD); trial++) {
-			keepOnly((step) -> false);
-			// The system that starts first is the oldest when it is measured.
-			Collections.reverse(order);
-			startSystems(directory, order, Step.YOUNG_LOCKED::equals);
+			startAnew(directory, trial, Step.YOUNG_LOCKED::equals);
 			rounds(this.options.rounds(), steps(Step.YOUNG_LOCKED::equals));
 		}
 		runOnly(directory, (step) -> step.callsMethods() && !step.isYoung());
@@ -176,8 +184,7 @@ public final class ClusterBenchmark {
 	private void measureTasks(Path directory) throws IOException {
 		Duration youth = this.options.step().multipliedBy(YOUNG_TASK_STEPS);
 		for (int trial = 1; trial <= this.options.trials(); trial++) {
-			keepOnly((step) -> false);
-			startSystems(directory, Step.YOUNG_TASKS::equals);
+			startAnew(directory, trial, Step.YOUNG_TASKS::equals);
 			try (Turns turns = new Turns(this.clusters)) {
 				round(trial, steps(Step.YOUNG_TASKS::equals), turns, youth);
 			}
@@ -195,8 +202,7 @@ public final class ClusterBenchmark {
 	private void measureCalls(Path directory) throws IOException {
 		Predicate<Step> calls = (step) -> !step.hasTasks() && !step.callsMethods() && !step.needsOwnCluster();
 		for (int trial = 1; trial <= this.options.trials(); trial++) {
-			keepOnly((step) -> false);
-			startSystems(directory, calls.and(Step::isYoung));
+			startAnew(directory, trial, calls.and(Step::isYoung));
 			measureYoungCalls();
 		}
 		runOnly(directory, calls.and((step) -> !step.isYoung()));
@@ -292,11 +298,20 @@ public final class ClusterBenchmark {
 	 */
 	private void runOnly(Path directory, Predicate<Step> filter) throws IOException {
 		keepOnly(filter);
-		startSystems(directory, filter);
+		startSystems(directory, this.options.systems(), filter);
 	}
 
-	private void startSystems(Path directory, Predicate<Step> filter) throws IOException {
-		startSystems(directory, this.options.systems(), filter);
+	/**
+	 * Replaces all systems by new ones for a trial of young JVMs. The order alternates,
+	 * because the system that starts first is the oldest when it is measured.
+	 */
+	private void startAnew(Path directory, int trial, Predicate<Step> filter) throws IOException {
+		keepOnly((step) -> false);
+		List<SystemSpec> order = new ArrayList<>(this.options.systems());
+		if (trial % 2 == 1) {
+			Collections.reverse(order);
+		}
+		startSystems(directory, order, filter);
 	}
 
 	private void startSystems(Path directory, List<SystemSpec> systems, Predicate<Step> filter) throws IOException {
@@ -369,15 +384,23 @@ public final class ClusterBenchmark {
 	}
 
 	private void measureLoads(Predicate<Step> filter) throws IOException {
+		int rounds = this.options.rounds();
+		Duration length = this.options.step();
+		measureLoads(filter.and((step) -> !this.options.isClose(step)), rounds, length);
+		measureLoads(filter.and(this.options::isClose), rounds * CLOSE_ROUNDS_FACTOR,
+				length.dividedBy(CLOSE_STEP_DIVISOR));
+	}
+
+	private void measureLoads(Predicate<Step> filter, int count, Duration length) throws IOException {
 		List<Step> loads = steps(filter.and(Step::isLoad).and((step) -> !clustersOf(step).isEmpty()));
 		if (loads.isEmpty()) {
 			return;
 		}
 		long[] before = ProcessorTimes.read();
-		Turns turns = rounds(this.options.rounds(), loads);
-		this.environment.add("Rounds of " + loads + ": " + this.options.rounds() + " of "
-				+ this.options.step().toMillis() + " ms a step; processors meanwhile: "
-				+ ProcessorTimes.describe(before, ProcessorTimes.read()) + "; " + turns.describe());
+		Turns turns = rounds(count, loads, length);
+		this.environment
+			.add("Rounds of " + loads + ": " + count + " of " + length.toMillis() + " ms a step; processors meanwhile: "
+					+ ProcessorTimes.describe(before, ProcessorTimes.read()) + "; " + turns.describe());
 	}
 
 	/**
@@ -408,33 +431,44 @@ public final class ClusterBenchmark {
 		}
 	}
 
+	/**
+	 * Warms the systems up in turns, so that all finish at about the same time, and none
+	 * has been idle for minutes when it is measured.
+	 */
 	private void warmUp() throws IOException {
-		for (Cluster cluster : this.clusters) {
-			attempt(cluster, "warm-up", () -> warmUp(cluster));
+		Map<Cluster, WarmUp> states = new LinkedHashMap<>();
+		this.clusters.stream()
+			.filter((cluster) -> !this.options.warmUpSteps(cluster.system()).isEmpty())
+			.forEach((cluster) -> states.put(cluster, this.options.beginWarmUp(cluster.system())));
+		while (true) {
+			Optional<Map.Entry<Cluster, WarmUp>> next = states.entrySet()
+				.stream()
+				.filter((entry) -> this.clusters.contains(entry.getKey()) && entry.getValue().goesOn())
+				.min(Comparator.comparingDouble((entry) -> entry.getValue().progress()));
+			if (next.isEmpty()) {
+				break;
+			}
+			attempt(next.get().getKey(), "warm-up", () -> runWindow(next.get().getKey(), next.get().getValue()));
 		}
+		states.forEach((cluster, state) -> this.environment
+			.add("Warm-up of " + cluster.system().name() + ": " + state.describe()));
 	}
 
-	private void warmUp(Cluster cluster) throws IOException {
-		WarmUp state = this.options.beginWarmUp(cluster.system());
+	private void runWindow(Cluster cluster, WarmUp state) throws IOException {
 		List<Step> steps = this.options.warmUpSteps(cluster.system());
-		if (steps.isEmpty()) {
-			return;
-		}
 		Duration duration = Collections.min(List.of(this.options.step(), WARM_UP_WINDOW.dividedBy(steps.size())));
-		while (state.goesOn()) {
-			double logarithms = 0;
-			int count = 0;
-			for (Step step : steps) {
-				for (Place place : this.options.places(cluster.system())) {
-					logarithms += Math.log(Math.max(1, cluster.run(place, step, duration).rate()));
-					count++;
-				}
+		long start = System.nanoTime();
+		double logarithms = 0;
+		int count = 0;
+		for (Step step : steps) {
+			for (Place place : this.options.places(cluster.system())) {
+				logarithms += Math.log(Math.max(1, cluster.run(place, step, duration).rate()));
+				count++;
 			}
-			double rate = Math.exp(logarithms / count);
-			state.add(rate);
-			say("Warm-up of " + cluster.system().name() + ": geometric mean of the rates " + Spread.number(rate));
 		}
-		this.environment.add("Warm-up of " + cluster.system().name() + ": " + state.describe());
+		double rate = Math.exp(logarithms / count);
+		state.add(rate, Duration.ofNanos(System.nanoTime() - start));
+		say("Warm-up of " + cluster.system().name() + ": geometric mean of the rates " + Spread.number(rate));
 	}
 
 	private List<Step> steps(Predicate<Step> filter) {
@@ -454,10 +488,14 @@ public final class ClusterBenchmark {
 		rounds(this.options.trials(kind), steps);
 	}
 
-	private Turns rounds(int count, List<Step> steps) throws IOException {
+	private void rounds(int count, List<Step> steps) throws IOException {
+		rounds(count, steps, this.options.step());
+	}
+
+	private Turns rounds(int count, List<Step> steps, Duration length) throws IOException {
 		try (Turns turns = new Turns(this.clusters)) {
 			for (int round = 1; round <= count; round++) {
-				round(round, steps, turns, this.options.step());
+				round(round, steps, turns, length);
 			}
 			return turns;
 		}

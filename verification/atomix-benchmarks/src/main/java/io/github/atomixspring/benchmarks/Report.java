@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes Markdown of what was measured.
@@ -173,7 +174,18 @@ final class Report {
 		Spread ratio = Spread.ofRatios(ours, other);
 		boolean sound = step.isReading() || (isSound(goal.subject(), step) && isSound(base, step));
 		row(List.of(goal.title(), goal.wanted(), Spread.number(median), Spread.number(Spread.of(other).median()),
-				ratio.format(), sound ? verdict(goal, ratio.median()) : "OPERATIONS FAILED"));
+				ratio.format(),
+				sound ? verdict(goal, ratio.median()) + certainty(goal, Spread.confidenceOfRatios(ours, other))
+						: "OPERATIONS FAILED"));
+	}
+
+	private static String certainty(Goal goal, @Nullable Spread interval) {
+		if (interval == null) {
+			return "";
+		}
+		boolean certain = goal.isMetBy(interval.min()) == goal.isMetBy(interval.max());
+		return "%s (95%%: %s..%s)".formatted(certain ? "" : ", within the noise", Spread.number(interval.min()),
+				Spread.number(interval.max()));
 	}
 
 	private static String verdict(Goal goal, double value) {

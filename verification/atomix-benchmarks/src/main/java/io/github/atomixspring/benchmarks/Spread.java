@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The median and the ends of some figures.
  *
@@ -27,6 +29,9 @@ import java.util.stream.IntStream;
  * @param max the largest
  */
 record Spread(double median, double min, double max) {
+
+	/** The chance that the true median lies beyond one end of a confidence interval. */
+	private static final double TAIL = 0.025;
 
 	static Spread of(List<Double> figures) {
 		double[] sorted = figures.stream().mapToDouble(Double::doubleValue).sorted().toArray();
@@ -41,9 +46,32 @@ record Spread(double median, double min, double max) {
 	 * @param base what they are divided by
 	 */
 	static Spread ofRatios(List<Double> figures, List<Double> base) {
-		return of(IntStream.range(0, Math.min(figures.size(), base.size()))
+		return of(ratios(figures, base));
+	}
+
+	/**
+	 * Returns the median of the rounds' ratios with the ends of its 95% confidence
+	 * interval. The interval comes from the order of the ratios, so it assumes only that
+	 * the rounds are independent.
+	 * @return the interval, or null if there are fewer than six rounds
+	 */
+	static @Nullable Spread confidenceOfRatios(List<Double> figures, List<Double> base) {
+		List<Double> sorted = ratios(figures, base).stream().sorted().toList();
+		int count = sorted.size();
+		// How many ratios lie below the true median follows a binomial distribution.
+		int rank = 0;
+		double logChance = count * Math.log(0.5);
+		for (double tail = Math.exp(logChance); tail <= TAIL; tail += Math.exp(logChance)) {
+			logChance += Math.log((double) (count - rank) / (rank + 1));
+			rank++;
+		}
+		return (rank > 0) ? of(sorted.subList(rank - 1, count - rank + 1)) : null;
+	}
+
+	private static List<Double> ratios(List<Double> figures, List<Double> base) {
+		return IntStream.range(0, Math.min(figures.size(), base.size()))
 			.mapToObj((round) -> figures.get(round) / base.get(round))
-			.toList());
+			.toList();
 	}
 
 	static Spread ofDifferences(List<Double> figures, List<Double> base) {

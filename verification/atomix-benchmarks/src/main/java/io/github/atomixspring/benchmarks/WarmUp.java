@@ -22,6 +22,7 @@ import java.util.List;
 
 /**
  * Decides when a system is warm: when the rate no longer grows, within bounds of time.
+ * Only the time of its own windows counts, because the systems warm up in turns.
  */
 final class WarmUp {
 
@@ -30,26 +31,33 @@ final class WarmUp {
 
 	private static final double GROWTH = 1.03;
 
-	private final long start = System.nanoTime();
-
 	private final Duration min;
 
 	private final Duration max;
 
 	private final List<Double> rates = new ArrayList<>();
 
+	private Duration elapsed = Duration.ZERO;
+
 	WarmUp(Duration min, Duration max) {
 		this.min = min;
 		this.max = max;
 	}
 
-	void add(double rate) {
+	void add(double rate, Duration window) {
 		this.rates.add(rate);
+		this.elapsed = this.elapsed.plus(window);
+	}
+
+	/**
+	 * Returns which share of its longest time this warm-up has used.
+	 */
+	double progress() {
+		return (double) this.elapsed.toNanos() / this.max.toNanos();
 	}
 
 	boolean goesOn() {
-		Duration elapsed = elapsed();
-		return elapsed.compareTo(this.max) < 0 && (elapsed.compareTo(this.min) < 0 || grows());
+		return this.elapsed.compareTo(this.max) < 0 && (this.elapsed.compareTo(this.min) < 0 || grows());
 	}
 
 	private boolean grows() {
@@ -61,12 +69,8 @@ final class WarmUp {
 		return this.rates.subList(from, to).stream().mapToDouble(Double::doubleValue).max().orElse(0);
 	}
 
-	private Duration elapsed() {
-		return Duration.ofNanos(System.nanoTime() - this.start);
-	}
-
 	String describe() {
-		return elapsed().toSeconds() + " s, rate " + (grows() ? "was still growing" : "no longer grew")
+		return this.elapsed.toSeconds() + " s, rate " + (grows() ? "was still growing" : "no longer grew")
 				+ " (geometric mean of the steps: " + String.join(" ", this.rates.stream().map(Spread::number).toList())
 				+ " /s)";
 	}

@@ -104,6 +104,10 @@ class BenchmarkOptionsTests {
 		assertThat(turnsThatCover(Goal.OF_ANNOTATIONS, BenchmarkOptions.parse(arguments)))
 			.contains("redisson-replicated LOCAL_CACHE_1")
 			.doesNotContain("jdbc-locks MAP_1", "annotations PUT_1", "starter LOCKED_1");
+		BenchmarkOptions options = BenchmarkOptions.parse(arguments);
+		assertThat(options.steps()).filteredOn((step) -> step.isLoad() && options.isClose(step))
+			.containsExactlyInAnyOrder(Step.LOCKED_1, Step.LOCKED_24, Step.TASKS_24, Step.TASKS_OUTBOX, Step.PUT_1,
+					Step.PUT_32);
 		String own = String.join(File.pathSeparator, "atomix-core-2.jar", "atomix-spring-boot-autoconfigure-2.jar",
 				"spring-boot-actuator-4.jar", "spring-integration-core-7.jar");
 		assertThat(WorkerClassPath.of(SystemSpec.parse("starter:old:core=" + core), own, directory))

@@ -17,9 +17,12 @@
 package io.github.atomixspring.benchmarks;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -100,6 +103,31 @@ class ReportTests {
 			.forEach((seconds) -> measurements.add(Report.WITHOUT_STARTER, step, Sample.ofReading(seconds)));
 		List.of(7, 6).forEach((seconds) -> measurements.add(Report.WITH_STARTER, step, Sample.ofReading(seconds)));
 		assertThat(new Report(measurements, List.of(step)).format(List.of())).contains("| **2.50** [1.00..4.00] |");
+	}
+
+	@Test
+	void verdictSaysWhetherTheRoundsCanTell() {
+		Measurements measurements = new Measurements(List.of(Goal.REGISTRY, Goal.REDISSON));
+		for (int round = 1; round <= 9; round++) {
+			measurements.add(Goal.REGISTRY, Step.LOCK_1, sample(10, round));
+			measurements.add(Goal.REDISSON, Step.LOCK_1, sample(10, 10));
+			measurements.add(Goal.REGISTRY, Step.LOCK_32, sample(9 + round, 1));
+			measurements.add(Goal.REDISSON, Step.LOCK_32, sample(10, 1));
+		}
+		assertThat(new Report(measurements, Goal.steps()).format(List.of())).contains("| met (95%: 0.20..0.80) |",
+				"| MISSED, within the noise (95%: 1.10..1.70) |");
+	}
+
+	@Test
+	void confidenceIntervalHasTheRanksOfTheSignTest() {
+		assertThat(confidenceOfRanks(5)).isNull();
+		assertThat(confidenceOfRanks(6)).isEqualTo(new Spread(3.5, 1, 6));
+		assertThat(confidenceOfRanks(100)).isEqualTo(new Spread(50.5, 40, 61));
+	}
+
+	private static @Nullable Spread confidenceOfRanks(int count) {
+		return Spread.confidenceOfRatios(IntStream.rangeClosed(1, count).asDoubleStream().boxed().toList(),
+				Collections.nCopies(count, 1.0));
 	}
 
 	@Test

@@ -27,17 +27,19 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class WarmUpTests {
 
+	private static final Duration WINDOW = Duration.ofSeconds(5);
+
 	@Test
 	void goesOnWhileTheRateGrows() {
 		WarmUp warmUp = new WarmUp(Duration.ZERO, Duration.ofMinutes(1));
 		for (int i = 0; i < 6; i++) {
-			warmUp.add(100 + 10 * i);
+			warmUp.add(100 + 10 * i, WINDOW);
 			assertThat(warmUp.goesOn()).isTrue();
 		}
-		warmUp.add(151);
-		warmUp.add(150);
+		warmUp.add(151, WINDOW);
+		warmUp.add(150, WINDOW);
 		assertThat(warmUp.goesOn()).isTrue();
-		warmUp.add(149);
+		warmUp.add(149, WINDOW);
 		assertThat(warmUp.goesOn()).isFalse();
 		assertThat(warmUp.describe()).contains("no longer grew");
 	}
@@ -46,16 +48,27 @@ class WarmUpTests {
 	void doesNotEndBeforeItsTime() {
 		WarmUp warmUp = new WarmUp(Duration.ofMinutes(1), Duration.ofMinutes(2));
 		for (int i = 0; i < 6; i++) {
-			warmUp.add(100);
+			warmUp.add(100, WINDOW);
 		}
 		assertThat(warmUp.goesOn()).isTrue();
+	}
+
+	@Test
+	void countsOnlyItsOwnWindows() {
+		WarmUp warmUp = new WarmUp(WINDOW.multipliedBy(2), WINDOW.multipliedBy(2));
+		warmUp.add(100, WINDOW);
+		assertThat(warmUp.progress()).isEqualTo(0.5);
+		assertThat(warmUp.goesOn()).isTrue();
+		warmUp.add(200, WINDOW);
+		assertThat(warmUp.goesOn()).isFalse();
+		assertThat(warmUp.describe()).startsWith("10 s");
 	}
 
 	@Test
 	void endsAtTheLatest() {
 		WarmUp warmUp = new WarmUp(Duration.ZERO, Duration.ZERO);
 		assertThat(warmUp.goesOn()).isFalse();
-		warmUp.add(100);
+		warmUp.add(100, WINDOW);
 		assertThat(warmUp.describe()).contains("still growing");
 	}
 
