@@ -22,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -37,6 +39,9 @@ abstract class Server implements AutoCloseable {
 	static final String URL_VARIABLE = "BENCHMARK_SERVER_URL";
 
 	private final List<Process> processes = new CopyOnWriteArrayList<>();
+
+	// PostgreSQL has a process for each connection, and pools replace their connections.
+	private final Map<ProcessHandle, Duration> processorTimes = new ConcurrentHashMap<>();
 
 	/**
 	 * Starts the server and waits until it accepts connections.
@@ -88,13 +93,16 @@ abstract class Server implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the processor time of the server and of its running child processes.
+	 * Returns the processor time of the server and of its child processes. A process that
+	 * has ended counts with the time that the last call has seen.
 	 */
 	final Duration processorTime() {
-		return this.processes.stream()
+		this.processes.stream()
 			.flatMap((server) -> Stream.concat(Stream.of(server.toHandle()), server.descendants()))
-			.flatMap((handle) -> handle.info().totalCpuDuration().stream())
-			.reduce(Duration.ZERO, Duration::plus);
+			.forEach((handle) -> handle.info()
+				.totalCpuDuration()
+				.ifPresent((time) -> this.processorTimes.put(handle, time)));
+		return this.processorTimes.values().stream().reduce(Duration.ZERO, Duration::plus);
 	}
 
 	@Override

@@ -16,12 +16,17 @@
 
 package io.github.atomixspring.benchmarks;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
@@ -34,6 +39,29 @@ class ServerTests {
 		assertThatIOException()
 			.isThrownBy(() -> Server.findProgram("no-such-server", List.of(directory), "its-package"))
 			.withMessageContainingAll("no-such-server", "apt-get install its-package", "--system");
+	}
+
+	@Test
+	@EnabledOnOs(OS.LINUX)
+	void processorTimeIncludesProcessesThatHaveEnded(@TempDir Path directory) throws IOException {
+		Server server = new BusyServer();
+		Duration whileRunning;
+		try (server) {
+			server.start(directory, 0);
+			Polling.await("the server to use the CPU", () -> !server.processorTime().isZero());
+			whileRunning = server.processorTime();
+		}
+		assertThat(server.processorTime()).isGreaterThanOrEqualTo(whileRunning);
+	}
+
+	private static final class BusyServer extends Server {
+
+		@Override
+		String start(Path directory, int port) throws IOException {
+			run(List.of("sh", "-c", "echo ready; while :; do :; done"), directory.resolve("log"), "ready");
+			return "unused";
+		}
+
 	}
 
 }
