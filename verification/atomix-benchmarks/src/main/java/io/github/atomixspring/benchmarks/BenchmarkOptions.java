@@ -306,10 +306,7 @@ final class BenchmarkOptions {
 	 * Returns whether a step has to show that this build is not behind the release.
 	 */
 	boolean isClose(Step load) {
-		return this.annotations && this.release != null
-				&& Goal.OF_ANNOTATIONS.stream()
-					.anyMatch((goal) -> goal.step() == load && goal.bound() == 1 && goal.base() != null
-							&& goal.base().system().startsWith(RELEASE_PREFIX));
+		return this.annotations && this.release != null && Goal.CLOSE_TO_RELEASE.contains(load);
 	}
 
 	int trials() {

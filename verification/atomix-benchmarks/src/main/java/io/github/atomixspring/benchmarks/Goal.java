@@ -75,6 +75,10 @@ record Goal(Subject subject, Step step, @Nullable Subject base, double bound, @N
 	/** The goals of {@code --annotations}. */
 	static final List<Goal> OF_ANNOTATIONS = ofAnnotations();
 
+	/** The loads of {@code --annotations} that must not be slower than in the release. */
+	static final List<Step> CLOSE_TO_RELEASE = List.of(Step.LOCKED_1, Step.LOCKED_24, Step.TASKS_24, Step.TASKS_OUTBOX,
+			Step.PUT_1, Step.PUT_32);
+
 	Goal(Subject subject, Step step, @Nullable Subject base, double bound) {
 		this(subject, step, base, bound, null);
 	}
