@@ -62,8 +62,14 @@ final class ConnectionEviction {
 	void evict(Connection connection, SQLException failure) {
 		try {
 			if (this.evictConnection != null && connection.getClass().getName().startsWith(HIKARI)) {
-				connection.close();
-				this.evictConnection.invoke(this.dataSource, connection);
+				try {
+					connection.close();
+				}
+				finally {
+					// HikariCP takes a connection back even if closing it fails, and does
+					// not validate one that was used within the last 500 ms.
+					this.evictConnection.invoke(this.dataSource, connection);
+				}
 			}
 			else {
 				connection.abort(Runnable::run);
