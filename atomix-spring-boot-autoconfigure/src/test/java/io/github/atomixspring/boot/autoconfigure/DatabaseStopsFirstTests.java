@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
-import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -70,7 +69,7 @@ class DatabaseStopsFirstTests {
 	@CsvSource({ "true,true", "true,false", "false,true", "false,false" })
 	void onlyInstanceStopsSoonAndKeepsItsLease(boolean persistent, boolean silent) throws Exception {
 		String url = this.database.h2();
-		try (Cable cable = cableTo(url)) {
+		try (Cable cable = this.database.cable()) {
 			ConfigurableApplicationContext context = start(url, cable, persistent);
 			Instances.use(context);
 			Atomix atomix = context.getBean(Atomix.class);
@@ -101,7 +100,7 @@ class DatabaseStopsFirstTests {
 	@Test
 	void instanceKeepsItsLocksAndSignsOffIfTheDatabaseReturns() throws Exception {
 		String url = this.database.h2();
-		try (Cable cable = cableTo(url)) {
+		try (Cable cable = this.database.cable()) {
 			ConfigurableApplicationContext context = start(url, cable, true);
 			AtomixReplica replica = context.getBean(AtomixReplica.class);
 			LockHandle lock = replica.lock("held").async().lock().join();
@@ -116,13 +115,8 @@ class DatabaseStopsFirstTests {
 		assertThat(entry(url)).doesNotContain("last@");
 	}
 
-	private static Cable cableTo(String url) {
-		return new Cable(URI.create(url.substring("jdbc:h2:".length())).getPort());
-	}
-
 	private ConfigurableApplicationContext start(String url, Cable cable, boolean persistent) {
-		return this.instances.start(Waiter.class,
-				"spring.datasource.url=" + url.replaceFirst(":\\d+/", ":" + cable.port() + "/"),
+		return this.instances.start(Waiter.class, "spring.datasource.url=" + this.database.through(cable, url),
 				"spring.datasource.username=", "atomix.cluster.registry=jdbc",
 				"atomix.registry.jdbc.initialize-schema=always", "atomix.node.id=last",
 				"atomix.registry.host=127.0.0.1", "atomix.persistence.enabled=" + persistent);

@@ -145,6 +145,20 @@ public final class DatabaseServer implements AutoCloseable {
 		return awaitConnection("jdbc:mariadb://127.0.0.1:" + this.port + "/test?createDatabaseIfNotExist=true" + login);
 	}
 
+	/**
+	 * Returns a way to this server that a test can cut or freeze.
+	 */
+	public Cable cable() {
+		return new Cable(Integer.parseInt(this.port));
+	}
+
+	/**
+	 * Changes a URL of this server so that its connections go through a cable.
+	 */
+	public String through(Cable cable, String url) {
+		return url.replace(":" + this.port + "/", ":" + cable.port() + "/");
+	}
+
 	private static void requireInstalled(boolean installed, String debianPackage) {
 		String message = "The package " + debianPackage
 				+ " is not installed. Run scripts/install-test-packages.sh as root";

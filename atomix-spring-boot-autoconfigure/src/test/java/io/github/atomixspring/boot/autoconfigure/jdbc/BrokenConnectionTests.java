@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.boot.autoconfigure.jdbc;
 
-import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -63,8 +62,8 @@ class BrokenConnectionTests {
 	void outboxDoesNotGetABrokenConnectionAgain() throws Exception {
 		try (DatabaseServer database = new DatabaseServer(); HikariDataSource application = new HikariDataSource()) {
 			String url = database.h2();
-			try (Cable cable = new Cable(URI.create(url.substring("jdbc:h2:".length())).getPort())) {
-				application.setJdbcUrl(url.replaceFirst(":\\d+/", ":" + cable.port() + "/"));
+			try (Cable cable = database.cable()) {
+				application.setJdbcUrl(database.through(cable, url));
 				try (HikariPools.Copy outbox = HikariPools.copyForOutbox(application)) {
 					JdbcTemplate jdbc = new JdbcTemplate(outbox.dataSource());
 					assertThatExceptionOfType(DataAccessException.class)
