@@ -103,7 +103,8 @@ public final class Cable implements AutoCloseable {
 				start(() -> pump(near, far));
 				start(() -> pump(far, near));
 				if (this.cut) {
-					cut();
+					close(near);
+					close(far);
 				}
 			}
 			catch (IOException ex) {
@@ -117,7 +118,8 @@ public final class Cable implements AutoCloseable {
 			byte[] buffer = new byte[8192];
 			for (int length = from.getInputStream().read(buffer); length >= 0; length = from.getInputStream()
 				.read(buffer)) {
-				if (!this.frozen) {
+				// A server may answer the end of its socket before the other is closed.
+				if (!this.frozen && !this.cut) {
 					to.getOutputStream().write(buffer, 0, length);
 				}
 			}
