@@ -57,7 +57,11 @@ import org.jspecify.annotations.Nullable;
  * In which session an acquisition took place is only known when it is over. So it is
  * recorded twice: a draft before it begins, which is struck out when the end is recorded
  * together with the session. If the process is killed the draft remains, as a call with
- * an unknown outcome. A session that begins in the meantime gets a draft of its own.
+ * an unknown outcome.
+ * <p>
+ * If the session expires in the meantime, the node repeats the acquisition in its next
+ * session, which gets a draft of its own. The draft of the expired session remains,
+ * because the cluster may have granted that attempt without the node hearing of it.
  */
 final class ClaimLoad implements Load {
 
@@ -79,6 +83,8 @@ final class ClaimLoad implements Load {
 	static final String HELD = "-held";
 
 	private static final String DRAFT = "~";
+
+	private static final long NO_SESSION = 0;
 
 	/**
 	 * Longer than a session lives without its process.
@@ -165,7 +171,8 @@ final class ClaimLoad implements Load {
 				return;
 			}
 			if (wait.isZero()) {
-				record(caller, invoked, Input.acquire(this.kind, before, owner), HistoryEvent.Type.OK,
+				// The refusal does not prove that the session of the invocation lived.
+				record(caller, invoked, Input.acquire(this.kind, label(this.session.id()), owner), HistoryEvent.Type.OK,
 						Output.of(Answer.REFUSED));
 			}
 			else {
@@ -187,7 +194,7 @@ final class ClaimLoad implements Load {
 				throw ex;
 			}
 		}
-		draft.strikeOut(0);
+		draft.strikeOut(this.session.id());
 	}
 
 	/**
@@ -266,15 +273,15 @@ final class ClaimLoad implements Load {
 	private void hold(Caller caller, String owner, Draft draft, Claim claim) throws Exception {
 		long id = this.session.id();
 		if (!claim.isHeld() || this.session.id() != id) {
-			// It was lost with its session, which was there at the beginning. The draft
-			// remains: the cluster may have taken the claim back or not.
-			draft.strikeOut(1);
+			// It was lost with its session. The draft remains: the cluster may have taken
+			// the claim back or not.
+			draft.end();
 			Load.await(claim.release().exceptionally((lost) -> null));
 			return;
 		}
 		record(caller, draft.invoked, Input.acquire(this.kind, label(id), owner), HistoryEvent.Type.OK,
 				Output.granted(claim.token()));
-		draft.strikeOut(0);
+		draft.strikeOut(id);
 		this.surroundings.progress().ok();
 		long granted = System.nanoTime();
 		TimeUnit.MILLISECONDS.sleep(caller.random().nextInt(MAX_HOLD_MILLIS));
@@ -393,7 +400,7 @@ final class ClaimLoad implements Load {
 	}
 
 	/**
-	 * Returns the times of the calls, without the drafts that were struck out.
+	 * Returns the times of the calls, without the drafts that have ended.
 	 */
 	static List<Completion> completions(History<Input, Output> history) {
 		return Completions.of(history, (event) -> !event.process().endsWith(DRAFT));
@@ -437,17 +444,23 @@ final class ClaimLoad implements Load {
 			}
 		}
 
-		/**
-		 * Strikes out what was written.
-		 * @param kept how much of it, from the beginning, remains
-		 */
-		synchronized void strikeOut(int kept) {
+		synchronized void end() {
 			this.ended = true;
 			ClaimLoad.this.drafts.remove(this);
-			this.written.values()
-				.stream()
-				.skip(kept)
-				.forEach((id) -> write(id, this.process, HistoryEvent.Type.FAIL, System.nanoTime(), null, null));
+		}
+
+		/**
+		 * Strikes out what was written for the session in which the acquisition has
+		 * ended, and for the time without a session. The other outcomes are unknown.
+		 * @param session the id of the session
+		 */
+		synchronized void strikeOut(long session) {
+			end();
+			this.written.forEach((label, id) -> {
+				boolean struckOut = label.equals(label(session)) || label.equals(label(NO_SESSION));
+				HistoryEvent.Type type = (struckOut) ? HistoryEvent.Type.FAIL : HistoryEvent.Type.UNKNOWN;
+				write(id, this.process, type, System.nanoTime(), null, null);
+			});
 		}
 
 	}
