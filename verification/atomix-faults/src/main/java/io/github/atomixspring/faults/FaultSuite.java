@@ -199,7 +199,7 @@ public final class FaultSuite implements Callable<Integer> {
 			TemporaryDirectories.delete(work);
 		}
 		else {
-			System.out.println("The histories and logs are in " + work);
+			System.out.println("The histories and logs are in " + WorkDirectory.keep(work));
 		}
 		return conclude(passed, results.stream().filter((result) -> !result.played()).count());
 	}

@@ -63,6 +63,16 @@ final class WorkDirectory {
 		return Files.createDirectory(parent.resolve(PREFIX + ProcessHandle.current().pid()));
 	}
 
+	/**
+	 * Renames a directory, so that the next suite does not clear it away.
+	 * @param directory the directory of this process
+	 * @return its new path
+	 * @throws IOException if it cannot be renamed
+	 */
+	static Path keep(Path directory) throws IOException {
+		return Files.move(directory, directory.resolveSibling(PREFIX + "kept-" + System.currentTimeMillis()));
+	}
+
 	private static void killProcesses(Path directory) {
 		ProcessHandle.allProcesses().filter((process) -> belongs(process, directory)).forEach((process) -> {
 			process.destroyForcibly();
