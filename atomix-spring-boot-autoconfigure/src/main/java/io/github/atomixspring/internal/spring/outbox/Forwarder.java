@@ -55,6 +55,12 @@ final class Forwarder {
 
 	private static final long SEARCH_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
+	/**
+	 * How many rows a batch grows by at most. After a queue was full, its batches thus
+	 * stay near what its listeners take in a turn. Larger ones would be refused again.
+	 */
+	private static final int BATCH_GROWTH = 8;
+
 	private final Map<String, Backlog> backlogs = new HashMap<>();
 
 	private final Atomix atomix;
@@ -162,8 +168,11 @@ final class Forwarder {
 
 	private boolean forwardBatch(Backlog backlog) {
 		try {
-			boolean done = this.mover.move(backlog.name, () -> read(backlog));
-			backlog.limit = Math.min(Ledger.LARGE_BATCH, 2 * backlog.limit);
+			// All instances compete for a backlog, and would repeat its large batches
+			// while the other destinations wait.
+			int attempts = backlog.behind ? 1 : RowMover.ATTEMPTS;
+			boolean done = this.mover.move(backlog.name, attempts, () -> read(backlog));
+			backlog.limit = Math.min(Ledger.LARGE_BATCH, backlog.limit + Math.min(backlog.limit, BATCH_GROWTH));
 			return done;
 		}
 		catch (AtomixException ex) {
@@ -207,6 +216,7 @@ final class Forwarder {
 	 */
 	private synchronized List<CompletableFuture<Void>> endTurn(Backlog backlog, boolean done,
 			@Nullable RuntimeException failure) {
+		backlog.behind = !done;
 		backlog.failure = failure;
 		backlog.pause = (failure != null) ? Math.min(MAX_PAUSE, Math.max(FIRST_PAUSE, 2 * backlog.pause)) : 0;
 		report(backlog, done);
@@ -302,6 +312,9 @@ final class Forwarder {
 
 		/** Whether a row was committed that the current turn may have missed. */
 		private boolean added;
+
+		/** Whether the last turn has left rows in the table. */
+		private boolean behind;
 
 		/** When the oldest row was written, or null if none is known. */
 		private @Nullable Long since;

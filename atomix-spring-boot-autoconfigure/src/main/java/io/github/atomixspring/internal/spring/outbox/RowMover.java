@@ -50,7 +50,8 @@ import org.springframework.util.Assert;
  */
 final class RowMover {
 
-	private static final int ATTEMPTS = 20;
+	/** Enough for a small batch to win against those of other instances. */
+	static final int ATTEMPTS = 20;
 
 	private static final String RESERVED = "atomix:";
 
@@ -70,12 +71,13 @@ final class RowMover {
 
 	/**
 	 * Moves the next rows of a destination.
-	 * @param reader reads them
+	 * @param attempts how often to try if another instance changes the ledger meanwhile
+	 * @param reader reads the rows
 	 * @return whether those were the last ones
 	 */
-	boolean move(String destination, Supplier<OutboxTable.Page> reader) {
+	boolean move(String destination, int attempts, Supplier<OutboxTable.Page> reader) {
 		try {
-			return commit(destination, reader, false);
+			return commit(destination, attempts, reader, false);
 		}
 		catch (CommandRejectedException ex) {
 			// Until all members are upgraded, tasks cannot be part of the transaction. A
@@ -83,7 +85,7 @@ final class RowMover {
 			DistributedLock lock = this.atomix.lock(RESERVED + "outbox");
 			lock.lock();
 			try {
-				return commit(destination, reader, true);
+				return commit(destination, attempts, reader, true);
 			}
 			finally {
 				lock.unlock();
@@ -91,9 +93,9 @@ final class RowMover {
 		}
 	}
 
-	private boolean commit(String destination, Supplier<OutboxTable.Page> reader, boolean separately) {
+	private boolean commit(String destination, int attempts, Supplier<OutboxTable.Page> reader, boolean separately) {
 		List<Runnable> followUps = new ArrayList<>();
-		TransactionResult<OutboxTable.Page> result = this.atomix.transactions().execute(ATTEMPTS, (transaction) -> {
+		TransactionResult<OutboxTable.Page> result = this.atomix.transactions().execute(attempts, (transaction) -> {
 			followUps.clear();
 			String tag = ((OutboxTransaction) transaction).tagBeside(destination);
 			TransactionalMap<String, String> ledgers = transaction

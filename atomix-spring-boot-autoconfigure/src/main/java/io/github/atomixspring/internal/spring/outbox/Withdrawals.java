@@ -93,7 +93,7 @@ final class Withdrawals {
 		Supplier<OutboxTable.Page> reader = () -> this.table.readWithdrawals(destination, batch.keySet());
 		try {
 			// Most keys have no rows, and need no call of the cluster.
-			if (reader.get().withdrawals().isEmpty() || this.mover.move(destination, reader)) {
+			if (reader.get().withdrawals().isEmpty() || this.mover.move(destination, RowMover.ATTEMPTS, reader)) {
 				batch.values().forEach((request) -> request.complete(null));
 			}
 			else {
