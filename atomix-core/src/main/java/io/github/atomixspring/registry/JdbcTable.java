@@ -22,14 +22,13 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLTransientConnectionException;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.SqlFailures;
 import io.github.atomixspring.internal.runtime.StatementIsolation;
-import io.github.atomixspring.internal.runtime.Texts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,10 +99,10 @@ final class JdbcTable {
 		}
 		catch (SQLException ex) {
 			if (SqlDialect.isRefusedLogin(ex)) {
-				throw new RegistrySetupException(problem + describe(ex),
+				throw new RegistrySetupException(problem + SqlFailures.describe(ex),
 						"Correct the user and password of the DataSource, or let that user use the database", ex);
 			}
-			throw new RegistryException(problem + describe(ex), ex);
+			throw new RegistryException(problem + SqlFailures.describe(ex), ex);
 		}
 	}
 
@@ -116,11 +115,11 @@ final class JdbcTable {
 			}
 			catch (SQLException ex) {
 				if (dialect.isMissingRight(ex)) {
-					throw new RegistrySetupException(problem + describe(ex),
+					throw new RegistrySetupException(problem + SqlFailures.describe(ex),
 							"Run \"" + grant(statements) + "\" as the owner of the table", ex);
 				}
 				if (dialect.isNotSetUp(ex)) {
-					throw new RegistrySetupException(problem + describe(ex), createAction(statements), ex);
+					throw new RegistrySetupException(problem + SqlFailures.describe(ex), createAction(statements), ex);
 				}
 				// A rollback does not tell whether the statement would have had an
 				// effect.
@@ -156,14 +155,6 @@ final class JdbcTable {
 
 	private String grant(JdbcStatements statements) throws SQLException {
 		return "GRANT " + this.definition.rights() + " ON " + this.name + " TO " + statements.currentUser() + ";";
-	}
-
-	private static String describe(SQLException failure) {
-		if (failure instanceof SQLTransientConnectionException && failure.getCause() instanceof SQLException cause) {
-			// A pool only says that it has no connection.
-			return describe(cause);
-		}
-		return Texts.withoutSql(failure);
 	}
 
 	@Override

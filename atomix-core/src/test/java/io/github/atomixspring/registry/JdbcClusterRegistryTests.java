@@ -136,6 +136,16 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 	}
 
 	@Test
+	void poolThatWaitsForAStalledDatabaseShowsATimeout() {
+		this.connections = () -> {
+			throw new SQLTransientConnectionException("Connection is not available",
+					new SQLException("This connection has been closed.", "08003"));
+		};
+		assertThatExceptionOfType(RegistryException.class).isThrownBy(this::read)
+			.withMessageEndingWith(": The database has not answered in time");
+	}
+
+	@Test
 	void connectionGoesBackAsItCame() throws SQLException {
 		try (Connection connection = transactional(Connection.TRANSACTION_READ_UNCOMMITTED)) {
 			Connection pooled = mock(Connection.class, AdditionalAnswers.delegatesTo(connection));

@@ -16,24 +16,12 @@
 
 package io.github.atomixspring.internal.runtime;
 
-import java.util.Objects;
-
 /**
  * Shortens texts.
  */
 public final class Texts {
 
 	private Texts() {
-	}
-
-	/**
-	 * Returns the message of a failure in one line, without the statement or the JDBC
-	 * URL. Health shows it, and a URL may have a password in it.
-	 */
-	public static String withoutSql(Throwable failure) {
-		return Objects.requireNonNullElse(failure.getMessage(), failure.toString())
-			.replaceFirst("(?s)(; SQL statement:|\\R).*", "")
-			.replaceFirst("(jdbc:\\w+:).*", "$1...");
 	}
 
 	/**

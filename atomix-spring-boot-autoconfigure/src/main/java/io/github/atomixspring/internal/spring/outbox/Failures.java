@@ -18,7 +18,7 @@ package io.github.atomixspring.internal.spring.outbox;
 
 import java.sql.SQLException;
 
-import io.github.atomixspring.internal.runtime.Texts;
+import io.github.atomixspring.internal.runtime.SqlFailures;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.InsufficientStorageException;
@@ -44,12 +44,9 @@ final class Failures {
 	 * password in it.
 	 */
 	static String reason(Throwable failure) {
-		Throwable cause = failure;
-		while (!(cause instanceof AtomixException || cause instanceof IllegalStateException)
-				&& cause.getCause() instanceof SQLException next) {
-			cause = next;
-		}
-		return Texts.withoutSql(cause);
+		boolean explains = failure instanceof AtomixException || failure instanceof IllegalStateException
+				|| failure instanceof SQLException;
+		return SqlFailures.describe((!explains && failure.getCause() instanceof SQLException cause) ? cause : failure);
 	}
 
 	static RuntimeException stopping() {
