@@ -810,6 +810,16 @@ public class ClusterJobs
 	}
 
 	/**
+	 * Returns whether the cluster has all jobs that this instance runs. A new job gets
+	 * there in the background, shortly after the start or after {@link #register}. Until
+	 * then, a method that is given its name throws {@link NoSuchJobException}.
+	 * @return true also if this instance runs no jobs
+	 */
+	public boolean isRegistered() {
+		return scheduler().map(JobScheduler::isRegistered).orElse(true);
+	}
+
+	/**
 	 * Sets whether this instance starts running its jobs when the application starts.
 	 * @param autoStartup false to wait for {@link #start()}
 	 */

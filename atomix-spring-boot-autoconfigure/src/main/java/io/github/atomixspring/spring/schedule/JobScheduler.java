@@ -254,6 +254,13 @@ final class JobScheduler extends AbstractLoop {
 		return this.loaded;
 	}
 
+	/**
+	 * Returns whether each job that this node declares has been seen in the cluster.
+	 */
+	boolean isRegistered() {
+		return runners().stream().allMatch((runner) -> runner.declaration().job() == null || runner.seen() != null);
+	}
+
 	MissingJobs missing() {
 		return this.missing;
 	}

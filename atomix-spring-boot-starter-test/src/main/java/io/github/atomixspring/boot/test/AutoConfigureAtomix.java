@@ -30,7 +30,8 @@ import org.springframework.context.annotation.Import;
  * Gives a test its own single-node Atomix cluster: a real Raft server on a free loopback
  * port, with its data in a temporary directory. Works with {@code @SpringBootTest} and
  * with all test slices, to which it adds the auto-configuration. The bean
- * {@link TestWork} runs jobs and tasks without waiting.
+ * {@link TestWork} runs jobs and tasks without waiting. The start of the context waits up
+ * to five seconds until the cluster has the jobs and listeners of the application.
  * <p>
  * Each application context has its own node, cluster name, port and directory, even when
  * tests run in parallel. Tests that share a cached context also share the state of its
@@ -57,7 +58,7 @@ import org.springframework.context.annotation.Import;
 @Documented
 @Inherited
 @ImportAutoConfiguration
-@Import(TestWork.class)
+@Import({ TestWork.class, RegistrationAwaiter.class })
 public @interface AutoConfigureAtomix {
 
 }

@@ -27,8 +27,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
 import io.github.atomixspring.messaging.TaskDetails;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
@@ -52,8 +50,6 @@ import org.springframework.core.env.Environment;
  * @param timeout the limit for each wait
  */
 record QueueWatcher(ApplicationContext context, Duration timeout) {
-
-	private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
 	private static final int PAGE_SIZE = 100;
 
@@ -147,20 +143,11 @@ record QueueWatcher(ApplicationContext context, Duration timeout) {
 		return tasks;
 	}
 
-	// Awaitility would apply the defaults that the application's tests have given it.
 	<T> T await(String event, Supplier<T> probe, Predicate<T> condition) {
-		Scheduler clock = Schedulers.fallback();
-		long start = clock.nanoTime();
-		T state = probe.get();
-		while (!condition.test(state)) {
-			if (Duration.ofNanos(clock.nanoTime() - start).compareTo(this.timeout) > 0) {
-				throw new AssertionError("Waited " + this.timeout.toMillis() + " ms for " + event + ", but found "
-						+ state + ". If that needs more time, use TestWork.withTimeout");
-			}
-			clock.delay(POLL_INTERVAL.toNanos()).join();
-			state = probe.get();
-		}
-		return state;
+		return Polling.until(probe, condition, this.timeout, (state) -> {
+			throw new AssertionError("Waited " + this.timeout.toMillis() + " ms for " + event + ", but found " + state
+					+ ". If that needs more time, use TestWork.withTimeout");
+		});
 	}
 
 	/**
