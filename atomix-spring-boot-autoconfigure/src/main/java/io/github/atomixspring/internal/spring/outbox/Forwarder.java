@@ -48,6 +48,12 @@ final class Forwarder {
 
 	private static final long MAX_PAUSE = TimeUnit.SECONDS.toNanos(2);
 
+	/**
+	 * For how long a backlog is left to an instance that was faster. Batches that lose
+	 * are still written to the log and the archive.
+	 */
+	private static final long PAUSE_WHEN_OVERTAKEN = TimeUnit.SECONDS.toNanos(1);
+
 	private static final long WARNING_AGE = TimeUnit.SECONDS.toNanos(5);
 
 	/** Longer than an attempt can take. */
@@ -167,13 +173,16 @@ final class Forwarder {
 	}
 
 	private boolean forwardBatch(Backlog backlog) {
+		backlog.overtaken = false;
 		try {
-			// All instances compete for a backlog, and would repeat its large batches
-			// while the other destinations wait.
+			// The other destinations would wait while a large batch is repeated.
 			int attempts = backlog.behind ? 1 : RowMover.ATTEMPTS;
-			boolean done = this.mover.move(backlog.name, attempts, () -> read(backlog));
-			backlog.limit = Math.min(Ledger.LARGE_BATCH, backlog.limit + Math.min(backlog.limit, BATCH_GROWTH));
-			return done;
+			RowMover.Outcome outcome = this.mover.move(backlog.name, attempts, () -> read(backlog));
+			backlog.overtaken = outcome == RowMover.Outcome.OVERTAKEN;
+			if (!backlog.overtaken) {
+				backlog.limit = Math.min(Ledger.LARGE_BATCH, backlog.limit + Math.min(backlog.limit, BATCH_GROWTH));
+			}
+			return outcome == RowMover.Outcome.DONE;
 		}
 		catch (AtomixException ex) {
 			if (!Failures.isLackOfRoom(ex)) {
@@ -202,6 +211,7 @@ final class Forwarder {
 
 	private OutboxTable.Page read(Backlog backlog) {
 		OutboxTable.Page page = this.table.read(backlog.name, backlog.limit);
+		backlog.behind = !page.last();
 		if (!page.rows().isEmpty()) {
 			synchronized (this) {
 				backlog.since = this.clock.nanoTime() - TimeUnit.MILLISECONDS.toNanos(page.rows().get(0).age());
@@ -216,7 +226,6 @@ final class Forwarder {
 	 */
 	private synchronized List<CompletableFuture<Void>> endTurn(Backlog backlog, boolean done,
 			@Nullable RuntimeException failure) {
-		backlog.behind = !done;
 		backlog.failure = failure;
 		backlog.pause = (failure != null) ? Math.min(MAX_PAUSE, Math.max(FIRST_PAUSE, 2 * backlog.pause)) : 0;
 		report(backlog, done);
@@ -231,7 +240,8 @@ final class Forwarder {
 			this.backlogs.remove(backlog.name);
 		}
 		else {
-			this.loop.schedule(backlog.pause, BackgroundWork.of(() -> takeTurn(backlog)));
+			long pause = (backlog.behind && backlog.overtaken) ? PAUSE_WHEN_OVERTAKEN : backlog.pause;
+			this.loop.schedule(pause, BackgroundWork.of(() -> takeTurn(backlog)));
 		}
 		notifyAll();
 		return (done || failure != null) ? backlog.takeRequests() : List.of();
@@ -313,8 +323,11 @@ final class Forwarder {
 		/** Whether a row was committed that the current turn may have missed. */
 		private boolean added;
 
-		/** Whether the last turn has left rows in the table. */
+		/** Whether the table had more rows than the last batch. */
 		private boolean behind;
+
+		/** Whether another instance has won the last batch. */
+		private boolean overtaken;
 
 		/** When the oldest row was written, or null if none is known. */
 		private @Nullable Long since;

@@ -73,9 +73,8 @@ final class RowMover {
 	 * Moves the next rows of a destination.
 	 * @param attempts how often to try if another instance changes the ledger meanwhile
 	 * @param reader reads the rows
-	 * @return whether those were the last ones
 	 */
-	boolean move(String destination, int attempts, Supplier<OutboxTable.Page> reader) {
+	Outcome move(String destination, int attempts, Supplier<OutboxTable.Page> reader) {
 		try {
 			return commit(destination, attempts, reader, false);
 		}
@@ -93,7 +92,7 @@ final class RowMover {
 		}
 	}
 
-	private boolean commit(String destination, int attempts, Supplier<OutboxTable.Page> reader, boolean separately) {
+	private Outcome commit(String destination, int attempts, Supplier<OutboxTable.Page> reader, boolean separately) {
 		List<Runnable> followUps = new ArrayList<>();
 		TransactionResult<OutboxTable.Page> result = this.atomix.transactions().execute(attempts, (transaction) -> {
 			followUps.clear();
@@ -115,8 +114,7 @@ final class RowMover {
 			return applied;
 		});
 		if (result.status() == TransactionResult.Status.CONFLICT) {
-			// Other instances are faster, and take the same rows.
-			return false;
+			return Outcome.OVERTAKEN;
 		}
 		OutboxTable.Page applied = Objects.requireNonNull(result.orElseThrow());
 		followUps.forEach(Runnable::run);
@@ -124,7 +122,7 @@ final class RowMover {
 			this.table.delete(ids(applied));
 			this.lastDeleted = Set.copyOf(ids(applied));
 		}
-		return applied.last();
+		return applied.last() ? Outcome.DONE : Outcome.ROWS_LEFT;
 	}
 
 	private OutboxTable.Page apply(String name, OutboxTable.Page page, Transaction transaction,
@@ -165,6 +163,22 @@ final class RowMover {
 
 	private static List<Row.Id> ids(OutboxTable.Page page) {
 		return page.rows().stream().map(Row::id).toList();
+	}
+
+	/**
+	 * What has become of a batch.
+	 */
+	enum Outcome {
+
+		/** It had the last rows. */
+		DONE,
+
+		/** It has taken effect, and further rows wait. */
+		ROWS_LEFT,
+
+		/** Other instances were faster, and take the same rows. */
+		OVERTAKEN
+
 	}
 
 }

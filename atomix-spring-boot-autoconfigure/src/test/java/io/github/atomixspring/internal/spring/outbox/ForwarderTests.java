@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.spring.outbox;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.spring.outbox.RowMover.Outcome;
 import io.github.atomixspring.primitive.LimitExceededException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,8 @@ class ForwarderTests {
 
 	private final List<Batch> batches = new ArrayList<>();
 
+	private Duration lastPause = Duration.ZERO;
+
 	private int room;
 
 	private int accepted;
@@ -65,12 +69,13 @@ class ForwarderTests {
 	void recordTurnsAndBatches() {
 		willCallRealMethod().given(this.loop).execute(any());
 		given(this.loop.schedule(anyLong(), any())).willAnswer((call) -> {
+			this.lastPause = Duration.ofNanos(call.getArgument(0));
 			this.turns.add(call.getArgument(1));
 			return null;
 		});
 		given(this.table.read(any(), anyInt())).willAnswer((call) -> {
 			this.batches.add(new Batch(call.getArgument(0), call.getArgument(1)));
-			return new OutboxTable.Page(List.of(), List.of(), false);
+			return new OutboxTable.Page(List.of(), List.of(), !call.getArgument(0).equals(BACKLOG));
 		});
 		this.forwarder.forward(BACKLOG, 0);
 	}
@@ -81,7 +86,7 @@ class ForwarderTests {
 			boolean loses = call.getArgument(0).equals(BACKLOG);
 			int attempts = loses ? call.getArgument(1) : 1;
 			IntStream.range(0, attempts).forEach((attempt) -> call.<Supplier<?>>getArgument(2).get());
-			return !loses;
+			return loses ? Outcome.OVERTAKEN : Outcome.DONE;
 		});
 		this.turns.remove().run();
 		this.batches.clear();
@@ -90,6 +95,20 @@ class ForwarderTests {
 		this.turns.remove().run();
 		this.turns.remove().run();
 		assertThat(this.batches).extracting(Batch::destination).containsExactly(BACKLOG, "letters");
+	}
+
+	@Test
+	void onlyABacklogIsLeftToAFasterInstance() {
+		given(this.mover.move(any(), anyInt(), any())).willAnswer((call) -> {
+			call.<Supplier<?>>getArgument(2).get();
+			return Outcome.OVERTAKEN;
+		});
+		this.forwarder.committed("letters", null);
+
+		this.turns.remove().run();
+		assertThat(this.lastPause).as("the pause of the backlog").isEqualTo(Duration.ofSeconds(1));
+		this.turns.remove().run();
+		assertThat(this.lastPause).as("the pause of the other queue").isZero();
 	}
 
 	@Test
@@ -116,7 +135,7 @@ class ForwarderTests {
 			}
 			this.room -= size;
 			this.accepted += size;
-			return false;
+			return Outcome.ROWS_LEFT;
 		});
 		takeTurns(20, 0);
 		assertThat(lastBatch().size()).isOne();
