@@ -20,7 +20,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -109,7 +108,7 @@ public final class DurableFiles {
 		Path temporary = target.resolveSibling(target.getFileName() + suffix);
 		try {
 			try (FileChannel channel = create(temporary)) {
-				OutputStream stream = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);
+				OutputStream stream = new BufferedOutputStream(new IncrementalFsyncStream(channel), 1 << 16);
 				content.write(stream);
 				stream.flush();
 				channel.force(true);
