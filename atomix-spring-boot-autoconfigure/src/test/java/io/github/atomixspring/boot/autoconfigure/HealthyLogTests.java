@@ -115,6 +115,7 @@ class HealthyLogTests {
 				"atomix.cluster.members=" + members, "atomix.storage.directory=" + directory.resolve("n" + i));
 		List<ConfigurableApplicationContext> running = IntStream.range(0, 3).mapToObj(start).toList();
 		running.forEach(Instances::use);
+		IntStream.range(0, 3).forEach((i) -> this.instances.awaitReady("n" + i));
 		List<String> lines = this.instances.takeLog();
 		IntStream.range(0, 3)
 			.forEach((i) -> assertHealthy(lines.stream()
@@ -122,9 +123,8 @@ class HealthyLogTests {
 				.toList()));
 		for (int i = 0; i < 3; i++) {
 			running.get(i).close();
-			ConfigurableApplicationContext restarted = start.apply(i);
-			Instances.use(restarted);
-			await().until(() -> restarted.getBean(AtomixReplica.class).status().state() == NodeState.RUNNING);
+			Instances.use(start.apply(i));
+			this.instances.awaitReady("n" + i);
 		}
 		assertHealthy(this.instances.takeLog());
 	}

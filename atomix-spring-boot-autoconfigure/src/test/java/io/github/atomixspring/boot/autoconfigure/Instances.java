@@ -117,6 +117,15 @@ final class Instances implements AutoCloseable {
 	}
 
 	/**
+	 * Waits until an instance has logged that it is ready. That can be a second after its
+	 * first calls, and the logging system drops all lines while the next one starts.
+	 */
+	void awaitReady(String id) {
+		await().until(() -> this.events.stream()
+			.anyMatch((event) -> event.getFormattedMessage().matches("Instance '" + id + "' at .* is ready in .*")));
+	}
+
+	/**
 	 * Returns the lines from INFO on since the last call, each after its level.
 	 */
 	List<String> takeLog() {
