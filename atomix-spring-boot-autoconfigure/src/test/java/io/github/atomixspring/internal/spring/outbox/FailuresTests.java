@@ -48,6 +48,12 @@ class FailuresTests {
 			.isEqualTo("The database has not answered in time: An I/O error occurred");
 	}
 
+	@Test
+	void driverThatWrapsAFailureShowsItsOwnMessage() {
+		assertThat(reason(new SQLException("Could not connect to db:3306", new SQLException("Socket error"))))
+			.isEqualTo("Could not connect to db:3306");
+	}
+
 	private static SQLException timeoutOfPool(SQLException lastFailure) {
 		return new SQLTransientConnectionException("Connection is not available", lastFailure);
 	}
