@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.outbox.RowMover.Outcome;
 import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -157,14 +158,14 @@ final class Forwarder {
 			backlog.admitRequests();
 		}
 		RuntimeException failure = null;
-		boolean done = false;
+		Outcome outcome = Outcome.ROWS_LEFT;
 		try {
-			done = forwardBatch(backlog);
+			outcome = forwardBatch(backlog);
 		}
 		catch (RuntimeException ex) {
 			failure = ex;
 		}
-		for (CompletableFuture<Void> request : endTurn(backlog, done, failure)) {
+		for (CompletableFuture<Void> request : endTurn(backlog, outcome, failure)) {
 			if (failure != null) {
 				request.completeExceptionally(failure);
 			}
@@ -172,17 +173,15 @@ final class Forwarder {
 		}
 	}
 
-	private boolean forwardBatch(Backlog backlog) {
-		backlog.overtaken = false;
+	private Outcome forwardBatch(Backlog backlog) {
 		try {
 			// The other destinations would wait while a large batch is repeated.
 			int attempts = backlog.behind ? 1 : RowMover.ATTEMPTS;
-			RowMover.Outcome outcome = this.mover.move(backlog.name, attempts, () -> read(backlog));
-			backlog.overtaken = outcome == RowMover.Outcome.OVERTAKEN;
-			if (!backlog.overtaken) {
+			Outcome outcome = this.mover.move(backlog.name, attempts, (max) -> read(backlog, max));
+			if (outcome != Outcome.OVERTAKEN) {
 				backlog.limit = Math.min(Ledger.LARGE_BATCH, backlog.limit + Math.min(backlog.limit, BATCH_GROWTH));
 			}
-			return outcome == RowMover.Outcome.DONE;
+			return outcome;
 		}
 		catch (AtomixException ex) {
 			if (!Failures.isLackOfRoom(ex)) {
@@ -191,7 +190,7 @@ final class Forwarder {
 			if (backlog.limit > 1) {
 				// There may be room for fewer.
 				backlog.limit /= 2;
-				return false;
+				return Outcome.ROWS_LEFT;
 			}
 			searchCancellations(backlog);
 			throw ex;
@@ -209,8 +208,8 @@ final class Forwarder {
 		}
 	}
 
-	private OutboxTable.Page read(Backlog backlog) {
-		OutboxTable.Page page = this.table.read(backlog.name, backlog.limit);
+	private OutboxTable.Page read(Backlog backlog, int max) {
+		OutboxTable.Page page = this.table.read(backlog.name, Math.min(backlog.limit, max));
 		backlog.behind = !page.last();
 		if (!page.rows().isEmpty()) {
 			synchronized (this) {
@@ -224,8 +223,9 @@ final class Forwarder {
 	 * Plans the next turn.
 	 * @return the requests that have their answer
 	 */
-	private synchronized List<CompletableFuture<Void>> endTurn(Backlog backlog, boolean done,
+	private synchronized List<CompletableFuture<Void>> endTurn(Backlog backlog, Outcome outcome,
 			@Nullable RuntimeException failure) {
+		boolean done = outcome == Outcome.DONE;
 		backlog.failure = failure;
 		backlog.pause = (failure != null) ? Math.min(MAX_PAUSE, Math.max(FIRST_PAUSE, 2 * backlog.pause)) : 0;
 		report(backlog, done);
@@ -240,7 +240,7 @@ final class Forwarder {
 			this.backlogs.remove(backlog.name);
 		}
 		else {
-			long pause = (backlog.behind && backlog.overtaken) ? PAUSE_WHEN_OVERTAKEN : backlog.pause;
+			long pause = (backlog.behind && outcome == Outcome.OVERTAKEN) ? PAUSE_WHEN_OVERTAKEN : backlog.pause;
 			this.loop.schedule(pause, BackgroundWork.of(() -> takeTurn(backlog)));
 		}
 		notifyAll();
@@ -325,9 +325,6 @@ final class Forwarder {
 
 		/** Whether the table had more rows than the last batch. */
 		private boolean behind;
-
-		/** Whether another instance has won the last batch. */
-		private boolean overtaken;
 
 		/** When the oldest row was written, or null if none is known. */
 		private @Nullable Long since;

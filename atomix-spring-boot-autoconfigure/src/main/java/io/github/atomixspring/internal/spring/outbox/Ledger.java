@@ -61,8 +61,8 @@ record Ledger(Map<String, List<Row.Id>> batches) {
 		return new Ledger(batches);
 	}
 
-	int maxBatch(String source) {
-		return this.batches.keySet().stream().allMatch(source::equals) ? LARGE_BATCH : SMALL_BATCH;
+	boolean hasOtherThan(String source) {
+		return !this.batches.keySet().stream().allMatch(source::equals);
 	}
 
 	List<Row.Id> rows() {

@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
@@ -72,9 +73,9 @@ final class RowMover {
 	/**
 	 * Moves the next rows of a destination.
 	 * @param attempts how often to try if another instance changes the ledger meanwhile
-	 * @param reader reads the rows
+	 * @param reader reads at most the given number of rows
 	 */
-	Outcome move(String destination, int attempts, Supplier<OutboxTable.Page> reader) {
+	Outcome move(String destination, int attempts, IntFunction<OutboxTable.Page> reader) {
 		try {
 			return commit(destination, attempts, reader, false);
 		}
@@ -92,19 +93,20 @@ final class RowMover {
 		}
 	}
 
-	private Outcome commit(String destination, int attempts, Supplier<OutboxTable.Page> reader, boolean separately) {
+	private Outcome commit(String destination, int attempts, IntFunction<OutboxTable.Page> reader, boolean separately) {
 		List<Runnable> followUps = new ArrayList<>();
+		AtomicBoolean shared = new AtomicBoolean();
 		TransactionResult<OutboxTable.Page> result = this.atomix.transactions().execute(attempts, (transaction) -> {
 			followUps.clear();
 			String tag = ((OutboxTransaction) transaction).tagBeside(destination);
 			TransactionalMap<String, String> ledgers = transaction
 				.map(this.atomix.map(RESERVED + tag + ":outbox", String.class, String.class));
 			Ledger ledger = Ledger.parse(ledgers.get(destination));
+			shared.set(ledger.hasOtherThan(this.table.source()));
 			this.table.delete(ledger.rows().stream().filter((row) -> !this.lastDeleted.contains(row)).toList());
 			// Outside the transaction, and for a schedule, each row takes a round trip.
 			boolean slow = separately || this.destinations.containsKey(destination);
-			OutboxTable.Page page = reader.get()
-				.first(slow ? Ledger.SMALL_BATCH : ledger.maxBatch(this.table.source()));
+			OutboxTable.Page page = reader.apply((slow || shared.get()) ? Ledger.SMALL_BATCH : Ledger.LARGE_BATCH);
 			if (page.rows().isEmpty() && page.withdrawals().isEmpty()) {
 				return page;
 			}
@@ -114,7 +116,8 @@ final class RowMover {
 			return applied;
 		});
 		if (result.status() == TransactionResult.Status.CONFLICT) {
-			return Outcome.OVERTAKEN;
+			// The winner may be another application, which cannot take these rows.
+			return shared.get() ? Outcome.ROWS_LEFT : Outcome.OVERTAKEN;
 		}
 		OutboxTable.Page applied = Objects.requireNonNull(result.orElseThrow());
 		followUps.forEach(Runnable::run);
@@ -173,7 +176,7 @@ final class RowMover {
 		/** It had the last rows. */
 		DONE,
 
-		/** It has taken effect, and further rows wait. */
+		/** Rows still wait, and no other instance is known to take them. */
 		ROWS_LEFT,
 
 		/** Other instances were faster, and take the same rows. */

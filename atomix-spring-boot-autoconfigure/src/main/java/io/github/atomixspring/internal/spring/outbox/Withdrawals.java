@@ -93,8 +93,8 @@ final class Withdrawals {
 		Supplier<OutboxTable.Page> reader = () -> this.table.readWithdrawals(destination, batch.keySet());
 		try {
 			// Most keys have no rows, and need no call of the cluster.
-			if (reader.get().withdrawals().isEmpty()
-					|| this.mover.move(destination, RowMover.ATTEMPTS, reader) == RowMover.Outcome.DONE) {
+			if (reader.get().withdrawals().isEmpty() || this.mover.move(destination, RowMover.ATTEMPTS,
+					(max) -> reader.get().first(max)) == RowMover.Outcome.DONE) {
 				batch.values().forEach((request) -> request.complete(null));
 			}
 			else {

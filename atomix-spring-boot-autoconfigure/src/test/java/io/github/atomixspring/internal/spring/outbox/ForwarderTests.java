@@ -19,15 +19,21 @@ package io.github.atomixspring.internal.spring.outbox;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
+import java.util.function.Function;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.EventLoop;
-import io.github.atomixspring.internal.spring.outbox.RowMover.Outcome;
+import io.github.atomixspring.internal.task.OutboxTransaction;
 import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.transaction.Transaction;
+import io.github.atomixspring.transaction.TransactionResult;
+import io.github.atomixspring.transaction.TransactionResult.Status;
+import io.github.atomixspring.transaction.TransactionService;
+import io.github.atomixspring.transaction.TransactionalMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,10 +41,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.ArgumentMatchers.anyLong;
-import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willCallRealMethod;
+import static org.mockito.BDDMockito.willReturn;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.withSettings;
 
 /**
  * Tests how much of the time of the {@link Forwarder} a backlog takes.
@@ -47,19 +54,28 @@ class ForwarderTests {
 
 	private static final String BACKLOG = "parcels";
 
-	private final RowMover mover = mock();
+	private static final Row ROW = new Row(new Row.Id(1, 1), 0, null);
+
+	private final Atomix atomix = mock();
+
+	private final TransactionalMap<String, String> ledgers = mock();
 
 	private final OutboxTable table = mock();
 
 	private final EventLoop loop = mock();
 
-	private final Forwarder forwarder = new Forwarder(mock(Atomix.class), this.mover, this.table, this.loop);
+	private final Forwarder forwarder = new Forwarder(this.atomix, new RowMover(this.atomix, this.table, Map.of()),
+			this.table, this.loop);
 
 	private final Queue<Runnable> turns = new ArrayDeque<>();
 
 	private final List<Batch> batches = new ArrayList<>();
 
+	private Function<Batch, Status> cluster = (batch) -> Status.CONFLICT;
+
 	private Duration lastPause = Duration.ZERO;
+
+	private int waiting = Integer.MAX_VALUE;
 
 	private int room;
 
@@ -73,42 +89,52 @@ class ForwarderTests {
 			this.turns.add(call.getArgument(1));
 			return null;
 		});
-		given(this.table.read(any(), anyInt())).willAnswer((call) -> {
-			this.batches.add(new Batch(call.getArgument(0), call.getArgument(1)));
-			return new OutboxTable.Page(List.of(), List.of(), !call.getArgument(0).equals(BACKLOG));
-		});
+		given(this.table.source()).willReturn("shop");
+		given(this.table.read(any(), anyInt())).willAnswer((call) -> read(call.getArgument(0), call.getArgument(1)));
+		Transaction transaction = mock(Transaction.class, withSettings().extraInterfaces(OutboxTransaction.class));
+		willReturn(this.ledgers).given(transaction).map(any());
+		TransactionService transactions = mock();
+		given(transactions.execute(anyInt(), any()))
+			.willAnswer((call) -> execute(call.getArgument(0), transaction, call.getArgument(1)));
+		given(this.atomix.transactions()).willReturn(transactions);
 		this.forwarder.forward(BACKLOG, 0);
 	}
 
 	@Test
 	void otherQueueWaitsForOneBatchOfABacklogThatAnotherInstanceWins() {
-		given(this.mover.move(any(), anyInt(), any())).willAnswer((call) -> {
-			boolean loses = call.getArgument(0).equals(BACKLOG);
-			int attempts = loses ? call.getArgument(1) : 1;
-			IntStream.range(0, attempts).forEach((attempt) -> call.<Supplier<?>>getArgument(2).get());
-			return loses ? Outcome.OVERTAKEN : Outcome.DONE;
-		});
-		this.turns.remove().run();
-		this.batches.clear();
+		assertOtherQueueWaitsForOneBatch();
+	}
 
-		this.forwarder.committed("letters", null);
-		this.turns.remove().run();
-		this.turns.remove().run();
-		assertThat(this.batches).extracting(Batch::destination).containsExactly(BACKLOG, "letters");
+	@Test
+	void rowsThatDoNotFitIntoASmallBatchAreABacklog() {
+		shareLedger();
+		this.waiting = Ledger.SMALL_BATCH + 1;
+		assertOtherQueueWaitsForOneBatch();
 	}
 
 	@Test
 	void onlyABacklogIsLeftToAFasterInstance() {
-		given(this.mover.move(any(), anyInt(), any())).willAnswer((call) -> {
-			call.<Supplier<?>>getArgument(2).get();
-			return Outcome.OVERTAKEN;
-		});
 		this.forwarder.committed("letters", null);
 
 		this.turns.remove().run();
 		assertThat(this.lastPause).as("the pause of the backlog").isEqualTo(Duration.ofSeconds(1));
 		this.turns.remove().run();
 		assertThat(this.lastPause).as("the pause of the other queue").isZero();
+	}
+
+	@Test
+	void backlogIsNotLeftToAnotherApplication() {
+		shareLedger();
+		this.turns.remove().run();
+		assertThat(this.lastPause).isZero();
+		assertThat(this.turns).hasSize(1);
+	}
+
+	@Test
+	void batchesAreSmallInASharedLedger() {
+		shareLedger();
+		this.turns.remove().run();
+		assertThat(lastBatch().size()).isEqualTo(Ledger.SMALL_BATCH);
 	}
 
 	@Test
@@ -126,17 +152,30 @@ class ForwarderTests {
 		assertThat(lastBatch().size()).isEqualTo(Ledger.LARGE_BATCH);
 	}
 
+	private void assertOtherQueueWaitsForOneBatch() {
+		this.cluster = (batch) -> batch.destination().equals(BACKLOG) ? Status.CONFLICT : Status.COMMITTED;
+		this.turns.remove().run();
+		this.batches.clear();
+
+		this.forwarder.committed("letters", null);
+		this.turns.remove().run();
+		this.turns.remove().run();
+		assertThat(this.batches).extracting(Batch::destination).containsExactly(BACKLOG, "letters");
+	}
+
+	private void shareLedger() {
+		given(this.ledgers.get(BACKLOG)).willReturn("warehouse=17:4711");
+	}
+
 	private void fillQueue() {
-		given(this.mover.move(eq(BACKLOG), anyInt(), any())).willAnswer((call) -> {
-			call.<Supplier<?>>getArgument(2).get();
-			int size = lastBatch().size();
-			if (size > this.room) {
+		this.cluster = (batch) -> {
+			if (batch.size() > this.room) {
 				throw new LimitExceededException("The queue is full");
 			}
-			this.room -= size;
-			this.accepted += size;
-			return Outcome.ROWS_LEFT;
-		});
+			this.room -= batch.size();
+			this.accepted += batch.size();
+			return Status.COMMITTED;
+		};
 		takeTurns(20, 0);
 		assertThat(lastBatch().size()).isOne();
 		this.batches.clear();
@@ -147,6 +186,23 @@ class ForwarderTests {
 			this.room += tasksDonePerTurn;
 			this.turns.remove().run();
 		}
+	}
+
+	private OutboxTable.Page read(String destination, int limit) {
+		int size = Math.min(limit, destination.equals(BACKLOG) ? this.waiting : 1);
+		this.batches.add(new Batch(destination, size));
+		return new OutboxTable.Page(Collections.nCopies(size, ROW), List.of(), size < limit);
+	}
+
+	private TransactionResult<Object> execute(int attempts, Transaction transaction,
+			Function<Transaction, Object> function) {
+		for (int i = 0; i < attempts; i++) {
+			Object page = function.apply(transaction);
+			if (this.cluster.apply(lastBatch()) == Status.COMMITTED) {
+				return new TransactionResult<>(Status.COMMITTED, page, null);
+			}
+		}
+		return new TransactionResult<>(Status.CONFLICT, null, null);
 	}
 
 	private Batch lastBatch() {
