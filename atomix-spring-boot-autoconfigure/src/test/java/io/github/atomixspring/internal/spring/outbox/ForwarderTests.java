@@ -131,6 +131,15 @@ class ForwarderTests {
 	}
 
 	@Test
+	void batchesAreLargeWhileASourceHasTheLedgerToItself() {
+		this.cluster = (batch) -> Status.COMMITTED;
+		this.turns.remove().run();
+		given(this.ledgers.get(BACKLOG)).willReturn("shop=17:4711");
+		this.turns.remove().run();
+		assertThat(this.batches).extracting(Batch::size).containsExactly(Ledger.LARGE_BATCH, Ledger.LARGE_BATCH);
+	}
+
+	@Test
 	void batchesAreSmallInASharedLedger() {
 		shareLedger();
 		this.turns.remove().run();

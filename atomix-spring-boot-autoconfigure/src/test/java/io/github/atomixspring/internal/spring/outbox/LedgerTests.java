@@ -31,10 +31,10 @@ class LedgerTests {
 	void fullestLedgerFitsIntoOneCommandWithTheLargestRow() {
 		Row.Id longest = new Row.Id(Long.MAX_VALUE, Long.MAX_VALUE);
 		Ledger ledger = Ledger.parse(null);
-		assertThat(ledger.hasOtherThan("first")).isFalse();
 		for (int i = 0; i < 2 * Ledger.MAX_SOURCES; i++) {
 			String source = "%032d".formatted(i);
-			int rows = ledger.hasOtherThan(source) ? Ledger.SMALL_BATCH : Ledger.LARGE_BATCH;
+			// ForwarderTests shows that only a lone source has large batches.
+			int rows = (i == 0) ? Ledger.LARGE_BATCH : Ledger.SMALL_BATCH;
 			String text = ledger.textWith(source, Collections.nCopies(rows, longest));
 			assertThat(text.length() + OutboxTable.MAX_CONTENT_BYTES).isLessThan(1020 * 1024);
 			ledger = Ledger.parse(text);
