@@ -64,9 +64,9 @@ record StoreOutages(Duration lease, Play play, Cluster cluster, Pods pods, Figur
 	private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
 	/**
-	 * The default limit on waiting threads, and some requests that are being served.
+	 * The default limit on waiting threads.
 	 */
-	private static final int MAX_WAITING = 100 + 20;
+	private static final int MAX_WAITING = 100;
 
 	/**
 	 * The pool waits up to five seconds between attempts to connect.
@@ -105,8 +105,7 @@ record StoreOutages(Duration lease, Play play, Cluster cluster, Pods pods, Figur
 		else {
 			for (Visits visits : ofInstances) {
 				judgeWrites(strike, visits.sentAfter(begin), begin);
-				this.figures.count("requests that waited at once on an instance", visits.mostAtOnce(begin),
-						MAX_WAITING);
+				judgeWaiting(visits);
 			}
 		}
 		none(strike, during.of(Page.READINESS), Visit::failed, "found an instance not ready");
@@ -167,6 +166,15 @@ record StoreOutages(Duration lease, Play play, Cluster cluster, Pods pods, Figur
 		none(strike, answered.where(inFlight.negate()), (visit) -> !visit.refused(),
 				"were not refused before they were applied");
 		none(strike, answered, (visit) -> !visit.text().startsWith("The database"), "did not name the database first");
+	}
+
+	/**
+	 * A request only counts as waiting once it is too old to be refused. A younger one
+	 * may just lack a CPU, as when the lease ends and all waiting requests are answered.
+	 */
+	private void judgeWaiting(Visits visits) {
+		this.figures.count("requests that waited at once on an instance", visits.mostOpenAtOnce(REFUSAL), MAX_WAITING);
+		this.figures.count("requests that were open at once on an instance", visits.mostOpenAtOnce(Duration.ZERO));
 	}
 
 	private void replaceAll(Strike strike, Strike.Action end) throws IOException {

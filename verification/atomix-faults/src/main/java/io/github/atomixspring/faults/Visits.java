@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 
 import io.github.atomixspring.faults.store.Page;
 import io.github.atomixspring.faults.store.Visit;
@@ -61,13 +60,14 @@ record Visits(List<Visit> all) {
 	}
 
 	/**
-	 * Returns how many requests were waiting at the same time, at most.
-	 * @param since from when on
+	 * Returns how many requests were open at the same time, at most.
+	 * @param age how long a request must have been open to count
 	 */
-	long mostAtOnce(long since) {
-		return LongStream.concat(LongStream.of(since), sentAfter(since).all().stream().mapToLong(Visit::begin))
+	long mostOpenAtOnce(Duration age) {
+		return this.all.stream()
+			.mapToLong((visit) -> visit.begin() + age.toNanos())
 			.map((time) -> this.all.stream()
-				.filter((visit) -> time - visit.begin() >= 0 && visit.end() - time > 0)
+				.filter((visit) -> time - visit.begin() >= age.toNanos() && visit.end() - time > 0)
 				.count())
 			.max()
 			.orElseThrow();
