@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 
 import io.github.atomixspring.faults.host.Direction;
 import io.github.atomixspring.faults.host.Host;
+import io.github.atomixspring.faults.node.Ballast;
 import io.github.atomixspring.faults.node.NodeView;
 
 /**
@@ -232,8 +233,10 @@ enum Fault {
 			Host leader = strike.leader();
 			strike.leaderLost();
 			strike.blockLarge(leader, ways(List.of(leader), strike.followers()));
-			strike.inEffect();
-			strike.promises().leadershipMoves(leader);
+			// This write is meant to get stuck, so nobody waits for its answer.
+			strike.cluster().client().ask("write", new Ballast(1, 1, 2_000));
+			// Smaller entries before it can pass, also when they are sent again.
+			strike.promises().leadershipMoves(leader, strike.awaitLastWrite(leader));
 		}
 
 	},

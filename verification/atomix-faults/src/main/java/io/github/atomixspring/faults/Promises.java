@@ -101,9 +101,21 @@ final class Promises {
 	 * @throws IOException if the thread is interrupted
 	 */
 	void leadershipMoves(Host leader) throws IOException {
+		leadershipMoves(leader, System.nanoTime());
+	}
+
+	/**
+	 * Another member leads soon after a time that has passed.
+	 * @param leader the member that led and should not
+	 * @param since from when on the time counts
+	 * @throws IOException if the thread is interrupted
+	 */
+	void leadershipMoves(Host leader, long since) throws IOException {
 		Duration limit = SUCCESSION.multipliedBy(this.slack);
-		check(Clock.await(limit, () -> this.cluster.leader().filter((now) -> now != leader).isPresent()),
-				"%s still led after %s".formatted(leader, limit));
+		Duration left = limit.minus(Clock.since(since));
+		check(!left.isNegative()
+				&& Clock.await(left, () -> this.cluster.leader().filter((now) -> now != leader).isPresent()),
+				"no other member than %s led after %s".formatted(leader, limit));
 	}
 
 	/**

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -298,6 +299,30 @@ final class Strike {
 				(installed != null)
 						? "%s has a snapshot, and entries from %d on only".formatted(host, installed.logStart())
 						: "%s got no snapshot: %s".formatted(host, host.view()));
+	}
+
+	/**
+	 * Waits until a member no longer leads, and notes that the fault has been there in
+	 * full since the last write that it completed.
+	 * @param leader the member
+	 * @return the time of that write
+	 * @throws IOException if the thread is interrupted
+	 */
+	long awaitLastWrite(Host leader) throws IOException {
+		AtomicLong applied = new AtomicLong();
+		AtomicLong lastWrite = new AtomicLong(System.nanoTime());
+		boolean ended = Clock.await(NOTICE, () -> {
+			Optional<NodeView> view = leader.view().filter(NodeView::leads);
+			view.map(NodeView::appliedIndex)
+				.filter((index) -> index > applied.getAndSet(index))
+				.ifPresent((index) -> lastWrite.set(System.nanoTime()));
+			return view.isEmpty();
+		});
+		this.promises.check(ended, "%s still led after %s".formatted(leader, NOTICE));
+		this.evidence.note("%s completed writes for another %d ms".formatted(leader,
+				TimeUnit.NANOSECONDS.toMillis(lastWrite.get() - this.begin)));
+		this.effective = lastWrite.get();
+		return lastWrite.get();
 	}
 
 	/**
