@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -556,6 +557,8 @@ public final class AtomixReplica extends AbstractNode {
 
 		private @Nullable Duration leaveTimeout;
 
+		private CompletableFuture<?> started = CompletableFuture.completedFuture(null);
+
 		private @Nullable Path backupDirectory;
 
 		private @Nullable Duration electionTimeout;
@@ -731,6 +734,20 @@ public final class AtomixReplica extends AbstractNode {
 						"'leaveTimeout' must be from 1 second to an hour, not " + newLeaveTimeout.toMillis() + " ms");
 			}
 			this.leaveTimeout = newLeaveTimeout;
+			return this;
+		}
+
+		/**
+		 * Keeps a node with a registry from becoming a voter until its application has
+		 * started, so that a crash during the start does not pause the other nodes. The
+		 * node can use the cluster meanwhile. It still becomes a voter earlier if no
+		 * voter that has finished its own start stays in the cluster. By default, a node
+		 * does not wait. Fixed members ignore this setting.
+		 * @param newStarted completes normally when the application has started
+		 * @return this builder
+		 */
+		public Builder voteAfter(CompletionStage<?> newStarted) {
+			this.started = Objects.requireNonNull(newStarted, "'started' must not be null").toCompletableFuture();
 			return this;
 		}
 
@@ -950,7 +967,8 @@ public final class AtomixReplica extends AbstractNode {
 		AtomixReplica build(Function<ServerConfig, RaftMember> factory) {
 			checkRatisVersion();
 			RegistryNodeConfig registryConfig = (this.registry != null) ? new RegistryNodeConfig(this.registry,
-					this.options, this.leaveTimeout, this.backupDirectory, this.archive, this.persistence) : null;
+					this.options, this.leaveTimeout, this.backupDirectory, this.archive, this.persistence, this.started)
+					: null;
 			List<Member> all = knownMembers();
 			Member self = MemberRules.BUILDER.self(this.nodeId, all);
 			Scheduler scheduler = Scheduler.system(self.id());

@@ -39,6 +39,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -82,6 +83,18 @@ class FollowerTripwireTests extends AbstractServerTripwireTests {
 			assertThat(vote.getServerReply().getSuccess()).isTrue();
 		}
 		assertThat(acknowledgment.get(30, TimeUnit.SECONDS).getTerm()).isEqualTo(1);
+	}
+
+	@Test
+	void anElectionOnRequestSkipsThePreVote() throws Exception {
+		start(A, B, C);
+		AppendEntriesRequestProto.Builder request = appendRequest(1, -1, entry(0));
+		append(request);
+		this.server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
+			.setServerRequest(request.getServerRequest())
+			.setLeaderLastEntry(TermIndex.valueOf(1, 0).toProto())
+			.build());
+		assertThat(this.division.getInfo().getCurrentTerm()).isGreaterThan(1);
 	}
 
 	@Test

@@ -18,6 +18,7 @@ package io.github.atomixspring.simulation;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 import org.junit.jupiter.api.AfterEach;
@@ -63,6 +64,17 @@ abstract class AbstractScenarioTests {
 
 	void awaitProblem(ServerInstance node, String problem) {
 		await(() -> node.status != null && String.valueOf(node.status.problem()).contains(problem));
+	}
+
+	/**
+	 * Returns how long a linearizable read takes that begins now.
+	 */
+	Duration timeRead(Instance instance) {
+		long began = this.world.now();
+		CompletableFuture<Long> read = instance.workload.counter.get();
+		await(read::isDone);
+		assertThat(read).isCompleted();
+		return Duration.ofNanos(this.world.now() - began);
 	}
 
 	void assertRecoversWithoutLoss() {

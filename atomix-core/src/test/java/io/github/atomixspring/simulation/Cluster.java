@@ -22,6 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import io.github.atomixspring.registry.PersistenceOptions;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,11 @@ final class Cluster {
 	 * The leave timeout of the next instances, or null for the default.
 	 */
 	@Nullable Duration leaveTimeout;
+
+	/**
+	 * Decides when the application of each new instance finishes its start.
+	 */
+	Consumer<ServerInstance> starts = (server) -> server.started.complete(null);
 
 	/**
 	 * The instances whose processes exist, the oldest first.
@@ -187,7 +194,10 @@ final class Cluster {
 			}
 		}
 		List<String> servers = servers().stream().map((server) -> server.name).toList();
-		int wanted = Math.min(servers.size(), this.settings.registry().voters());
+		Predicate<ServerInstance> votes = (server) -> this.record.voters().contains(server.name);
+		boolean defersVotes = servers().stream().filter(votes).anyMatch((server) -> !server.isStarting());
+		long eligible = servers().stream().filter(votes.or((server) -> !defersVotes || !server.isStarting())).count();
+		long wanted = Math.min(eligible, this.settings.registry().voters());
 		if (!this.record.isSettled() || this.record.voters().size() != wanted
 				|| !servers.containsAll(this.record.voters())) {
 			return "The instances " + servers + " have the record " + this.record;

@@ -101,6 +101,8 @@ final class FaultInjector {
 			case STOP_BESIDE_SILENT_PEER -> stopBesideSilentPeer();
 			case PARTITION -> partition();
 			case ONE_WAY_CUT -> cutOneWay();
+			case REJECT -> reject();
+			case FAILED_STARTS -> failStarts();
 			case DELAY -> delay();
 			case DELAY_THEN_CUT -> delayThenCut();
 			case RESET_LINKS -> resetLinks();
@@ -168,6 +170,38 @@ final class FaultInjector {
 		else {
 			this.world.network.dropPackets(from, from.negate(), duration);
 		}
+	}
+
+	// Gives false hints of a crash: in one direction or in both, and once or flapping.
+	private void reject() {
+		List<ServerInstance> side = (this.dice.chance(0.7)) ? List.of(server()) : someServers();
+		List<? extends Instance> others = (this.dice.chance(0.3)) ? List.of(server())
+				: this.cluster.running.stream().filter((instance) -> !side.contains(instance)).toList();
+		boolean inbound = this.dice.chance(0.7);
+		boolean outbound = !inbound || this.dice.chance(0.6);
+		int times = this.dice.oneOf(List.of(1, 1, 3, 8));
+		Duration duration = (times == 1) ? duration() : this.dice.millis(10, 2500);
+		Duration period = duration.plus(this.dice.millis(10, 2500));
+		this.lastFaultEnd = Math.max(this.lastFaultEnd, this.world.after(period.multipliedBy(times)));
+		for (int i = 0; i < times; i++) {
+			this.world.time.schedule(i * period.toNanos(), () -> {
+				if (inbound) {
+					reject(others, side, duration);
+				}
+				if (outbound) {
+					reject(side, others, duration);
+				}
+			});
+		}
+	}
+
+	private void reject(List<? extends Instance> from, List<? extends Instance> to, Duration duration) {
+		note("REJECT the connections from " + from + " to " + to, duration);
+		this.world.network.rejectConnections(from::contains, to::contains, duration);
+	}
+
+	private void failStarts() {
+		this.cluster.servers().stream().filter(ServerInstance::isStarting).forEach((server) -> server.kill(false));
 	}
 
 	private void delay() {
@@ -283,8 +317,8 @@ final class FaultInjector {
 	private enum Fault {
 
 		STOP, SCALE, ROLLOUT, KILL, KILL_SEVERAL, KILL_ALL, FREEZE, SUSPEND, STALL_DISK, STOP_BESIDE_SILENT_PEER,
-		PARTITION, ONE_WAY_CUT, DELAY, DELAY_THEN_CUT, RESET_LINKS, REGISTRY_OUTAGE, REGISTRY_CUT, ARCHIVE_OUTAGE,
-		WALL_CLOCK_STEP, REGISTRY_CLOCK_STEP, NEIGHBOR_GETS_ADDRESS
+		PARTITION, ONE_WAY_CUT, REJECT, FAILED_STARTS, DELAY, DELAY_THEN_CUT, RESET_LINKS, REGISTRY_OUTAGE,
+		REGISTRY_CUT, ARCHIVE_OUTAGE, WALL_CLOCK_STEP, REGISTRY_CLOCK_STEP, NEIGHBOR_GETS_ADDRESS
 
 	}
 

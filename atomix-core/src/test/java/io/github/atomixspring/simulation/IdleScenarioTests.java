@@ -50,9 +50,9 @@ class IdleScenarioTests extends AbstractScenarioTests {
 		long killedAt = this.world.now();
 		nodes.get(0).kill(true);
 		await(nodes.get(1)::isLeader);
-		// An answer counts for one and a half election timeouts.
-		assertThat(Duration.ofNanos(this.world.now() - killedAt)).isBetween(Duration.ofMillis(4000),
-				Duration.ofMillis(5000));
+		// The last heartbeat came up to half an election timeout before the kill.
+		assertThat(Duration.ofNanos(this.world.now() - killedAt)).isBetween(Duration.ofMillis(2500),
+				Duration.ofMillis(3200));
 	}
 
 	@Test

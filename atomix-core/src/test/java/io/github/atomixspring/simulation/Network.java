@@ -19,7 +19,7 @@ package io.github.atomixspring.simulation;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +35,7 @@ final class Network {
 
 	private final World world;
 
-	private final Map<String, ServerInstance> owners = new HashMap<>();
+	private final Map<String, ServerInstance> owners = new LinkedHashMap<>();
 
 	private final List<Fault> faults = new ArrayList<>();
 
@@ -75,6 +75,36 @@ final class Network {
 		add(new Fault(Kind.BLOCK_CONNECTIONS, from, to, this.world.after(duration), 0));
 	}
 
+	/**
+	 * Resets the connections that one side has opened, and refuses its new ones, as a
+	 * firewall does. To that side, the other one seems to have crashed.
+	 */
+	void rejectConnections(Predicate<Instance> from, Predicate<Instance> to, Duration duration) {
+		Fault fault = new Fault(Kind.REJECT_CONNECTIONS, from, to, this.world.after(duration), 0);
+		add(fault);
+		for (ServerInstance callee : this.owners.values()) {
+			List.copyOf(callee.inbound)
+				.stream()
+				.filter((link) -> fault.affects(link.client, callee))
+				.forEach(NetworkLink::reset);
+			for (ServerInstance caller : callee.cluster.servers()) {
+				if (caller.isLeader() && fault.affects(caller, callee)) {
+					caller.loseReplicationWith(callee);
+					callee.loseReplicationWith(caller);
+				}
+			}
+		}
+	}
+
+	boolean isRefused(Instance from, ServerInstance to) {
+		return to.refusesConnections() || isRejected(from, to);
+	}
+
+	private boolean isRejected(Instance from, Instance to) {
+		return this.active.stream()
+			.anyMatch((fault) -> fault.kind() == Kind.REJECT_CONNECTIONS && fault.affects(from, to));
+	}
+
 	void delay(Predicate<Instance> from, Predicate<Instance> to, Duration latency, Duration duration) {
 		add(new Fault(Kind.DELAY, from, to, this.world.after(duration), latency.toMillis()));
 	}
@@ -104,7 +134,8 @@ final class Network {
 		long until = 0;
 		for (Fault fault : this.active) {
 			boolean reversed = reply && fault.kind() == Kind.BLOCK_CONNECTIONS;
-			if (fault.kind() != Kind.DELAY && ((reversed) ? fault.affects(to, from) : fault.affects(from, to))) {
+			boolean cuts = fault.kind() == Kind.DROP_PACKETS || fault.kind() == Kind.BLOCK_CONNECTIONS;
+			if (cuts && ((reversed) ? fault.affects(to, from) : fault.affects(from, to))) {
 				until = Math.max(until, fault.until());
 			}
 		}
@@ -125,7 +156,16 @@ final class Network {
 	 * Runs a task in the receiver, unless the message is lost.
 	 */
 	void send(Instance from, Instance to, boolean reply, Runnable delivery) {
-		if (cutUntil(from, to, reply) == 0) {
+		if (cutUntil(from, to, reply) == 0 && !((reply) ? isRejected(to, from) : isRejected(from, to))) {
+			to.process.schedule(latency(from, to), delivery);
+		}
+	}
+
+	/**
+	 * Tells the receiver that a connection was reset or refused, unless packets are lost.
+	 */
+	void sendReset(Instance from, Instance to, Runnable delivery) {
+		if (cutUntil(from, to, true) == 0) {
 			to.process.schedule(latency(from, to), delivery);
 		}
 	}
@@ -138,13 +178,13 @@ final class Network {
 			Function<ServerInstance, T> handler) {
 		CompletableFuture<T> result = from.process.orTimeout(new CompletableFuture<>(), timeout.toNanos());
 		ServerInstance to = at(address);
-		Runnable refuse = () -> send(to, from, true, () -> result.completeExceptionally(new ConnectException(address)));
-		if (to.refusesConnections()) {
+		Runnable refuse = () -> sendReset(to, from, () -> result.completeExceptionally(new ConnectException(address)));
+		if (isRefused(from, to)) {
 			refuse.run();
 			return result;
 		}
 		send(from, to, false, () -> {
-			if (to.refusesConnections()) {
+			if (isRefused(from, to)) {
 				refuse.run();
 			}
 			else {
@@ -157,7 +197,7 @@ final class Network {
 
 	private enum Kind {
 
-		DROP_PACKETS, BLOCK_CONNECTIONS, DELAY
+		DROP_PACKETS, BLOCK_CONNECTIONS, REJECT_CONNECTIONS, DELAY
 
 	}
 

@@ -36,7 +36,7 @@ final class NetworkLink implements Link {
 
 	private final World world;
 
-	private final Instance client;
+	final Instance client;
 
 	private final ServerInstance server;
 
@@ -58,7 +58,7 @@ final class NetworkLink implements Link {
 		this.up = new Direction(client, server);
 		this.down = new Direction(server, client);
 		client.outbound.add(this);
-		if (server.refusesConnections()) {
+		if (this.world.network.isRefused(client, server)) {
 			closeFromServer();
 		}
 		else {
@@ -67,7 +67,7 @@ final class NetworkLink implements Link {
 	}
 
 	private void accept() {
-		if (this.server.refusesConnections()) {
+		if (this.world.network.isRefused(this.client, this.server)) {
 			closeFromServer();
 			return;
 		}

@@ -125,6 +125,28 @@ final class RaftPeer {
 		this.electionDeadline = now() + this.host.world.dice.random().nextLong(ELECTION_TIMEOUT, 2 * ELECTION_TIMEOUT);
 	}
 
+	boolean forgetLeader(long term) {
+		boolean follows = isFollower() && this.log.term == term && this.leader != null;
+		if (follows) {
+			this.leader = null;
+		}
+		return follows;
+	}
+
+	void campaignEarly(long term) {
+		boolean votedForOther = this.log.term > term && this.log.votedFor != null
+				&& !this.log.votedFor.equals(this.self.id());
+		if (isFollower() && this.leader == null && !votedForOther) {
+			campaign(true);
+		}
+	}
+
+	private boolean isFollower() {
+		return !this.closed && this.voting && this.leadership == null
+				&& (this.election == null || this.election.isRejected())
+				&& this.log.configuration().peers().contains(this.self);
+	}
+
 	void campaign(boolean preVote) {
 		if (!this.log.configuration().peers().contains(this.self)) {
 			close();
@@ -169,6 +191,7 @@ final class RaftPeer {
 		this.leadership = null;
 		if (ended != null) {
 			ended.end();
+			this.host.cluster.servers().forEach((other) -> other.loseReplicationWith(this.host));
 		}
 	}
 
@@ -297,6 +320,8 @@ final class RaftPeer {
 
 		private final Set<PeerInfo> votes = new HashSet<>();
 
+		private final Set<PeerInfo> answered = new HashSet<>();
+
 		Election(boolean preVote) {
 			this.preVote = preVote;
 		}
@@ -319,6 +344,7 @@ final class RaftPeer {
 			if (RaftPeer.this.election != this) {
 				return;
 			}
+			this.answered.add(voter);
 			if (vote.removed()) {
 				close();
 			}
@@ -328,6 +354,15 @@ final class RaftPeer {
 			else if (vote.granted() && this.votes.add(voter) && this.configuration.hasMajority(this.votes::contains)) {
 				win();
 			}
+		}
+
+		// Ratis ends a candidacy once each voter has answered, or its call has failed.
+		boolean isRejected() {
+			Network network = RaftPeer.this.host.world.network;
+			return this.configuration.all()
+				.stream()
+				.allMatch((voter) -> this.answered.contains(voter)
+						|| network.isRefused(RaftPeer.this.host, network.at(voter.address())));
 		}
 
 		// Ratis elects the only old voter without the vote of the peer that it is adding.

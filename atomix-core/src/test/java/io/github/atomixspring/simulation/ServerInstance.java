@@ -32,7 +32,9 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.consensus.FailureListener;
 import io.github.atomixspring.internal.consensus.RaftGroups;
+import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.gateway.ServingLease;
+import io.github.atomixspring.internal.member.EarlyElection;
 import io.github.atomixspring.internal.member.ReplicaConnector;
 import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.internal.member.Supervised;
@@ -80,6 +82,11 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 	final boolean enablesPersistence;
 
 	/**
+	 * Completes when the application has finished its start.
+	 */
+	final CompletableFuture<Void> started = new CompletableFuture<>();
+
+	/**
 	 * The gossip in which each other instance has said that it is not shutting down.
 	 */
 	final Map<ServerInstance, Contact> contacts = new LinkedHashMap<>();
@@ -95,6 +102,8 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 
 	private final Supervisor<ServerModel> supervisor;
 
+	private final EarlyElection earlyElection;
+
 	private @Nullable ServerModel server;
 
 	ServerInstance(Cluster cluster, String name, String address) {
@@ -102,11 +111,12 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 		this.address = address;
 		this.machine = name;
 		this.world.network.bind(this);
+		cluster.starts.accept(this);
 		Member self = Member.parse(name + "=" + address);
 		// The node uses neither the directory nor the blocking stores of its
 		// configuration.
 		RegistryNodeConfig registry = new RegistryNodeConfig(null, cluster.settings.registry(), cluster.leaveTimeout,
-				null, null, cluster.persistence);
+				null, null, cluster.persistence, this.started);
 		this.enablesPersistence = Boolean.TRUE.equals(cluster.persistence.enabled());
 		ServerConfig config = new ServerConfig(Settings.CLUSTER, self, List.of(self), Path.of(name), self.host(),
 				cluster.settings.sessionTimeout(), Settings.ELECTION_TIMEOUT, 100_000, Map.of(), true, null, 1, 0, 90,
@@ -115,6 +125,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 		this.node = new RegistryNode(config, registry, this.engine, this.disk, cluster.registry.connect(this),
 				cluster.archive.connect(this), this, Supplier::get);
 		this.supervisor = new Supervisor<>(config, this);
+		this.earlyElection = new EarlyElection(config, this.node::checkPeers);
 		then(this.node.start(), () -> {
 			this.supervisor.start();
 			startSession(new ReplicaConnector(this.engine, () -> Optional.of(this.node.finder()), dialer()),
@@ -168,7 +179,29 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 	public void detach() {
 		this.engine.stop();
 		this.server = null;
+		closePort();
+	}
+
+	private void closePort() {
 		List.copyOf(this.inbound).forEach(NetworkLink::reset);
+		this.cluster.servers().forEach((other) -> other.loseReplicationWith(this));
+	}
+
+	/**
+	 * Lets this instance notice that its replication connection with another one has
+	 * closed, if it has one.
+	 */
+	void loseReplicationWith(ServerInstance other) {
+		RaftStatus raft = (this.server != null) ? this.server.status(0) : null;
+		if (other == this || raft == null || !(raft.isLeader() || other.name.equals(raft.leaderNode()))) {
+			return;
+		}
+		this.world.network.sendReset(other, this, () -> {
+			if (this.server != null) {
+				this.earlyElection.disconnected(this.server, other.name);
+				this.node.checkPeers();
+			}
+		});
 	}
 
 	@Override
@@ -211,7 +244,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 	void exit() {
 		super.exit();
 		if (!this.vanished) {
-			List.copyOf(this.inbound).forEach(NetworkLink::reset);
+			closePort();
 		}
 	}
 
@@ -269,8 +302,16 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 		return (peer != null && !peer.closed && peer.log.group.equals(group) && peer.self.equals(id)) ? peer : null;
 	}
 
+	boolean isStarting() {
+		return !this.started.isDone();
+	}
+
 	boolean isReady() {
 		return isAlive() && this.status != null && this.status.state() == NodeState.RUNNING;
+	}
+
+	long term() {
+		return this.server.peer.log.term;
 	}
 
 	boolean isLeader() {

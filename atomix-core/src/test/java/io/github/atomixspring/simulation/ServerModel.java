@@ -16,9 +16,11 @@
 
 package io.github.atomixspring.simulation;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.consensus.AppliedState;
 import io.github.atomixspring.internal.consensus.Consensus;
@@ -85,6 +87,35 @@ final class ServerModel implements Consensus {
 	@Override
 	public CompletableFuture<Void> confirmLeadership(int partition) {
 		return asLeader(RaftLeader::confirm);
+	}
+
+	@Override
+	public CompletableFuture<?> ping(int partition, String other) {
+		RaftPeer caller = this.peer;
+		PeerInfo voter = Stream.ofNullable(caller)
+			.flatMap((open) -> open.log.configuration().all().stream())
+			.filter((known) -> known.id().equals(other))
+			.findFirst()
+			.orElse(null);
+		if (voter == null) {
+			return RaftLeader.refuse();
+		}
+		return this.host.world.network
+			.call(this.host, voter.address(), Duration.ofSeconds(1),
+					(callee) -> callee.raftPeer(caller.log.group, voter) != null)
+			.thenCompose((runs) -> (runs) ? CompletableFuture.completedFuture(null) : RaftLeader.refuse());
+	}
+
+	@Override
+	public boolean forgetLeader(int partition, long term) {
+		return this.peer != null && this.peer.forgetLeader(term);
+	}
+
+	@Override
+	public void campaign(int partition, long term) {
+		if (this.peer != null) {
+			this.peer.campaignEarly(term);
+		}
 	}
 
 	@Override

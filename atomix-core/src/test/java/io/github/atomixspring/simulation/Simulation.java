@@ -62,6 +62,7 @@ final class Simulation {
 	private static Outcome run(World world) {
 		Cluster cluster = new Cluster(world, "app", Settings.random(world.dice));
 		world.trace.note(cluster.settings.toString());
+		drawStarts(cluster);
 		Deployment deployment = new Deployment(cluster, world.dice.oneOf(List.of(1, 2, 2, 2, 3, 3, 3, 4, 5)));
 		if (world.dice.chance(0.6)) {
 			cluster.startClient();
@@ -81,6 +82,21 @@ final class Simulation {
 		}
 		return new Outcome(world.trace.hash(), Duration.ofNanos(world.now()), cluster.counter.answers(),
 				cluster.losses.takeovers(), cluster.losses.newHistories(), cluster.losses.restores());
+	}
+
+	// Applications take their time to start, and some never finish.
+	private static void drawStarts(Cluster cluster) {
+		Dice dice = cluster.world.dice;
+		int maxMillis = dice.oneOf(List.of(0, 3000, 15_000));
+		double hanging = dice.oneOf(List.of(0.0, 0.0, 0.2, 0.6));
+		cluster.starts = (server) -> {
+			if (!dice.chance(hanging)) {
+				server.process.schedule(dice.millis(0, maxMillis).toNanos(), () -> {
+					cluster.world.trace.note("The application of " + server + " has started");
+					server.started.complete(null);
+				});
+			}
+		};
 	}
 
 	private static void awaitRecovery(Cluster cluster, Deployment deployment) {

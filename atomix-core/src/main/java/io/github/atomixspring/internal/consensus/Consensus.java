@@ -111,6 +111,27 @@ public interface Consensus extends ServerHandle {
 	CompletableFuture<Void> confirmLeadership(int partition);
 
 	/**
+	 * Calls another voter of a partition.
+	 * @return completes if that peer answers
+	 */
+	CompletableFuture<?> ping(int partition, String peer);
+
+	/**
+	 * Makes a follower forget the leader of a term until it hears from it again, so that
+	 * it grants pre-votes. May wait for the disk.
+	 * @return whether this member was following that leader
+	 */
+	boolean forgetLeader(int partition, long term);
+
+	/**
+	 * Makes a voter that knows no leader ask for pre-votes, as it would after its
+	 * election timeout. May wait for the disk.
+	 * @param term nothing happens if this member has voted for another candidate in a
+	 * later term, since that one may have won
+	 */
+	void campaign(int partition, long term);
+
+	/**
 	 * Adds a peer to a partition that this member leads, and removes earlier incarnations
 	 * of its node. After a failure, the call can be repeated.
 	 * @return completes when the change is committed

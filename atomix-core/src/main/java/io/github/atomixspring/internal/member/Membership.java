@@ -162,6 +162,12 @@ interface Membership {
 	}
 
 	/**
+	 * Announces that another member may have crashed. Does not block.
+	 */
+	default void checkPeers() {
+	}
+
+	/**
 	 * Returns the lease within which the engines may serve.
 	 */
 	ServingLease servingLease();

@@ -163,6 +163,11 @@ final class RegistryMembership implements Membership {
 	}
 
 	@Override
+	public void checkPeers() {
+		this.registryNode.checkPeers();
+	}
+
+	@Override
 	public void leave() {
 		long start = this.context.scheduler().nanoTime();
 		CompletableFuture<Boolean> left = this.registryNode.leave();

@@ -103,6 +103,8 @@ final class RunningMember implements Supervised<RaftNode> {
 
 	private final StallMonitor stallMonitor;
 
+	private final EarlyElection earlyElection;
+
 	/**
 	 * Locks the directory and assembles a member, which must be started next.
 	 * @param filter decides which messages reach the member, or null if all do
@@ -146,6 +148,7 @@ final class RunningMember implements Supervised<RaftNode> {
 		this.files = new FileMonitor(this.storage, config.logDurability(), handoff, config.scheduler());
 		this.supervisor = new Supervisor<>(config, this);
 		this.stallMonitor = new StallMonitor(config, this.view, engines, this.supervisor::stalled);
+		this.earlyElection = new EarlyElection(config, this.membership::checkPeers);
 	}
 
 	/**
@@ -209,6 +212,10 @@ final class RunningMember implements Supervised<RaftNode> {
 	@Override
 	public void attach(RaftNode server) {
 		server.whenThreadDies(this.threadDeaths::fire);
+		server.whenDisconnected((node) -> {
+			this.earlyElection.disconnected(server, node);
+			this.membership.checkPeers();
+		});
 		this.view.setServer(server);
 		this.membership.started(server);
 	}
@@ -308,6 +315,7 @@ final class RunningMember implements Supervised<RaftNode> {
 	}
 
 	private void release(long deadline) {
+		this.earlyElection.close();
 		this.supervisor.awaitClosed(deadline);
 		this.membership.stopped();
 		this.engines.forEach((engine) -> engine.events().unsubscribeAll());

@@ -27,8 +27,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.consensus.FalseAlarms;
 import io.github.atomixspring.internal.net.calls.Gossip;
 import io.github.atomixspring.internal.net.calls.GossipClient;
+import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
@@ -88,6 +90,8 @@ final class GossipPeers {
 
 	private final Signal changes;
 
+	private final FalseAlarms falseAlarms;
+
 	private final long watchInterval;
 
 	private final long tolerance;
@@ -108,6 +112,7 @@ final class GossipPeers {
 			Signal changes) {
 		this.scheduler = scheduler;
 		this.changes = changes;
+		this.falseAlarms = new FalseAlarms(electionTimeout, scheduler::nanoTime);
 		this.lastRound = new Round(scheduler.nanoTime(), 0);
 		this.watchInterval = electionTimeout / 2;
 		this.tolerance = electionTimeout / HEARTBEAT_TOLERANCE_DIVISOR;
@@ -131,6 +136,9 @@ final class GossipPeers {
 	long ask(ClusterRecord record, Gossip self, long heartbeatAge) {
 		long uptime = uptime();
 		this.lastRound = new Round(this.scheduler.nanoTime(), uptime);
+		if (self.superseded() != null) {
+			this.falseAlarms.add();
+		}
 		boolean leaderless = self.lead() == null && leader(record) == null;
 		record.othersWithLogs(self.peer())
 			.stream()
@@ -211,8 +219,9 @@ final class GossipPeers {
 	 */
 	private static boolean isNews(Gossip before, Gossip now) {
 		return before.leaving() != now.leaving() || before.connected() != now.connected()
-				|| before.lacksProof() != now.lacksProof() || before.log().stage() != now.log().stage()
-				|| !Objects.equals(before.lead(), now.lead()) || before.loadsArchive() != now.loadsArchive()
+				|| before.starting() != now.starting() || before.lacksProof() != now.lacksProof()
+				|| before.log().stage() != now.log().stage() || !Objects.equals(before.lead(), now.lead())
+				|| before.loadsArchive() != now.loadsArchive()
 				|| (before.archiveProblem() == null) != (now.archiveProblem() == null)
 				|| (now.lead() != null && before.revision() != now.revision());
 	}
@@ -281,6 +290,22 @@ final class GossipPeers {
 		return (other != null) ? uptime() - other.calledAt : 0;
 	}
 
+	/**
+	 * Returns whether the port of a peer has refused the last call.
+	 */
+	boolean refuses(String peer) {
+		KnownPeer other = this.all.get(peer);
+		return other != null && other.refuses;
+	}
+
+	/**
+	 * Returns whether a voter has lately turned out to be alive, after its port had
+	 * refused a call or the cluster had gone on without it. That may be this node.
+	 */
+	boolean hadFalseAlarm() {
+		return this.falseAlarms.hasRecent();
+	}
+
 	StayingNodes staying() {
 		return this.staying;
 	}
@@ -333,6 +358,8 @@ final class GossipPeers {
 
 		private volatile boolean tried;
 
+		private volatile boolean refuses;
+
 		private final AtomicInteger failures = new AtomicInteger();
 
 		private volatile @Nullable Long absentSince;
@@ -376,7 +403,7 @@ final class GossipPeers {
 				wait = (due) ? 0 : maxPause() - heartbeatAge;
 			}
 			if (this.urgent) {
-				wait = Math.min(wait, (this.failures.get() > 0) ? RETRY_DELAY - sinceQuestion : 0);
+				wait = Math.min(wait, (this.failures.get() > 1) ? RETRY_DELAY - sinceQuestion : 0);
 			}
 			if (wait > 0 && this.question != null) {
 				return wait;
@@ -397,16 +424,25 @@ final class GossipPeers {
 			}
 			Answer before = (sentAt - this.freshUntil < 0) ? this.answer : null;
 			boolean first = !this.tried;
+			boolean refusedBefore = this.refuses;
 			Duration timeout = Duration.ofNanos(Math.max(MIN_TIMEOUT.toNanos(), 2 * electionTimeout));
 			this.call = GossipPeers.this.client.gossip(this.peer.address(), self, timeout)
 				.whenComplete((gossip, failure) -> {
 					this.problem = (failure instanceof PeerProblemException) ? failure.getMessage() : null;
+					this.refuses = failure != null && NodeClient.isConnectionRefused(failure);
 					if (failure != null || !gossip.peer().equals(this.peer) || isForeign(gossip, self, sentAt)) {
+						if (before != null && !this.refuses) {
+							// Only a new connection shows whether the port is closed.
+							this.urgent = true;
+						}
 						this.answer = null;
 						this.failures.incrementAndGet();
 						return;
 					}
 					this.failures.set(0);
+					if ((refusedBefore && gossip.hasData()) || gossip.superseded() != null) {
+						GossipPeers.this.falseAlarms.add();
+					}
 					GossipPeers.this.staying.heard(gossip);
 					if (gossip.log().isOpenIn(group)) {
 						this.absentSince = null;
@@ -417,7 +453,7 @@ final class GossipPeers {
 				})
 				.whenComplete((gossip, failure) -> this.tried = true);
 			this.call.whenComplete((gossip, failure) -> {
-				if (first || this.urgent || differs(before, this.answer)) {
+				if (first || this.urgent || this.refuses != refusedBefore || differs(before, this.answer)) {
 					GossipPeers.this.changes.fire();
 				}
 			});

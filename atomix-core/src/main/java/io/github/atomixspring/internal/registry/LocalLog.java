@@ -140,6 +140,11 @@ final class LocalLog {
 			this.superseded.inherit(epoch.group(), peer());
 		}
 		openAsFounder(node, epoch);
+		RaftStatus opened = status();
+		if (fromSealed && opened != null) {
+			// Sessions are waiting, and the only voter has nobody to wait for.
+			node.campaign(0, opened.term());
+		}
 		return fromSealed || fromSuperseded;
 	}
 

@@ -147,7 +147,7 @@ public final class RegistryNode implements AutoCloseable {
 		this.log = this.context.log();
 		this.voterChanges = new VoterChanges(this.context, exclusion);
 		this.founding = new Founding(this.context, storage);
-		this.takeover = new Takeover(this.context, this.founding);
+		this.takeover = new Takeover(this.context, this.founding, new LostVoters(this.context, this.leaderOutage));
 		this.persistenceReporter = new PersistenceReporter(this.context, this.founding);
 		this.statusReporter = new RegistryNodeReporter(this.context, this.persistenceReporter);
 		this.fastReturn = new FastReturn(this.context, storage.leftovers());
@@ -163,6 +163,7 @@ public final class RegistryNode implements AutoCloseable {
 		this.context.changes().subscribe(this.steps::fire);
 		this.context.admission().requests().subscribe(this.rounds::wake);
 		this.store.callEnds().subscribe(this::registryCallEnded);
+		config.started().thenRun(this.context.changes()::fire);
 	}
 
 	/**
@@ -295,7 +296,8 @@ public final class RegistryNode implements AutoCloseable {
 				this.context.engine().knownLevel(), this.context.config().pauses(), leaves,
 				this.context.calls().problem() == null, this.context.lease().remainingMillis(state.group()), state,
 				(record != null) ? this.voterChanges.lead(record, state, leaves) : null, this.context.proof().claim(),
-				this.context.superseded().end(), this.context.persistence().describe());
+				this.context.superseded().end(), this.context.persistence().describe(),
+				this.context.config().isStarting());
 	}
 
 	private @Nullable Gossip leader(@Nullable ClusterRecord record, Gossip self) {
@@ -319,6 +321,14 @@ public final class RegistryNode implements AutoCloseable {
 			this.context.admission().calledBy(caller);
 		}
 		return describe(this.store.record());
+	}
+
+	/**
+	 * Calls the other nodes at once, since one of them may have crashed. Does not block.
+	 */
+	public void checkPeers() {
+		this.peers.askAllSoon();
+		this.context.changes().fire();
 	}
 
 	/**
@@ -398,8 +408,9 @@ public final class RegistryNode implements AutoCloseable {
 				? this.statusReporter.withLeader(record, self, leader)
 				: this.statusReporter.withoutLeader(record, self, decision);
 		if (record != null) {
+			boolean awaitsVote = !status.voter() && leader != null && !Objects.requireNonNull(leader.lead()).full();
 			this.context.superseded()
-				.advance(record.epoch().history(), leader != null, status.state() == NodeState.RUNNING);
+				.advance(record.epoch().history(), leader != null, status.state() == NodeState.RUNNING && !awaitsVote);
 		}
 		this.finished &= status.state() == NodeState.RUNNING && status.problem() == null;
 		return status;

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import io.github.atomixspring.registry.ClusterArchive;
@@ -39,9 +40,11 @@ import org.jspecify.annotations.Nullable;
  * @param backupDirectory where automatic backups are written, or null for a directory
  * beside the temporary one of the node
  * @param archive where the data is kept, or null if this node has no archive
+ * @param started completes when the application of this node has finished its start
  */
 public record RegistryNodeConfig(ClusterRegistry registry, RegistryOptions options, @Nullable Duration leaveTimeout,
-		@Nullable Path backupDirectory, @Nullable ClusterArchive archive, PersistenceOptions persistence) {
+		@Nullable Path backupDirectory, @Nullable ClusterArchive archive, PersistenceOptions persistence,
+		CompletableFuture<?> started) {
 
 	/**
 	 * Returns a directory for a node that does not exist yet.
@@ -66,6 +69,10 @@ public record RegistryNodeConfig(ClusterRegistry registry, RegistryOptions optio
 	public PersistenceStatus persistenceWhileStopped() {
 		return new PersistenceStatus((this.archive != null) ? this.archive.toString() : null,
 				PersistenceStatus.State.OFF, "The node is stopped", null, Duration.ZERO, 0, 0, 0);
+	}
+
+	boolean isStarting() {
+		return !this.started.isDone() || this.started.isCompletedExceptionally();
 	}
 
 	boolean pauses() {

@@ -99,13 +99,13 @@ final class RegistryNodeReporter {
 				&& self.log().index() >= raft.configurationIndex();
 		// A spare is not ready while the leader cannot use the registry: a rolling update
 		// would stop voters that cannot be replaced.
-		boolean spare = lead.full() && lead.spares().contains(peer) && leader.connected();
+		boolean spare = (lead.full() || (self.starting() && lead.defersVotes())) && lead.spares().contains(peer)
+				&& leader.connected();
 		String obstacle = this.persistence.obstacle(self, leader);
 		if (!self.peer().equals(this.accepted) && obstacle == null && ((voter && applied) || spare)) {
 			this.accepted = self.peer();
 			logger.info("Instance '{}' at {} is ready in cluster '{}', and {}", this.context.node(),
-					self.peer().address(), self.cluster(),
-					(voter) ? "keeps a copy of its data" : "uses the data that other instances keep");
+					self.peer().address(), self.cluster(), describeRole(voter, lead));
 		}
 		boolean running = self.peer().equals(this.accepted);
 		String problem = (running) ? this.context.superseded().problem()
@@ -126,6 +126,13 @@ final class RegistryNodeReporter {
 				&& (obstacle == null || this.persistence.isFirstWriteUnderWay(self, leader)));
 		return report((running) ? NodeState.RUNNING : NodeState.JOINING, problem, "", voter,
 				(loading) ? null : leader.peer().node(), starting && !isPaused(leader));
+	}
+
+	private static String describeRole(boolean voter, Gossip.Lead lead) {
+		if (voter) {
+			return "keeps a copy of its data";
+		}
+		return "uses the data that other instances keep" + ((lead.full()) ? "" : " while its application starts");
 	}
 
 	private String describeRiskOfRestart() {

@@ -44,7 +44,7 @@ final class Takeover {
 
 	/**
 	 * For how many election timeouts a node waits for a leader before it considers a
-	 * takeover.
+	 * takeover, unless too few voters are left for an election.
 	 */
 	private static final int TAKEOVER_DELAY_TIMEOUTS = 3;
 
@@ -72,7 +72,14 @@ final class Takeover {
 
 	private final Founding founding;
 
+	private final LostVoters lostVoters;
+
 	private @Nullable Long leaderlessSince;
+
+	/**
+	 * Since when too few voters have been left for an election, by the monotonic clock.
+	 */
+	private @Nullable Long majorityLostAt;
 
 	private @Nullable Long formerVoterHeardAt;
 
@@ -85,7 +92,8 @@ final class Takeover {
 	 */
 	private @Nullable RegistryView replaced;
 
-	Takeover(RegistryNodeContext context, Founding founding) {
+	Takeover(RegistryNodeContext context, Founding founding, LostVoters lostVoters) {
+		this.lostVoters = lostVoters;
 		this.founding = founding;
 		this.context = context;
 	}
@@ -96,6 +104,7 @@ final class Takeover {
 	 */
 	void resetTimer() {
 		this.leaderlessSince = null;
+		this.majorityLostAt = null;
 		this.announced = null;
 	}
 
@@ -172,14 +181,42 @@ final class Takeover {
 		}
 		long leaderless = now - this.leaderlessSince;
 		if (leaderless < this.context.electionTimeouts(TAKEOVER_DELAY_TIMEOUTS) && !record.voters().isEmpty()) {
-			return null;
+			return decideEarly(view, record, self, others);
 		}
+		boolean stuck = leaderless >= this.context.electionTimeouts(ELECTION_STUCK_TIMEOUTS);
 		TakeoverPolicy.Decision decision = TakeoverPolicy.decide(record, self, others, isExpired(view, record, self),
-				leaderless >= this.context.electionTimeouts(ELECTION_STUCK_TIMEOUTS));
+				stuck);
+		if (decision == TakeoverPolicy.Decision.SEAL && !stuck && this.lostVoters.mayReturn(record)) {
+			return TakeoverPolicy.Decision.AWAIT_OTHERS;
+		}
 		boolean awaitsData = this.formerVoterHeardAt != null
 				&& now - this.formerVoterHeardAt < this.context.electionTimeouts(RESTART_TIMEOUTS);
 		return (decision == TakeoverPolicy.Decision.START_OVER && awaitsData && !self.hasData())
 				? TakeoverPolicy.Decision.AWAIT_OTHERS : decision;
+	}
+
+	/**
+	 * Decides only on a takeover by half of the voters, which loses nothing and does not
+	 * depend on the lease.
+	 */
+	private TakeoverPolicy.@Nullable Decision decideEarly(RegistryView view, ClusterRecord record, Gossip self,
+			List<Gossip> others) {
+		if (!record.names(self.peer().id()) || !this.lostVoters.callForTakeover(record, self)) {
+			this.majorityLostAt = null;
+			return null;
+		}
+		if (this.majorityLostAt == null) {
+			this.majorityLostAt = this.context.scheduler().nanoTime();
+		}
+		if (view.askedAt() - this.majorityLostAt < 0) {
+			// The missing voters may have left gracefully, or the fault may have hit the
+			// registry too.
+			this.context.store().refresh(0);
+			return null;
+		}
+		TakeoverPolicy.Decision decision = TakeoverPolicy.decide(record, self, others, false, false);
+		return (decision == TakeoverPolicy.Decision.SEAL || decision == TakeoverPolicy.Decision.TAKE_OVER) ? decision
+				: null;
 	}
 
 	// Addresses are reused, so a caller may be a node of another cluster with this name.

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.archive.ArchiveMark;
@@ -109,7 +110,19 @@ final class VoterChanges {
 			.count();
 		return new Gossip.Lead(status.term(), this.context.engine().level(),
 				staying >= this.context.config().options().voters(), this.newcomer,
-				List.copyOf(spares(record).keySet()));
+				List.copyOf(spares(record).keySet()), defersVotes(present));
+	}
+
+	/**
+	 * Returns whether a voter stays whose application has started. A node that is still
+	 * starting may well crash, and must not take the majority of that voter with it.
+	 */
+	private boolean defersVotes(Map<String, VoterPlan.State> voters) {
+		Predicate<PeerInfo> stays = (peer) -> voters.get(peer.id()) == VoterPlan.State.STAYING;
+		return (stays.test(this.context.log().peer()) && !this.context.config().isStarting()) || this.context.peers()
+			.answers()
+			.stream()
+			.anyMatch((node) -> stays.test(node.peer()) && !node.starting());
 	}
 
 	private Map<String, VoterPlan.State> states(ClusterRecord record, boolean leaving) {
@@ -140,7 +153,8 @@ final class VoterChanges {
 			.filter((node) -> !node.leaving() && !node.lacksProof() && node.level() >= this.context.engine().level())
 			.filter((node) -> record.named().stream().noneMatch((voter) -> voter.node().equals(node.peer().node())))
 			.filter(this.persistenceSwitch::mayVote)
-			.sorted(Comparator.comparing((node) -> node.peer().id().equals(this.failed)))
+			.sorted(Comparator.comparing((Gossip node) -> node.peer().id().equals(this.failed))
+				.thenComparing(Gossip::starting))
 			.forEach((node) -> spares.put(node.peer().id(), node));
 		return spares;
 	}
@@ -176,10 +190,13 @@ final class VoterChanges {
 			return false;
 		}
 		Map<String, VoterPlan.State> states = states(record, self.leaving());
+		Map<String, Gossip> spares = spares(record);
+		if (defersVotes(states)) {
+			spares.values().removeIf(Gossip::starting);
+		}
 		if (self.leaving()) {
 			markLoading(states, status);
 		}
-		Map<String, Gossip> spares = spares(record);
 		VoterPlan.Step step = VoterPlan.next(self.peer().id(), states, List.copyOf(spares.keySet()),
 				this.context.config().options().voters(), this.context.leaveDeadline().isNear());
 		if (step == null) {

@@ -56,7 +56,7 @@ final class Sketches {
 
 	static Gossip node(String peer, Gossip.Log log) {
 		return new Gossip("cluster", new PeerInfo(peer, "host:1"), 1, FeatureLevel.LATEST, true, false, true, 0, log,
-				null, null, null, null);
+				null, null, null, null, false);
 	}
 
 	static Gossip leaving(Gossip node) {
@@ -69,7 +69,7 @@ final class Sketches {
 
 	private static Gossip with(Gossip node, boolean leaving, Gossip.@Nullable Position superseded) {
 		return new Gossip(node.cluster(), node.peer(), 1, node.level(), true, leaving, true, 0, node.log(), null, null,
-				superseded, null);
+				superseded, null, false);
 	}
 
 	static List<String> words(@Nullable String text) {

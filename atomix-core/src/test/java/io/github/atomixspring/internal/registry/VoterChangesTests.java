@@ -368,7 +368,8 @@ class VoterChangesTests {
 			boolean leads, @Nullable Boolean full) {
 		agree(voters, answering);
 		this.former = Sketches.words(before);
-		assertThat(lead()).isEqualTo((leads) ? new Gossip.Lead(1, FeatureLevel.LATEST, full, null, List.of()) : null);
+		assertThat(lead())
+			.isEqualTo((leads) ? new Gossip.Lead(1, FeatureLevel.LATEST, full, null, List.of(), true) : null);
 	}
 
 	@Test
@@ -433,8 +434,8 @@ class VoterChangesTests {
 
 	private Gossip spare(String peer, int level, @Nullable RegistryClaim claim) {
 		Gossip fit = gossip(peer);
-		return new Gossip(fit.cluster(), fit.peer(), 1, level, true, false, true, 0, fit.log(), null, claim, null,
-				null);
+		return new Gossip(fit.cluster(), fit.peer(), 1, level, true, false, true, 0, fit.log(), null, claim, null, null,
+				false);
 	}
 
 	private RaftStatus status() {

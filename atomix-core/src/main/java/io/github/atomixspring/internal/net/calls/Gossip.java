@@ -41,10 +41,11 @@ import org.jspecify.annotations.Nullable;
  * @param superseded the end of a log that it has kept from an earlier membership, or null
  * @param archive what it does about the archive, or null if it cannot use one and does
  * not turn persistence off either
+ * @param starting whether its application has yet to finish its start
  */
 public record Gossip(String cluster, PeerInfo peer, long revision, int level, boolean pauses, boolean leaving,
 		boolean connected, long lease, Log log, @Nullable Lead lead, @Nullable RegistryClaim claim,
-		@Nullable Position superseded, @Nullable Archive archive) {
+		@Nullable Position superseded, @Nullable Archive archive, boolean starting) {
 
 	public Gossip {
 		PeerText.check(cluster);
@@ -204,8 +205,10 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	 * @param full whether the cluster has the configured number of voters
 	 * @param newcomer the peer that is being added as a voter, or null
 	 * @param spares the peers that could be added as voters
+	 * @param defersVotes whether spares that are starting have to wait for their votes
 	 */
-	public record Lead(long term, int level, boolean full, @Nullable String newcomer, List<String> spares) {
+	public record Lead(long term, int level, boolean full, @Nullable String newcomer, List<String> spares,
+			boolean defersVotes) {
 
 		public Lead {
 			spares = List.copyOf(spares);

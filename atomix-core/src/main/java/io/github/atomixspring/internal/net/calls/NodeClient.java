@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.net.calls;
 
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
@@ -208,6 +209,14 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	 */
 	public static boolean isUnimplemented(Throwable failure) {
 		return hasReason(AtomixException.unwrap(failure), CallFailedException.Reason.UNIMPLEMENTED);
+	}
+
+	/**
+	 * Returns whether a call failed because nothing seems to listen at its address. That
+	 * is only a hint of a crash, since a firewall or a proxy can refuse a connection too.
+	 */
+	public static boolean isConnectionRefused(Throwable failure) {
+		return AtomixException.unwrap(failure) instanceof ConnectException;
 	}
 
 	private static boolean hasReason(Throwable failure, CallFailedException.Reason reason) {

@@ -30,7 +30,7 @@ import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.util.DataBlockingQueue;
 
 /**
- * Ends the idle log workers of a server that is being closed. Ratis would wait up to a
+ * Ends the idle log workers of divisions that are being closed. Ratis would wait up to a
  * second for each to look up from its empty queue. Needed up to Ratis 3.3.0.
  */
 public final class IdleLogWorkers implements AutoCloseable {

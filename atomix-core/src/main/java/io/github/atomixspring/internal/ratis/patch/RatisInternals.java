@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +56,15 @@ public enum RatisInternals {
 
 	/** Ends the short timeout of a division's first election. */
 	END_FIRST_ELECTION("impl.RaftServerImpl", "setFirstElection", List.of(Object.class)),
+
+	/** Sets the leader that a division's state knows. */
+	SET_LEADER("impl.ServerState", "setLeader", List.of(RaftPeerId.class, Object.class)),
+
+	/** The candidate for which a division has voted in its term. */
+	VOTED_FOR("impl.ServerState", "getVotedFor", List.of()),
+
+	/** Makes a follower a candidate. */
+	CHANGE_TO_CANDIDATE("impl.RaftServerImpl", "changeToCandidate", List.of(boolean.class)),
 
 	/** The transaction contexts of a division. */
 	TRANSACTIONS("impl.RaftServerImpl", "getTransactionManager", List.of()),
@@ -125,7 +135,7 @@ public enum RatisInternals {
 	 * Reads the field or calls the method. Does nothing if that is missing, or if the
 	 * owner is null or of another class.
 	 */
-	@Nullable Object of(@Nullable Object owner, Object... arguments) {
+	@Nullable Object of(@Nullable Object owner, @Nullable Object... arguments) {
 		if (this.member == null || !this.member.getDeclaringClass().isInstance(owner)) {
 			return null;
 		}

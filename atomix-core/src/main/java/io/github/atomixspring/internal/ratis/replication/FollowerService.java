@@ -52,7 +52,9 @@ final class FollowerService implements WireService {
 
 	@Override
 	public FrameHandler accept(Greeting greeting, FrameSink sink) {
-		return new RequestHandler(GuardedServer.of(this.servers.get()), sink);
+		RatisTransport transport = RatisTransport.of(this.servers.get());
+		return new RequestHandler(transport.guardedServer(), sink,
+				() -> transport.replication().disconnected(greeting.node()));
 	}
 
 	/**
@@ -64,11 +66,14 @@ final class FollowerService implements WireService {
 
 		private final FrameSink sink;
 
+		private final Runnable whenClosed;
+
 		private @Nullable Thread installer;
 
-		RequestHandler(GuardedServer server, FrameSink sink) {
+		RequestHandler(GuardedServer server, FrameSink sink, Runnable whenClosed) {
 			this.server = server;
 			this.sink = sink;
+			this.whenClosed = whenClosed;
 		}
 
 		@Override
@@ -135,6 +140,7 @@ final class FollowerService implements WireService {
 		@Override
 		public void closed(@Nullable Throwable cause) {
 			awaitInstaller();
+			this.whenClosed.run();
 		}
 
 	}

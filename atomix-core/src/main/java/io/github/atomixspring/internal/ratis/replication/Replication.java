@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.ratis.replication;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
@@ -54,6 +55,8 @@ public final class Replication {
 	private final int maxInflightAppends;
 
 	private final FollowerChannel.Fallback fallback;
+
+	private volatile @Nullable Consumer<String> disconnectListener;
 
 	public Replication(MemberConfig config, int maxInflightAppends, FollowerChannel.Fallback fallback) {
 		this.maxInflightAppends = Math.max(1, maxInflightAppends);
@@ -107,6 +110,20 @@ public final class Replication {
 		return this.appenders;
 	}
 
+	public void setDisconnectListener(@Nullable Consumer<String> listener) {
+		this.disconnectListener = listener;
+	}
+
+	/**
+	 * Reports that an open connection to a follower or from a leader has closed.
+	 */
+	void disconnected(String otherNode) {
+		Consumer<String> listener = this.disconnectListener;
+		if (listener != null) {
+			listener.accept(otherNode);
+		}
+	}
+
 	int maxInflightAppends() {
 		return this.maxInflightAppends;
 	}
@@ -121,8 +138,12 @@ public final class Replication {
 		}
 		WireChannel channel = new WireChannel(name(peer),
 				(handler) -> Connection.to(name(peer), member, TlsEngines.client(this.tls, member), greeting, handler),
-				LogFrames.termRequest(group, peer.getId()), listener,
-				(closed) -> this.channels.remove(follower, closed));
+				LogFrames.termRequest(group, peer.getId()), listener, (closed) -> {
+					this.channels.remove(follower, closed);
+					if (closed.hasOpened()) {
+						disconnected(PeerInfo.nodeOf(follower.peer()));
+					}
+				});
 		this.channels.put(follower, channel);
 		channel.start();
 		return channel;
@@ -140,7 +161,7 @@ public final class Replication {
 		this.channels.values().forEach(WireChannel::close);
 	}
 
-	String addressOf(RaftPeer peer) {
+	public String addressOf(RaftPeer peer) {
 		return this.addresses.getOrDefault(peer.getId(), peer.getAddress());
 	}
 

@@ -105,6 +105,10 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 		}
 	}
 
+	boolean hasOpened() {
+		return this.dataStarted.get();
+	}
+
 	/**
 	 * Reuses a channel that was kept from an earlier term.
 	 * @param next receives the replies from now on
