@@ -158,6 +158,9 @@ spec:
             # The probes come from the node, not from loopback.
             - name: SERVER_ADDRESS
               value: 0.0.0.0
+            # A pod that never finishes its start takes no jobs, tasks or leaderships.
+            - name: ATOMIX_WORK_START
+              value: ready
             - name: ATOMIX_NODE_ID
               valueFrom:
                 fieldRef:

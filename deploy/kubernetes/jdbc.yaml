@@ -33,6 +33,8 @@ spec:
               value: jdbc
             - name: ATOMIX_PERSISTENCE_ENABLED
               value: "true"
+            - name: ATOMIX_WORK_START
+              value: ready
             - name: ATOMIX_REGISTRY_HOST
               valueFrom:
                 fieldRef:

@@ -45,8 +45,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * else that keeps it alive, such as a web server or {@code spring.main.keep-alive=true}.
  * <p>
  * If a command-line job shares its code with an application that stays alive, and has to
- * exit, set {@code atomix.listeners.auto-startup}, {@code atomix.jobs.auto-startup} and
- * {@code atomix.leader.campaign} to {@code false}.
+ * exit, set {@code atomix.work.start=never} and {@code atomix.mode=client}.
  * <h2>Beans that change the configuration</h2>
  * <ul>
  * <li>{@code AtomixReplicaCustomizer}, {@code AtomixClientCustomizer}: Changes the

@@ -20,6 +20,7 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesBindHa
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /**
  * Registers {@link AtomixProperties} as a bean for each auto-configuration that needs it,
@@ -30,6 +31,7 @@ import org.springframework.context.annotation.Configuration;
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(AtomixProperties.class)
+@Import(WorkStartConfiguration.class)
 public class AtomixPropertiesConfiguration {
 
 	@Bean

@@ -33,12 +33,15 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.WorkGate;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.Assert;
@@ -50,7 +53,9 @@ import org.springframework.util.Assert;
  * entered}, however many methods use that election. It enters the elections after
  * everything else in the application has started, and resigns before anything else stops.
  * Neither step waits for a majority of the cluster. Before it resigns, it waits for the
- * running {@linkplain Leadership#beginWork() work} of the leader.
+ * running {@linkplain Leadership#beginWork() work} of the leader. With
+ * {@code atomix.work.start}, it enters them only when the application is ready, or when
+ * you call {@link #start()}.
  * <p>
  * When the application stops, it gives up its leaderships in this order:
  * <ol>
@@ -64,7 +69,7 @@ import org.springframework.util.Assert;
  *
  * @since 0.1.0
  */
-public class LeaderElections implements SmartLifecycle {
+public class LeaderElections implements SmartLifecycle, ApplicationContextAware {
 
 	/**
 	 * The lifecycle phase in which the elections are entered: after the web server has
@@ -93,6 +98,8 @@ public class LeaderElections implements SmartLifecycle {
 	private final LeadershipListeners listeners;
 
 	private final Mutex lock = new Mutex();
+
+	private volatile WorkGate gate = WorkGate.OPEN;
 
 	private volatile Map<String, @Nullable Candidacy> candidacies = Map.of();
 
@@ -242,6 +249,16 @@ public class LeaderElections implements SmartLifecycle {
 	}
 
 	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		this.gate = WorkGate.of(context);
+	}
+
+	@Override
+	public boolean isAutoStartup() {
+		return this.gate.admits(this);
+	}
+
+	@Override
 	public void start() {
 		this.lock.run(() -> {
 			if (this.events != null) {
@@ -258,6 +275,7 @@ public class LeaderElections implements SmartLifecycle {
 
 	@Override
 	public void stop() {
+		this.gate.forget(this);
 		LeadershipEventPublisher events;
 		List<Candidacy> ended = new ArrayList<>();
 		this.lock.lock();

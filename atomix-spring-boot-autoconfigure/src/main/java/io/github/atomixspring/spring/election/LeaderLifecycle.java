@@ -27,7 +27,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 
+import io.github.atomixspring.internal.spring.WorkGate;
 import io.github.atomixspring.primitive.Registration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -112,9 +114,13 @@ public class LeaderLifecycle
 		this.lifecycles = Arrays.stream(lifecycles)
 			.sorted((one, other) -> Integer.compare(phase(one), phase(other)))
 			.toList();
-		for (Lifecycle lifecycle : lifecycles) {
-			Assert.isTrue(!(lifecycle instanceof SmartLifecycle smart && smart.isAutoStartup()),
-					() -> "'" + lifecycle + "' must run only on the leader of '" + election
+		rejectAutoStartup((lifecycle) -> lifecycle instanceof SmartLifecycle smart && smart.isAutoStartup());
+	}
+
+	private void rejectAutoStartup(Predicate<Lifecycle> startsAutomatically) {
+		for (Lifecycle lifecycle : this.lifecycles) {
+			Assert.isTrue(!startsAutomatically.test(lifecycle),
+					() -> "'" + lifecycle + "' must run only on the leader of '" + this.election
 							+ "', but starts automatically: set its auto-startup to false");
 		}
 	}
@@ -126,6 +132,7 @@ public class LeaderLifecycle
 
 	@Override
 	public void setApplicationContext(ApplicationContext context) {
+		rejectAutoStartup(WorkGate.of(context)::holds);
 		if (context instanceof ConfigurableApplicationContext configurable) {
 			this.inContext = true;
 			configurable.addApplicationListener(

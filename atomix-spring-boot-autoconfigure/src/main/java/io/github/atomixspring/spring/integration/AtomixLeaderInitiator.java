@@ -21,10 +21,13 @@ import java.util.concurrent.ThreadFactory;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.spring.NonTransactionalEvents;
+import io.github.atomixspring.internal.spring.WorkGate;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationEventPublisherAware;
@@ -54,13 +57,14 @@ import org.springframework.util.Assert;
  * stopped, the candidate and the listeners get up to ten seconds to react before another
  * leader can be elected.
  * <p>
- * The initiator starts after the web server, and stops before it. If {@code onGranted}
- * ignores the interrupt, {@code onRevoked} is delayed. The ID of the candidate is only
- * for your own use. The cluster knows the candidate by another name.
+ * The initiator starts after the web server, or later if {@code atomix.work.start} says
+ * so. It stops before the web server. If {@code onGranted} ignores the interrupt,
+ * {@code onRevoked} is delayed. The ID of the candidate is only for your own use. The
+ * cluster knows the candidate by another name.
  *
  * @since 0.1.0
  */
-public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPublisherAware {
+public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationContextAware, ApplicationEventPublisherAware {
 
 	/**
 	 * The default prefix of the names of elections.
@@ -74,6 +78,8 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 	private final CandidateNotifier calls;
 
 	private volatile @Nullable LeaderEventPublisher leaderEventPublisher;
+
+	private volatile WorkGate gate = WorkGate.OPEN;
 
 	private boolean autoStartup = true;
 
@@ -148,12 +154,18 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 	}
 
 	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		this.gate = WorkGate.of(context);
+	}
+
+	@Override
 	public void start() {
 		this.elections.start();
 	}
 
 	@Override
 	public void stop() {
+		this.gate.forget(this);
 		this.elections.stop();
 	}
 
@@ -164,7 +176,7 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 
 	@Override
 	public boolean isAutoStartup() {
-		return this.autoStartup;
+		return this.autoStartup && this.gate.admits(this);
 	}
 
 	/**

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.KeepAliveThread;
 import io.github.atomixspring.internal.spring.Mutex;
+import io.github.atomixspring.internal.spring.WorkGate;
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
@@ -39,8 +40,12 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.Assert;
+import org.springframework.util.ObjectUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -50,6 +55,9 @@ import org.springframework.util.function.SingletonSupplier;
  * They start after everything else has started. They stop before anything that they may
  * use, including the leaderships of this instance and its web server. Neither step waits
  * for a majority of the cluster, but stopping waits for running calls.
+ * <p>
+ * With {@code atomix.work.start}, this bean starts only when the application is ready, or
+ * when you call {@link #start()}. Topic listeners still start with the context.
  * <p>
  * While this bean is running and has listeners, it keeps the process alive, since the
  * threads of the node are daemon threads.
@@ -67,7 +75,7 @@ import org.springframework.util.function.SingletonSupplier;
  *
  * @since 0.1.0
  */
-public class MessageListeners implements SmartLifecycle, BeanFactoryAware {
+public class MessageListeners implements SmartLifecycle, BeanFactoryAware, ApplicationContextAware {
 
 	/**
 	 * The lifecycle phase in which listeners start: after this instance has entered its
@@ -88,6 +96,10 @@ public class MessageListeners implements SmartLifecycle, BeanFactoryAware {
 	private volatile Map<String, AbstractListenerContainer> containers = Map.of();
 
 	private volatile boolean running;
+
+	private volatile boolean onlyTopicsRunning;
+
+	private volatile WorkGate gate = WorkGate.OPEN;
 
 	private volatile Supplier<TaskContext> taskContext = () -> TaskContext.NONE;
 
@@ -112,6 +124,15 @@ public class MessageListeners implements SmartLifecycle, BeanFactoryAware {
 	@Override
 	public void setBeanFactory(BeanFactory beanFactory) {
 		this.taskContext = SingletonSupplier.of(() -> TaskContext.of(beanFactory));
+	}
+
+	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		this.gate = WorkGate.of(context);
+		if (!this.gate.isOpen() && context instanceof ConfigurableApplicationContext configurable) {
+			TopicsLifecycle topics = new TopicsLifecycle();
+			configurable.getBeanFactory().registerSingleton(ObjectUtils.identityToString(topics), topics);
+		}
 	}
 
 	/**
@@ -227,8 +248,17 @@ public class MessageListeners implements SmartLifecycle, BeanFactoryAware {
 				keepAlive();
 				container.resume();
 			}
+			else if (this.onlyTopicsRunning) {
+				resumeIfTopic(container);
+			}
 		});
 		return container;
+	}
+
+	private static void resumeIfTopic(AbstractListenerContainer container) {
+		if (container instanceof TopicListenerContainer) {
+			container.resume();
+		}
 	}
 
 	/**
@@ -252,18 +282,28 @@ public class MessageListeners implements SmartLifecycle, BeanFactoryAware {
 	public void start() {
 		this.lock.run(() -> {
 			this.running = true;
+			this.onlyTopicsRunning = false;
 			keepAlive();
 			this.containers.values().forEach(AbstractListenerContainer::resume);
 		});
 	}
 
+	private void startTopics() {
+		this.lock.run(() -> {
+			this.onlyTopicsRunning = !this.running;
+			this.containers.values().forEach(MessageListeners::resumeIfTopic);
+		});
+	}
+
 	@Override
 	public void stop() {
+		this.gate.forget(this);
 		suspend().join();
 	}
 
 	@Override
 	public void stop(Runnable callback) {
+		this.gate.forget(this);
 		suspend().thenRun(callback);
 	}
 
@@ -273,6 +313,7 @@ public class MessageListeners implements SmartLifecycle, BeanFactoryAware {
 		this.lock.lock();
 		try {
 			this.running = false;
+			this.onlyTopicsRunning = false;
 			ended = this.keepAlive;
 			this.keepAlive = null;
 			stopped = CompletableFuture.allOf(this.containers.values()
@@ -299,12 +340,51 @@ public class MessageListeners implements SmartLifecycle, BeanFactoryAware {
 
 	@Override
 	public boolean isAutoStartup() {
-		return this.autoStartup;
+		return this.autoStartup && this.gate.admits(this);
 	}
 
 	@Override
 	public int getPhase() {
 		return PHASE;
+	}
+
+	/**
+	 * Runs the topic listeners while the task listeners are held back. They take nothing
+	 * away from other instances, and would miss the messages of that time.
+	 */
+	private final class TopicsLifecycle implements SmartLifecycle {
+
+		@Override
+		public boolean isAutoStartup() {
+			MessageListeners listeners = MessageListeners.this;
+			return !listeners.isAutoStartup() && listeners.gate.holds(listeners);
+		}
+
+		@Override
+		public void start() {
+			startTopics();
+		}
+
+		@Override
+		public void stop() {
+			suspend().join();
+		}
+
+		@Override
+		public void stop(Runnable callback) {
+			suspend().thenRun(callback);
+		}
+
+		@Override
+		public boolean isRunning() {
+			return MessageListeners.this.onlyTopicsRunning;
+		}
+
+		@Override
+		public int getPhase() {
+			return MessageListeners.this.getPhase();
+		}
+
 	}
 
 }

@@ -43,6 +43,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.WorkGate;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.spring.messaging.MessageListeners;
@@ -75,7 +76,8 @@ import org.springframework.util.function.SingletonSupplier;
  * job with the given name.
  * <p>
  * As with Spring's own scheduling, no run begins before the application context is
- * refreshed, or after it has begun to close.
+ * refreshed, or after it has begun to close. With {@code atomix.work.start}, runs begin
+ * only when the application is ready, or when you call {@link #start()}.
  * <p>
  * The instances that have a job take turns, run by run. If the instance whose turn it is
  * has died or is busy, the next one takes the run 250 ms later. Instances that lack the
@@ -139,6 +141,8 @@ public class ClusterJobs
 	private final Duration shutdownTimeout;
 
 	private volatile boolean autoStartup = true;
+
+	private volatile WorkGate gate = WorkGate.OPEN;
 
 	private volatile IntSupplier maxConcurrentRuns = () -> Math.max(DEFAULT_MAX_CONCURRENT_RUNS, annotatedJobs());
 
@@ -734,6 +738,7 @@ public class ClusterJobs
 	@Override
 	public void setApplicationContext(ApplicationContext context) {
 		this.context = context;
+		this.gate = WorkGate.of(context);
 		this.application = context.getEnvironment().getProperty("spring.application.name", "");
 		this.role = MissingJobs.roleOf(this.application, context.getEnvironment().getActiveProfiles());
 		this.contextReady = false;
@@ -786,6 +791,7 @@ public class ClusterJobs
 	}
 
 	private CompletableFuture<Void> drain() {
+		this.gate.forget(this);
 		return this.lock.get(() -> {
 			this.running = false;
 			stopScheduler();
@@ -840,7 +846,7 @@ public class ClusterJobs
 
 	@Override
 	public boolean isAutoStartup() {
-		return this.autoStartup;
+		return this.autoStartup && this.gate.admits(this);
 	}
 
 	@Override

@@ -51,9 +51,9 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  * <li><b>A one-time job has already run:</b> It is never reported.</li>
  * </ul>
  * <p>
- * An instance with {@code atomix.jobs.auto-startup=false} does not count as having a job.
- * While another instance has more than 500 annotated and registered jobs, only missing
- * handlers are reported.
+ * An instance with {@code atomix.jobs.auto-startup=false} does not count as having a job,
+ * nor does one that {@code atomix.work.start} holds back. While another instance has more
+ * than 500 annotated and registered jobs, only missing handlers are reported.
  *
  * @since 0.1.0
  */

@@ -67,8 +67,10 @@ final class ScheduledWork implements JobDefinition.Work {
 			return false;
 		}
 		if (scheduled && !this.setup.isSchedulingEnabled() && !this.warned.getAndSet(true)) {
-			logger.warn(this.method + " runs although @EnableScheduling is absent or switched off. If this instance"
-					+ " is not to run jobs, set 'atomix.jobs.auto-startup=false'. Otherwise add @EnableScheduling");
+			logger.warn(this.method + " runs although @EnableScheduling is absent or switched off, and keeps the"
+					+ " process alive. For a script or a migration, set 'atomix.work.start=never' and"
+					+ " 'atomix.mode=client'. To turn off only the jobs, set 'atomix.jobs.auto-startup=false'."
+					+ " Otherwise add @EnableScheduling");
 		}
 		this.context = this.setup.runContext(scheduler);
 		return true;

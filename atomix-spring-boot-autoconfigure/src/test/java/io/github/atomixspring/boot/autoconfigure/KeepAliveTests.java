@@ -138,7 +138,7 @@ class KeepAliveTests {
 		return keepers();
 	}
 
-	private static Set<Thread> keepers() {
+	static Set<Thread> keepers() {
 		return Thread.getAllStackTraces()
 			.keySet()
 			.stream()

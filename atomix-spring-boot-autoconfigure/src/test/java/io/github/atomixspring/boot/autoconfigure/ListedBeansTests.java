@@ -60,7 +60,7 @@ class ListedBeansTests {
 
 	@Test
 	void fewBeansAreAdded() {
-		this.node.contextRunner().run((context) -> assertThat(ownBeans(context)).hasSizeLessThan(35));
+		this.node.contextRunner().run((context) -> assertThat(ownBeans(context)).hasSizeLessThan(38));
 	}
 
 	@Test

@@ -22,6 +22,8 @@ import org.mockito.AdditionalAnswers;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
 import static org.mockito.BDDMockito.mock;
@@ -51,12 +53,16 @@ public final class SharedNode {
 	 * Returns a runner whose contexts neither start nor stop the given node.
 	 */
 	public static ApplicationContextRunner contextRunner(Atomix node) {
+		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+			.withInitializer(initializer(node));
+	}
+
+	static ApplicationContextInitializer<ConfigurableApplicationContext> initializer(Atomix node) {
 		Atomix running = mock(Atomix.class, AdditionalAnswers.delegatesTo(node));
 		willDoNothing().given(running).start();
 		willDoNothing().given(running).stop();
-		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
-			.withInitializer((context) -> ((GenericApplicationContext) context).registerBean("atomix", Atomix.class,
-					() -> running, (definition) -> definition.setDestroyMethodName("")));
+		return (context) -> ((GenericApplicationContext) context).registerBean("atomix", Atomix.class, () -> running,
+				(definition) -> definition.setDestroyMethodName(""));
 	}
 
 }

@@ -82,7 +82,7 @@ record QueueWatcher(ApplicationContext context, Duration timeout) {
 
 	private boolean winsAllElections() {
 		Environment environment = this.context.getEnvironment();
-		return AtomixContextCustomizer.hasNode(environment)
+		return AtomixContextCustomizer.hasNode(environment) && this.context.getBean(LeaderElections.class).isRunning()
 				&& environment.getProperty("atomix.leader.campaign", Boolean.class, true)
 				&& this.context.getBeanProvider(TestLeadership.class).getIfAvailable() == null;
 	}

@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.WorkGate;
+import io.github.atomixspring.internal.spring.node.ApplicationReadiness;
 import io.github.atomixspring.spring.messaging.MessageListeners;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import org.apache.commons.logging.Log;
@@ -48,11 +50,17 @@ final class RegistrationAwaiter implements ApplicationListener<ApplicationStarte
 	@Override
 	public void onApplicationEvent(ApplicationStartedEvent event) {
 		if (event.getApplicationContext() == this.context) {
-			Polling.until(this::unregistered, List::isEmpty, TIMEOUT,
-					(missing) -> logger
-						.warn("The tests begin although these have not registered with the cluster within "
-								+ TIMEOUT.toSeconds() + " s: " + String.join(", ", missing)));
+			awaitRegistrations();
+			if (!WorkGate.of(this.context).isOpen()) {
+				this.context.getBean(ApplicationReadiness.class).whenReady(this::awaitRegistrations);
+			}
 		}
+	}
+
+	private void awaitRegistrations() {
+		Polling.until(this::unregistered, List::isEmpty, TIMEOUT,
+				(missing) -> logger.warn("The tests begin although these have not registered with the cluster within "
+						+ TIMEOUT.toSeconds() + " s: " + String.join(", ", missing)));
 	}
 
 	private List<String> unregistered() {

@@ -79,7 +79,15 @@ public final class TestLeadership implements AutoCloseable {
 	TestLeadership(ApplicationEventPublisher publisher) {
 		this.events = new AnnouncedEvents(publisher);
 		this.elections = new LeaderElections(this.cluster.atomix(), this.events,
-				DaemonThreads.named("atomix-test-leadership"), true);
+				DaemonThreads.named("atomix-test-leadership"), true) {
+
+			// The test decides who leads, whatever atomix.work.start says.
+			@Override
+			public boolean isAutoStartup() {
+				return true;
+			}
+
+		};
 	}
 
 	Atomix atomix() {

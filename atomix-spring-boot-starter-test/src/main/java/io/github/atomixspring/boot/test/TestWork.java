@@ -92,8 +92,10 @@ public final class TestWork {
 	 */
 	public JobExecution runJob(String name, Instant tick) {
 		ClusterJobs jobs = this.context.getBean(ClusterJobs.class);
-		Assert.state(jobs.isRunning(), () -> "The job '" + name
-				+ "' cannot run, because jobs are turned off. Set atomix.jobs.auto-startup=true for this test");
+		Assert.state(jobs.isRunning(),
+				() -> "The job '" + name
+						+ "' cannot run, because jobs are turned off. Set atomix.jobs.auto-startup=true and "
+						+ "atomix.work.start=context for this test");
 		awaitIdle();
 		this.queues.await("the job '" + name + "' to be among the jobs of the cluster",
 				() -> jobs.jobs().stream().map(JobInfo::name).toList(), (names) -> names.contains(name));
