@@ -62,6 +62,13 @@ public class RegistryProperties {
 	private int voters = 3;
 
 	/**
+	 * Whether a new instance remains a spare until its application is ready, so that a
+	 * crash during its start does not pause the others. It waits for its runners for at
+	 * most 45 seconds. If false, it can become a voter while its beans are created.
+	 */
+	private boolean voteWhenReady = true;
+
+	/**
 	 * Time for which the cluster counts as alive after it last reached the registry, from
 	 * 2 seconds to an hour. Must be the same on all instances. A long lease tolerates
 	 * longer outages of the registry; a short one gives a faster recovery after most or
@@ -137,6 +144,14 @@ public class RegistryProperties {
 
 	public void setVoters(int voters) {
 		this.voters = voters;
+	}
+
+	public boolean isVoteWhenReady() {
+		return this.voteWhenReady;
+	}
+
+	public void setVoteWhenReady(boolean voteWhenReady) {
+		this.voteWhenReady = voteWhenReady;
 	}
 
 	public Duration getLease() {
