@@ -28,10 +28,10 @@
  * <p>
  * A voter that is silent for four election timeouts (4 s by default) is replaced. If it
  * wakes up afterward, it answers nothing from its outdated data, and joins again. If half
- * of the voters are lost, a survivor waits for three election timeouts, and then
- * continues without the lost ones. This is a <em>takeover</em>. If all voters crash, the
- * cluster is back after the lease and three election timeouts, once a spare or a new
- * instance is there.
+ * of the voters are lost, a survivor continues without them. This is a <em>takeover</em>.
+ * It begins at once if their ports refuse connections, and otherwise after 2.5 election
+ * timeouts of silence. If all voters crash, the cluster is back after the lease and three
+ * election timeouts, once a spare or a new instance is there.
  * <p>
  * A new instance measures the wait for the lease with its own clock. With a database, it
  * waits less if it finds the directory of a killed instance that had seen the last

@@ -206,7 +206,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 
 	@Override
 	public void report(NodeState state, String problem) {
-		this.status = new RegistryNodeStatus(state, problem, false, null);
+		this.status = new RegistryNodeStatus(state, problem, false, null, false);
 	}
 
 	@Override

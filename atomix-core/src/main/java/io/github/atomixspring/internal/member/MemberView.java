@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -41,6 +42,7 @@ import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.registry.RegistryNodeStatus;
 import io.github.atomixspring.internal.runtime.Futures;
+import io.github.atomixspring.internal.runtime.PendingVote;
 import io.github.atomixspring.internal.runtime.Problems;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
@@ -67,7 +69,7 @@ final class MemberView {
 
 	private volatile @Nullable String stall;
 
-	private volatile Condition condition = new Condition(NodeState.STOPPED, null, null, false);
+	private volatile Condition condition = new Condition(NodeState.STOPPED, null, null, false, false);
 
 	private volatile @Nullable Consensus server;
 
@@ -84,16 +86,17 @@ final class MemberView {
 	}
 
 	void set(NodeState state, @Nullable String problem) {
-		this.condition = new Condition(state, problem, null, false);
+		this.condition = new Condition(state, problem, null, false, false);
 	}
 
 	/**
 	 * Sets the state of a node with a registry.
 	 */
 	void set(RegistryNodeStatus status) {
-		this.condition = new Condition(status.state(), status.problem(), (status.voter()) ? null
-				: new PartitionStatus(0, Role.NONE, status.leader(), 0, NO_INDEX, NO_INDEX, NO_INDEX, NO_INDEX, null),
-				status.awaitsLeader());
+		this.condition = new Condition(
+				status.state(), status.problem(), (status.voter()) ? null : new PartitionStatus(0, Role.NONE,
+						status.leader(), 0, NO_INDEX, NO_INDEX, NO_INDEX, NO_INDEX, null),
+				status.awaitsLeader(), status.provisional());
 	}
 
 	/**
@@ -159,7 +162,14 @@ final class MemberView {
 	NodeStatus status() {
 		Condition current = this.condition;
 		NodeMetadata metadata = this.storage.metadata();
-		Problems problems = new Problems().add(current.problem()).add(this.headroom.problem()).add(this.stall);
+		// The state changes at the very end of the start, so that readiness does not
+		// flap.
+		boolean awaitsVote = current.provisional() && !Objects.requireNonNull(this.config.registry()).isStarting();
+		NodeState state = (awaitsVote) ? NodeState.JOINING : current.state();
+		Problems problems = new Problems().add((awaitsVote) ? PendingVote.PROBLEM : null)
+			.add(current.problem())
+			.add(this.headroom.problem())
+			.add(this.stall);
 		List<PartitionStatus> partitions = new ArrayList<>();
 		for (int partition = 0; partition < this.engines.size(); partition++) {
 			EngineStatus engineStatus = this.engines.get(partition).status();
@@ -172,7 +182,7 @@ final class MemberView {
 		if (current.state() == NodeState.RUNNING) {
 			problems.add(this.warning);
 		}
-		return new NodeStatus(this.config.cluster(), metadata.clusterId(), this.config.self().id(), current.state(),
+		return new NodeStatus(this.config.cluster(), metadata.clusterId(), this.config.self().id(), state,
 				problems.text(), this.memberList.members(), partitions, this.headroom.storage(),
 				this.headroom.memory());
 	}
@@ -229,9 +239,10 @@ final class MemberView {
 	 * @param withoutVote the status to show for the partition of a registry node that is
 	 * no voter, or else null
 	 * @param awaitsLeader whether no leader serves, even if Raft still names one
+	 * @param provisional see {@link RegistryNodeStatus#provisional()}
 	 */
 	private record Condition(NodeState state, @Nullable String problem, @Nullable PartitionStatus withoutVote,
-			boolean awaitsLeader) {
+			boolean awaitsLeader, boolean provisional) {
 
 	}
 

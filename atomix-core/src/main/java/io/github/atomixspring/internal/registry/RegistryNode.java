@@ -408,9 +408,9 @@ public final class RegistryNode implements AutoCloseable {
 				? this.statusReporter.withLeader(record, self, leader)
 				: this.statusReporter.withoutLeader(record, self, decision);
 		if (record != null) {
-			boolean awaitsVote = !status.voter() && leader != null && !Objects.requireNonNull(leader.lead()).full();
 			this.context.superseded()
-				.advance(record.epoch().history(), leader != null, status.state() == NodeState.RUNNING && !awaitsVote);
+				.advance(record.epoch().history(), leader != null,
+						status.state() == NodeState.RUNNING && !status.provisional());
 		}
 		this.finished &= status.state() == NodeState.RUNNING && status.problem() == null;
 		return status;

@@ -71,7 +71,7 @@ public record RegistryNodeConfig(ClusterRegistry registry, RegistryOptions optio
 				PersistenceStatus.State.OFF, "The node is stopped", null, Duration.ZERO, 0, 0, 0);
 	}
 
-	boolean isStarting() {
+	public boolean isStarting() {
 		return !this.started.isDone() || this.started.isCompletedExceptionally();
 	}
 

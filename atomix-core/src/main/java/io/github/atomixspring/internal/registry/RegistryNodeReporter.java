@@ -70,6 +70,11 @@ final class RegistryNodeReporter {
 	 */
 	private @Nullable PeerInfo accepted;
 
+	/**
+	 * The peer id under which this node is a spare only while its application starts.
+	 */
+	private @Nullable PeerInfo provisional;
+
 	private @Nullable String lastProblem;
 
 	private long since;
@@ -99,15 +104,21 @@ final class RegistryNodeReporter {
 				&& self.log().index() >= raft.configurationIndex();
 		// A spare is not ready while the leader cannot use the registry: a rolling update
 		// would stop voters that cannot be replaced.
-		boolean spare = (lead.full() || (self.starting() && lead.defersVotes())) && lead.spares().contains(peer)
-				&& leader.connected();
+		boolean spare = lead.spares().contains(peer) && leader.connected();
 		String obstacle = this.persistence.obstacle(self, leader);
-		if (!self.peer().equals(this.accepted) && obstacle == null && ((voter && applied) || spare)) {
-			this.accepted = self.peer();
-			logger.info("Instance '{}' at {} is ready in cluster '{}', and {}", this.context.node(),
-					self.peer().address(), self.cluster(), describeRole(voter, lead));
+		if (!self.peer().equals(this.accepted) && obstacle == null) {
+			if ((voter && applied) || (spare && lead.full())) {
+				this.accepted = self.peer();
+				this.provisional = null;
+				logger.info("Instance '{}' at {} is ready in cluster '{}', and {}", this.context.node(),
+						self.peer().address(), self.cluster(),
+						(voter) ? "keeps a copy of its data" : "uses the data that other instances keep");
+			}
+			else if (spare && self.starting() && lead.defersVotes()) {
+				this.provisional = self.peer();
+			}
 		}
-		boolean running = self.peer().equals(this.accepted);
+		boolean running = isRunning(self);
 		String problem = (running) ? this.context.superseded().problem()
 				: "Waiting to join: " + ((leader.connected()) ? whyNotAdmitted(record, self, lead)
 						: "the leader '" + leader.peer().node() + "' cannot use the registry");
@@ -128,11 +139,8 @@ final class RegistryNodeReporter {
 				(loading) ? null : leader.peer().node(), starting && !isPaused(leader));
 	}
 
-	private static String describeRole(boolean voter, Gossip.Lead lead) {
-		if (voter) {
-			return "keeps a copy of its data";
-		}
-		return "uses the data that other instances keep" + ((lead.full()) ? "" : " while its application starts");
+	private boolean isRunning(Gossip self) {
+		return self.peer().equals(this.accepted) || (self.starting() && self.peer().equals(this.provisional));
 	}
 
 	private String describeRiskOfRestart() {
@@ -193,7 +201,7 @@ final class RegistryNodeReporter {
 	 */
 	RegistryNodeStatus withoutLeader(@Nullable ClusterRecord record, Gossip self,
 			TakeoverPolicy.@Nullable Decision decision) {
-		boolean running = self.peer().equals(this.accepted);
+		boolean running = isRunning(self);
 		String problem = (running) ? null : "Looking for cluster '" + self.cluster() + "'";
 		RegistryClaim claim = self.claim();
 		boolean unreachable = isAliveButUnreachable(self);
@@ -318,7 +326,7 @@ final class RegistryNodeReporter {
 				logger.info("Instance '{}' has stopped waiting: instance '{}' leads the cluster", this.context.node(),
 						leader);
 			}
-			return new RegistryNodeStatus(state, null, voter, leader);
+			return new RegistryNodeStatus(state, null, voter, leader, this.provisional != null);
 		}
 		String registry = this.context.calls().problem();
 		String text = problem + countdown + ((registry != null) ? ". The registry cannot be used: " + registry : "");
@@ -328,7 +336,7 @@ final class RegistryNodeReporter {
 			this.warned = true;
 			logger.warn("Node '{}': {}", this.context.node(), text);
 		}
-		return new RegistryNodeStatus(state, text, voter, leader);
+		return new RegistryNodeStatus(state, text, voter, leader, this.provisional != null);
 	}
 
 	/**

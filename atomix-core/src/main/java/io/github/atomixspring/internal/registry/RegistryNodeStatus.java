@@ -25,8 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param problem what it waits for, if anything
  * @param voter whether it has a vote
  * @param leader the node that leads, if one is known
+ * @param provisional whether it has only been accepted as a spare for the time in which
+ * its application starts
  */
-public record RegistryNodeStatus(NodeState state, @Nullable String problem, boolean voter, @Nullable String leader) {
+public record RegistryNodeStatus(NodeState state, @Nullable String problem, boolean voter, @Nullable String leader,
+		boolean provisional) {
 
 	/**
 	 * Returns whether the node waits for a leader that serves. Ratis may still name one

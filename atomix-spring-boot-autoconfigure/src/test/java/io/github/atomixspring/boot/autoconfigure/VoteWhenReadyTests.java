@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.node.ApplicationReadiness;
 import io.github.atomixspring.primitive.Registration;
@@ -42,6 +43,9 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.boot.health.contributor.CompositeHealthContributor;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -93,6 +97,7 @@ class VoteWhenReadyTests {
 
 	@AfterEach
 	void close() {
+		registry.setAway(false);
 		this.context.close();
 	}
 
@@ -106,6 +111,18 @@ class VoteWhenReadyTests {
 			.listeners(GenericApplicationListener.forEventType(ApplicationReadyEvent.class, (event) -> assertSpare()))
 			.run();
 		awaitVote();
+	}
+
+	@Test
+	void instanceIsNotReadyForARollingUpdateBeforeItHasItsVote() {
+		application(() -> {
+			await().atMost(Duration.ofSeconds(60)).until(this::clusterHealth, Status.UP::equals);
+			registry.setAway(true);
+		}).run();
+		assertThat(clusterHealth()).isEqualTo(Status.OUT_OF_SERVICE);
+		registry.setAway(false);
+		await().atMost(Duration.ofSeconds(60)).until(this::clusterHealth, Status.UP::equals);
+		assertThat(isVoter()).isTrue();
 	}
 
 	@Test
@@ -177,6 +194,12 @@ class VoteWhenReadyTests {
 		await().atMost(Duration.ofSeconds(60)).until(this::isVoter);
 	}
 
+	private Status clusterHealth() {
+		CompositeHealthContributor parts = this.context.getBean("atomixHealthContributor",
+				CompositeHealthContributor.class);
+		return ((HealthIndicator) parts.getContributor("cluster")).health().getStatus();
+	}
+
 	private boolean isVoter() {
 		return this.context.getBean(Atomix.class).registryStatus().orElseThrow().voter();
 	}
@@ -186,7 +209,7 @@ class VoteWhenReadyTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration(AtomixAutoConfiguration.class)
+	@ImportAutoConfiguration({ AtomixAutoConfiguration.class, AtomixHealthContributorAutoConfiguration.class })
 	static class Application {
 
 	}
