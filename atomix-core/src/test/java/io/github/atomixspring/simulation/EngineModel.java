@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.TermReport;
 import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +93,12 @@ final class EngineModel extends ServingEngine {
 	@Override
 	public boolean isLeading() {
 		return this.serving && this.peer.leadership != null;
+	}
+
+	@Override
+	public @Nullable TermReport termReport() {
+		return (this.serving && this.peer.voting && !this.peer.closed && this.peer.leadership == null)
+				? new TermReport(this.peer.log.group, this.peer.self.id(), this.peer.log.term) : null;
 	}
 
 	@Override

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +30,7 @@ import io.github.atomixspring.internal.consensus.AppliedState;
 import io.github.atomixspring.internal.gateway.DivisionListener;
 import io.github.atomixspring.internal.gateway.RaftLogAccess;
 import io.github.atomixspring.internal.gateway.StateTask;
+import io.github.atomixspring.internal.protocol.TermReport;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
@@ -153,6 +155,15 @@ final class StateMachineModel implements RaftLogAccess, AppliedState {
 		long committed = this.peer.commitIndex;
 		return (this.peer.leadership != null) ? this.peer.leadership.confirm().thenApply((confirmed) -> committed)
 				: RaftLeader.refuse();
+	}
+
+	@Override
+	public OptionalLong readIndex(TermReport report) {
+		RaftLog log = this.peer.log;
+		boolean confirmed = this.peer.isLeaderReady() && report.group().equals(log.group) && report.term() == log.term
+				&& !log.configuration().isJoint() && log.configuration()
+					.hasMajority((voter) -> voter.equals(this.peer.self) || voter.id().equals(report.peer()));
+		return (confirmed) ? OptionalLong.of(this.peer.commitIndex) : OptionalLong.empty();
 	}
 
 	void notLeading() {

@@ -18,6 +18,9 @@ package io.github.atomixspring.internal.consensus;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.TermReport;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Confirms, for a linearizable read, that this member was still the leader after the read
  * arrived.
@@ -31,5 +34,22 @@ public interface LeadershipCheck {
 	 * if that cannot be confirmed
 	 */
 	CompletableFuture<Void> confirm();
+
+	/**
+	 * Returns whether the report that came with a read confirms the leadership for that
+	 * read, so that nobody has to be asked. Does not block.
+	 */
+	default boolean isConfirmedBy(TermReport report) {
+		return false;
+	}
+
+	/**
+	 * Reads the term of this member, for a read that has begun on its node. Does not
+	 * block.
+	 * @return the report, or null if this member is no running follower
+	 */
+	default @Nullable TermReport report() {
+		return null;
+	}
 
 }

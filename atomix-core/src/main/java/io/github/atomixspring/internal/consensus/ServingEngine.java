@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.net.session.LinkAcceptor;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.TermReport;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.statemachine.ClusterBootstrap;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
@@ -160,6 +161,11 @@ public abstract class ServingEngine implements GatewayInfo {
 	}
 
 	public abstract LocalReader localReader();
+
+	/**
+	 * See {@link LeadershipCheck#report()}.
+	 */
+	public abstract @Nullable TermReport termReport();
 
 	public abstract boolean isLeading();
 

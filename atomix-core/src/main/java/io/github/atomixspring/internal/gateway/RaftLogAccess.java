@@ -16,8 +16,10 @@
 
 package io.github.atomixspring.internal.gateway;
 
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.TermReport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,5 +58,16 @@ public interface RaftLogAccess {
 	 * when the call began; fails if that was not confirmed
 	 */
 	CompletableFuture<Long> confirmLeadership();
+
+	/**
+	 * Confirms that this member led at some time after a read began, without asking
+	 * anybody.
+	 * @param report what the follower has sent with that read
+	 * @return a committed index, not smaller than any that was acknowledged to anyone
+	 * when the read began; empty if the report is not enough
+	 */
+	default OptionalLong readIndex(TermReport report) {
+		return OptionalLong.empty();
+	}
 
 }

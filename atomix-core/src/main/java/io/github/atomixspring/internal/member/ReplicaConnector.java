@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.net.session.Link;
 import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.protocol.TermReport;
 import io.github.atomixspring.internal.registry.LeaderFinder;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +88,11 @@ public class ReplicaConnector implements Connector {
 		}
 		String own = this.engine.clusterId();
 		return KnownClusterId.objection((own.isEmpty()) ? null : own, welcome.clusterId());
+	}
+
+	@Override
+	public @Nullable TermReport termReport() {
+		return this.engine.termReport();
 	}
 
 	@Override

@@ -121,9 +121,15 @@ public sealed interface ClientFrame {
 	 * @param query the encoded {@link Query}; empty for a sign of life, which comes at
 	 * once
 	 * @param independent whether it need not show any command that is still unanswered
+	 * @param report the term of the follower that asks, or null
 	 */
 	@Kind(5)
-	record Ask(long id, boolean linearizable, long minIndex, byte[] query, boolean independent) implements ClientFrame {
+	record Ask(long id, boolean linearizable, long minIndex, byte[] query, boolean independent,
+			@OmitIfNull @Nullable TermReport report) implements ClientFrame {
+		public Ask(long id, boolean linearizable, long minIndex, byte[] query, boolean independent) {
+			this(id, linearizable, minIndex, query, independent, null);
+		}
+
 		public Ask {
 			RequiredFields.check(query);
 		}

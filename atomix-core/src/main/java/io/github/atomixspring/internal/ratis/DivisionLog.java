@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.ratis;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -25,6 +26,7 @@ import io.github.atomixspring.internal.consensus.LeadershipCheck;
 import io.github.atomixspring.internal.gateway.RaftLogAccess;
 import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.protocol.TermReport;
 import io.github.atomixspring.internal.ratis.log.RatisPeers;
 import io.github.atomixspring.internal.ratis.replication.Replication;
 import io.github.atomixspring.internal.runtime.Scheduler;
@@ -147,6 +149,16 @@ class DivisionLog implements RaftLogAccess {
 		CompletableFuture<Void> confirmation = this.check.confirm();
 		long committed = this.division.getRaftLog().getLastCommittedIndex();
 		return confirmation.thenApply((confirmed) -> committed);
+	}
+
+	@Override
+	public OptionalLong readIndex(TermReport report) {
+		return (this.check.isConfirmedBy(report)) ? OptionalLong.of(this.division.getRaftLog().getLastCommittedIndex())
+				: OptionalLong.empty();
+	}
+
+	@Nullable TermReport termReport() {
+		return this.check.report();
 	}
 
 	@Nullable String leaderAddress() {

@@ -24,10 +24,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.internal.consensus.LeadershipCheck;
 import io.github.atomixspring.internal.net.calls.TermClient;
+import io.github.atomixspring.internal.protocol.TermReport;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Confirms the leadership by asking the voters for their current terms.
@@ -38,6 +42,10 @@ import org.apache.ratis.server.RaftServer;
  * check began, and no other member can have committed anything by then. The check writes
  * nothing to disk and uses no clock.
  * <p>
+ * The same holds for a term that was read after the caller's read began, even before the
+ * query arrived here. So a follower sends its term along, and with up to three voters, it
+ * and the leader are that majority.
+ * <p>
  * It replaces Ratis's ReadIndex, which reuses one confirmation for as long as the commit
  * index stays the same, and so can serve stale reads. Needed up to Ratis 3.3.0.
  */
@@ -47,9 +55,12 @@ class QuorumCheck implements LeadershipCheck {
 
 	private final TermClient client;
 
+	private final String group;
+
 	QuorumCheck(RaftServer.Division division, TermClient client) {
 		this.division = division;
 		this.client = client;
+		this.group = division.getGroup().getGroupId().getUuid().toString();
 	}
 
 	@Override
@@ -61,18 +72,49 @@ class QuorumCheck implements LeadershipCheck {
 		RaftConfiguration configuration = this.division.getRaftConf();
 		RaftPeerId self = this.division.getId();
 		Collection<RaftPeer> voters = configuration.getCurrentPeers();
-		if (!configuration.getPreviousPeers().isEmpty() || configuration.getPeer(self) == null) {
+		if (isChanging(configuration)) {
 			return CompletableFuture.failedFuture(new IllegalStateException("The membership is changing"));
 		}
 		List<RaftPeer> others = new ArrayList<>(voters);
 		others.removeIf((peer) -> peer.getId().equals(self));
 		Ballot ballot = new Ballot(voters.size(), others.size());
-		String group = this.division.getGroup().getGroupId().getUuid().toString();
 		for (RaftPeer peer : others) {
-			this.client.term(peer.getAddress(), group, peer.getId().toString())
+			this.client.term(peer.getAddress(), this.group, peer.getId().toString())
 				.whenComplete((answer, failure) -> ballot.count(failure == null && answer <= term));
 		}
 		return ballot.outcome();
+	}
+
+	@Override
+	public boolean isConfirmedBy(TermReport report) {
+		DivisionInfo info = this.division.getInfo();
+		if (!report.group().equals(this.group) || info.getCurrentTerm() != report.term() || !info.isLeaderReady()) {
+			return false;
+		}
+		RaftConfiguration configuration = this.division.getRaftConf();
+		boolean stable = !isChanging(configuration)
+				&& configuration.getLogEntryIndex() <= this.division.getRaftLog().getLastCommittedIndex();
+		// The term is read again, since a later leader may have sent this configuration.
+		return stable && formsMajorityWith(report.peer(), configuration.getCurrentPeers())
+				&& info.getCurrentTerm() == report.term();
+	}
+
+	// Compares strings, since Ratis would cache each peer ID that it is given.
+	private boolean formsMajorityWith(String peer, Collection<RaftPeer> voters) {
+		return voters.size() <= 3 && !peer.equals(this.division.getId().toString())
+				&& voters.stream().anyMatch((voter) -> peer.equals(voter.getId().toString()));
+	}
+
+	private boolean isChanging(RaftConfiguration configuration) {
+		return !configuration.getPreviousPeers().isEmpty() || configuration.getPeer(this.division.getId()) == null;
+	}
+
+	// A starting division has not loaded its term, and a closed one may have a successor.
+	@Override
+	public @Nullable TermReport report() {
+		DivisionInfo info = this.division.getInfo();
+		return (info.getLifeCycleState() == LifeCycle.State.RUNNING && info.isFollower())
+				? new TermReport(this.group, this.division.getId().toString(), info.getCurrentTerm()) : null;
 	}
 
 	/**

@@ -24,6 +24,7 @@ import java.util.function.ToLongFunction;
 import io.github.atomixspring.internal.net.session.Connector;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.protocol.TermReport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -147,6 +148,10 @@ final class LeaderConnection {
 		if (this.link != null) {
 			this.link.markServing();
 		}
+	}
+
+	@Nullable TermReport termReport() {
+		return this.connector.termReport();
 	}
 
 	/**

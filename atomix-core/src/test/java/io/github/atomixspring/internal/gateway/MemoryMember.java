@@ -22,12 +22,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
 
+import io.github.atomixspring.internal.consensus.LeadershipCheck;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
@@ -35,6 +37,7 @@ import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.TermReport;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
@@ -72,7 +75,7 @@ public class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 
 	private volatile Fault fault = (callId) -> Outcome.APPLIED;
 
-	private volatile Confirmation confirmation = () -> CompletableFuture.completedFuture(null);
+	private volatile LeadershipCheck confirmation = () -> CompletableFuture.completedFuture(null);
 
 	private volatile List<String> members = List.of();
 
@@ -184,7 +187,7 @@ public class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 		this.fault = newFault;
 	}
 
-	void confirmation(Confirmation newConfirmation) {
+	public void confirmation(LeadershipCheck newConfirmation) {
 		this.confirmation = newConfirmation;
 	}
 
@@ -300,6 +303,11 @@ public class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	public CompletableFuture<Long> confirmLeadership() {
 		long committed = this.applied;
 		return this.confirmation.confirm().thenApply((confirmed) -> committed);
+	}
+
+	@Override
+	public OptionalLong readIndex(TermReport report) {
+		return (this.confirmation.isConfirmedBy(report)) ? OptionalLong.of(this.applied) : OptionalLong.empty();
 	}
 
 	@Override
@@ -460,15 +468,6 @@ public class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	public interface Fault {
 
 		Outcome of(long callId);
-
-	}
-
-	/**
-	 * Confirms leadership.
-	 */
-	interface Confirmation {
-
-		CompletableFuture<@Nullable Void> confirm();
 
 	}
 

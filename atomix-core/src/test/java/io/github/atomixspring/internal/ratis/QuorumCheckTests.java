@@ -52,8 +52,7 @@ class QuorumCheckTests {
 
 	private final Map<String, CompletableFuture<Long>> questions = new HashMap<>();
 
-	private final QuorumCheck check = new QuorumCheck(this.division,
-			(address, group, peer) -> this.questions.computeIfAbsent(peer, (key) -> new CompletableFuture<>()));
+	private final QuorumCheck check;
 
 	QuorumCheckTests() {
 		given(this.configuration.getPeer(SELF.getId())).willReturn(SELF);
@@ -64,6 +63,8 @@ class QuorumCheckTests {
 		given(this.info.getCurrentTerm()).willReturn(7L);
 		given(this.info.isLeaderReady()).willReturn(true);
 		haveVoters(1);
+		this.check = new QuorumCheck(this.division,
+				(address, group, peer) -> this.questions.computeIfAbsent(peer, (key) -> new CompletableFuture<>()));
 	}
 
 	@Test

@@ -23,9 +23,11 @@ import java.util.function.Function;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.EngineContext;
 import io.github.atomixspring.internal.consensus.FailureListener;
+import io.github.atomixspring.internal.consensus.LeadershipCheck;
 import io.github.atomixspring.internal.consensus.LogDurability;
 import io.github.atomixspring.internal.gateway.DivisionListener;
 import io.github.atomixspring.internal.gateway.StateTask;
+import io.github.atomixspring.internal.net.calls.TermClient;
 import io.github.atomixspring.internal.ratis.log.SnapshotStore;
 import io.github.atomixspring.internal.storage.Headroom;
 import org.apache.ratis.server.RaftServer;
@@ -120,6 +122,10 @@ public final class TestEngines {
 			}
 
 		};
+	}
+
+	public static LeadershipCheck quorumCheck(RaftServer.Division division, TermClient client) {
+		return new QuorumCheck(division, client);
 	}
 
 	/**

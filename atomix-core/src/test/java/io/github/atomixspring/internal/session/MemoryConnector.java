@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.net.session.Connector;
 import io.github.atomixspring.internal.net.session.Link;
@@ -32,6 +33,7 @@ import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.protocol.TermReport;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +80,8 @@ final class MemoryConnector implements Connector {
 
 	private double cutRate;
 
+	private Supplier<@Nullable TermReport> terms = () -> null;
+
 	MemoryConnector(Scheduler network, LinkAcceptor gateway) {
 		this.network = network;
 		this.gateway = gateway;
@@ -92,6 +96,11 @@ final class MemoryConnector implements Connector {
 			link.closeSessionEnd(new IllegalStateException("connection refused"));
 		}
 		return link;
+	}
+
+	@Override
+	public @Nullable TermReport termReport() {
+		return this.terms.get();
 	}
 
 	@Override
@@ -126,6 +135,10 @@ final class MemoryConnector implements Connector {
 	 */
 	void drop(Class<? extends ClientFrame> type) {
 		this.dropped = type;
+	}
+
+	void reportTerms(Supplier<@Nullable TermReport> source) {
+		this.terms = source;
 	}
 
 	void dropAll() {

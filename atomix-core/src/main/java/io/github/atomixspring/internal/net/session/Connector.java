@@ -20,6 +20,7 @@ import java.util.List;
 
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.protocol.TermReport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,14 @@ public interface Connector extends AutoCloseable {
 	 * @return why it does not belong, or null if it does or the connector cannot tell
 	 */
 	default @Nullable String objection(ServerFrame.Welcome welcome) {
+		return null;
+	}
+
+	/**
+	 * Reads the current term of the node. Does not block.
+	 * @return the report, or null if the node is no running follower
+	 */
+	default @Nullable TermReport termReport() {
 		return null;
 	}
 
