@@ -412,6 +412,13 @@ final class GossipPeers {
 			return (heartbeatAge < maxPause()) ? maxPause() - heartbeatAge : interval;
 		}
 
+		// Such a node is a new peer, but still expects the data to be there.
+		private boolean hasRejoined(Gossip answer, Gossip self) {
+			return !answer.peer().equals(this.peer) && answer.peer().node().equals(this.peer.node())
+					&& answer.superseded() != null && !answer.peer().node().equals(self.peer().node())
+					&& !GossipPeers.this.proof.isForeign(answer);
+		}
+
 		private void call(Gossip self, String group, long interval) {
 			long askedAt = GossipPeers.this.scheduler.leaseTime();
 			long sentAt = GossipPeers.this.scheduler.nanoTime();
@@ -430,6 +437,9 @@ final class GossipPeers {
 				.whenComplete((gossip, failure) -> {
 					this.problem = (failure instanceof PeerProblemException) ? failure.getMessage() : null;
 					this.refuses = failure != null && NodeClient.isConnectionRefused(failure);
+					if (failure == null && hasRejoined(gossip, self)) {
+						GossipPeers.this.staying.heard(gossip);
+					}
 					if (failure != null || !gossip.peer().equals(this.peer) || isForeign(gossip, self, sentAt)) {
 						if (before != null && !this.refuses) {
 							// Only a new connection shows whether the port is closed.
