@@ -26,7 +26,6 @@ import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
-import io.github.atomixspring.internal.spring.jdbc.ReservingArchive;
 import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.JdbcClusterArchive;
@@ -44,7 +43,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
-import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
@@ -86,16 +84,10 @@ public final class AtomixJdbcRegistryAutoConfiguration {
 	 */
 	private static final String DEVTOOLS_DATABASE_SHUTDOWN = "inMemoryDatabaseShutdownExecutor";
 
-	/**
-	 * In a smaller pool, a reserved connection would starve the application and the
-	 * registry.
-	 */
-	private static final int MIN_POOL_SIZE_TO_RESERVE = 3;
-
 	@Bean
 	RegistryDatabase atomixRegistryDatabase(AtomixProperties properties,
 			@AtomixDataSource ObjectProvider<DataSource> qualified, ObjectProvider<DataSource> dataSources,
-			Environment environment, BeanFactory beans) {
+			ObjectProvider<DataSourcePoolMetadataProvider> pools, Environment environment, BeanFactory beans) {
 		// Beans are destroyed in the reverse order of their creation.
 		if (beans.containsBean(DEVTOOLS_DATABASE_SHUTDOWN)) {
 			beans.getBean(DEVTOOLS_DATABASE_SHUTDOWN);
@@ -123,7 +115,9 @@ public final class AtomixJdbcRegistryAutoConfiguration {
 			return RegistryDatabase.of(dedicated);
 		}
 		return (url != null) ? RegistryDatabase.at(url, user, jdbc.getPassword())
-				: RegistryDatabase.derivedFrom(primary(dataSources, environment), user, jdbc.getPassword());
+				: RegistryDatabase.derivedFrom(primary(dataSources, environment), user, jdbc.getPassword(),
+						jdbc.getTableName().strip(),
+						new CompositeDataSourcePoolMetadataProvider(pools.orderedStream().toList()));
 	}
 
 	private static @Nullable String textOrNull(@Nullable String value) {
@@ -167,13 +161,10 @@ public final class AtomixJdbcRegistryAutoConfiguration {
 	@ConditionalOnMissingBean
 	@DependsOn("atomixClusterRegistry")
 	ClusterArchive atomixClusterArchive(RegistryDatabase database, AtomixProperties properties,
-			ResourceLoader resources, ObjectProvider<DataSourcePoolMetadataProvider> pools) {
-		DataSource dataSource = database.dataSource();
-		boolean reserves = database.isShared() && hasConnectionToSpare(dataSource, pools);
+			ResourceLoader resources) {
 		String table = archiveTable(properties);
 		ClusterArchive archive = inTable("atomix.persistence.jdbc.table-name", table,
-				(name) -> (reserves) ? new ReservingArchive(dataSource, name, ReservingArchive.IDLE_TIMEOUT)
-						: new JdbcClusterArchive(dataSource, name));
+				(name) -> new JdbcClusterArchive(database.archiveDataSource(), name));
 		Boolean enabled = properties.getPersistence().getEnabled();
 		if (properties.getMode() == AtomixProperties.Mode.REPLICA && !Boolean.FALSE.equals(enabled)) {
 			initializeArchive(RegistrySchema.ofArchive(database, properties.getRegistry().getJdbc(), resources, table),
@@ -195,14 +186,6 @@ public final class AtomixJdbcRegistryAutoConfiguration {
 		int start = registry.lastIndexOf('.') + 1;
 		return (registry.substring(start).equalsIgnoreCase(JdbcClusterRegistry.DEFAULT_TABLE))
 				? registry.substring(0, start) + JdbcClusterArchive.DEFAULT_TABLE : registry + "_ARCHIVE";
-	}
-
-	private static boolean hasConnectionToSpare(DataSource dataSource,
-			ObjectProvider<DataSourcePoolMetadataProvider> pools) {
-		DataSourcePoolMetadata pool = new CompositeDataSourcePoolMetadataProvider(pools.orderedStream().toList())
-			.getDataSourcePoolMetadata(dataSource);
-		Integer size = (pool != null) ? pool.getMax() : null;
-		return size == null || size < 0 || size >= MIN_POOL_SIZE_TO_RESERVE;
 	}
 
 	private static void initializeArchive(RegistrySchema schema, boolean required) {

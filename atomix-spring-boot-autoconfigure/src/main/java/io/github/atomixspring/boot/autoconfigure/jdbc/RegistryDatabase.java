@@ -18,6 +18,9 @@ package io.github.atomixspring.boot.autoconfigure.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 import javax.sql.DataSource;
@@ -26,17 +29,22 @@ import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.SingleNode;
 import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
 import io.github.atomixspring.internal.spring.jdbc.HikariPools;
+import io.github.atomixspring.internal.spring.jdbc.OwnConnections;
+import io.github.atomixspring.internal.spring.jdbc.PoolCopies;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.jdbc.DataSourceBuilder;
+import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -48,18 +56,34 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 
 	private static final Log logger = LogFactory.getLog(RegistryDatabase.class);
 
-	private final DataSource dataSource;
+	/** In a smaller pool, the archive would starve the application and the registry. */
+	private static final int MIN_POOL_SIZE_FOR_ARCHIVE = 3;
 
-	private final @Nullable Runnable closer;
+	/** With the archive and the outbox, this leaves the application most of its pool. */
+	private static final int MIN_POOL_SIZE_FOR_REGISTRY = 8;
 
-	private final boolean shared;
+	/** Only the leader needs the archive, and it calls it at least once a minute. */
+	private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(150);
+
+	/**
+	 * For the thread that starts the application. It may have a tenant, so it must not be
+	 * the one that compares a wrapper with its pool.
+	 */
+	private final DataSource setup;
+
+	private final DataSource registry;
+
+	private final DataSource archive;
+
+	private final List<Runnable> closers;
 
 	private @Nullable Boolean inMemory;
 
-	private RegistryDatabase(DataSource dataSource, @Nullable Runnable closer, boolean shared) {
-		this.shared = shared;
-		this.dataSource = dataSource;
-		this.closer = closer;
+	private RegistryDatabase(DataSource setup, DataSource registry, DataSource archive, Runnable... closers) {
+		this.setup = setup;
+		this.registry = registry;
+		this.archive = archive;
+		this.closers = List.of(closers);
 	}
 
 	/**
@@ -67,7 +91,7 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	 * @param dataSource the connections, which their owner closes
 	 */
 	static RegistryDatabase of(DataSource dataSource) {
-		return new RegistryDatabase(dataSource, null, false);
+		return new RegistryDatabase(dataSource, dataSource, dataSource);
 	}
 
 	/**
@@ -93,15 +117,13 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	}
 
 	/**
-	 * Uses the database of the application, if possible without its pool. Threads that
-	 * wait for a lock in a transaction may hold all connections of that, and would wait
-	 * for good if the cluster paused for lack of one.
+	 * Uses the database of the application, if possible without its pool.
 	 * @param primary the connections of the application
 	 * @param user the user of the registry, or null for that of the application
 	 */
-	static RegistryDatabase derivedFrom(DataSource primary, @Nullable String user, @Nullable String password) {
+	static RegistryDatabase derivedFrom(DataSource primary, @Nullable String user, @Nullable String password,
+			String table, DataSourcePoolMetadataProvider pools) {
 		DataSource dataSource = DataSourceProxies.targetOf(primary);
-		// Subclasses and other wrappers may route or log in as no copy would.
 		if (dataSource.getClass().getName().equals(HikariPools.POOL_CLASS)) {
 			return of(HikariPools.copy(dataSource, user, password));
 		}
@@ -114,25 +136,35 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 		if (dataSource instanceof AbstractDriverBasedDataSource || dataSource instanceof EmbeddedDatabase) {
 			return of(dataSource);
 		}
-		logger.warn("The registry shares the connections of the application, since a " + dataSource.getClass().getName()
-				+ " cannot be copied. While all of them are in use, this node "
-				+ "cannot renew the lease of the cluster. Set atomix.registry.jdbc.url, or define a small DataSource bean with @AtomixDataSource");
-		return new RegistryDatabase(dataSource, null, true);
+		PoolCopies copies = new PoolCopies(dataSource, (pool) -> HikariPools.copy(pool, null, null), table);
+		int size = OwnConnections.sizeOf(pools.getDataSourcePoolMetadata(dataSource), MIN_POOL_SIZE_FOR_ARCHIVE);
+		// A reserved connection would not follow a change of the route.
+		boolean reserves = size >= MIN_POOL_SIZE_FOR_REGISTRY
+				&& DataSourceUnwrapper.unwrap(dataSource, AbstractRoutingDataSource.class) == null;
+		AtomicBoolean warned = new AtomicBoolean();
+		OwnConnections registry = new OwnConnections(copies, () -> {
+			if (!reserves && !warned.getAndSet(true)) {
+				logger.warn("The registry shares the connections of the application, since a "
+						+ dataSource.getClass().getName()
+						+ " cannot be copied. While all of them are in use, this node "
+						+ "cannot renew the lease of the cluster. Set atomix.registry.jdbc.url, or define a small DataSource bean with @AtomixDataSource");
+			}
+			return reserves;
+		}, IDLE_TIMEOUT);
+		OwnConnections archive = new OwnConnections(copies, () -> size >= MIN_POOL_SIZE_FOR_ARCHIVE, IDLE_TIMEOUT);
+		return new RegistryDatabase(dataSource, registry, archive, registry::close, archive::close);
 	}
 
 	private static RegistryDatabase of(HikariPools.Copy copy) {
-		return new RegistryDatabase(copy.dataSource(), copy::close, false);
-	}
-
-	/**
-	 * Returns whether the application competes for these connections.
-	 */
-	boolean isShared() {
-		return this.shared;
+		return new RegistryDatabase(copy.dataSource(), copy.dataSource(), copy.dataSource(), copy::close);
 	}
 
 	DataSource dataSource() {
-		return this.dataSource;
+		return this.registry;
+	}
+
+	DataSource archiveDataSource() {
+		return this.archive;
 	}
 
 	@Override
@@ -162,7 +194,7 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	 * @throws SQLException if there is no connection
 	 */
 	<T> T withAutoCommit(Function<DataSource, T> work) throws SQLException {
-		try (Connection connection = this.dataSource.getConnection()) {
+		try (Connection connection = this.setup.getConnection()) {
 			boolean autoCommit = connection.getAutoCommit();
 			connection.setAutoCommit(true);
 			try {
@@ -176,9 +208,7 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 
 	@Override
 	public void close() {
-		if (this.closer != null) {
-			this.closer.run();
-		}
+		this.closers.forEach(Runnable::run);
 	}
 
 }

@@ -88,10 +88,14 @@ public final class HikariPools {
 	/**
 	 * Returns the pool behind any wrappers if it can be copied, or else null.
 	 */
-	public static @Nullable DataSource unwrap(DataSource dataSource) {
+	static @Nullable DataSource unwrap(DataSource dataSource) {
 		HikariDataSource pool = DataSourceUnwrapper.unwrap(dataSource, HikariConfigMXBean.class,
 				HikariDataSource.class);
 		return (pool != null && pool.getClass() == HikariDataSource.class) ? pool : null;
+	}
+
+	static boolean isClosed(DataSource pool) {
+		return ((HikariDataSource) pool).isClosed();
 	}
 
 	public static Copy copyForOutbox(DataSource dataSource) {

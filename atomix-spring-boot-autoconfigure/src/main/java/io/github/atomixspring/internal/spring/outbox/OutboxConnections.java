@@ -16,63 +16,36 @@
 
 package io.github.atomixspring.internal.spring.outbox;
 
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
-import java.sql.Statement;
-import java.util.Arrays;
-import java.util.List;
-
 import javax.sql.DataSource;
 
 import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
 import io.github.atomixspring.internal.spring.jdbc.HikariPools;
-import io.github.atomixspring.internal.spring.jdbc.HikariPools.Copy;
-import org.jspecify.annotations.Nullable;
+import io.github.atomixspring.internal.spring.jdbc.OwnConnections;
+import io.github.atomixspring.internal.spring.jdbc.PoolCopies;
 
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
-import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
-import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
-import org.springframework.jdbc.support.JdbcUtils;
-import org.springframework.util.ClassUtils;
 
 /**
- * Gives the thread of the outbox a connection for which the application does not compete.
- * It comes from a copy of the application's pool, even if that is behind a wrapper, as
- * for tracing. Of a pool that cannot be copied, one connection is reserved.
+ * The connection of the outbox's thread.
  */
-public final class OutboxConnections extends AbstractDataSource implements OutboxSource.Connections {
+public final class OutboxConnections extends OwnConnections implements OutboxSource.Connections {
 
 	/** The archive may reserve one too, and a caller needs two for REQUIRES_NEW. */
 	private static final int MIN_POOL_SIZE_TO_RESERVE = 4;
 
-	private static final int VALIDATION_TIMEOUT_SECONDS = 2;
-
-	private static final boolean HIKARI_PRESENT = ClassUtils.isPresent(HikariPools.POOL_CLASS,
-			OutboxConnections.class.getClassLoader());
-
 	private final DataSource application;
-
-	private final DataSource target;
 
 	private final DataSourcePoolMetadataProvider pools;
 
-	private volatile @Nullable DataSource copiedPool;
-
-	private volatile @Nullable Copy copy;
-
-	private volatile @Nullable Connection reserved;
-
-	private volatile boolean closed;
-
 	public OutboxConnections(DataSource application, DataSourcePoolMetadataProvider pools) {
+		super(new PoolCopies(application, HikariPools::copyForOutbox, null),
+				() -> sizeOf(pools.getDataSourcePoolMetadata(DataSourceProxies.targetOf(application)),
+						0) >= MIN_POOL_SIZE_TO_RESERVE,
+				null);
 		this.application = application;
-		this.target = DataSourceProxies.targetOf(application);
 		this.pools = pools;
 	}
 
@@ -83,122 +56,18 @@ public final class OutboxConnections extends AbstractDataSource implements Outbo
 
 	@Override
 	public boolean hasOneDatabase() {
-		return hasNoPool() || copyablePool() != null || this.pools.getDataSourcePoolMetadata(this.target) != null;
+		return hasNoPool() || this.copies.pool() != null
+				|| this.pools.getDataSourcePoolMetadata(this.copies.target()) != null;
 	}
 
 	@Override
 	public boolean areShared() {
-		return this.copy == null && this.reserved == null && !hasNoPool();
-	}
-
-	private @Nullable DataSource copyablePool() {
-		return HIKARI_PRESENT ? HikariPools.unwrap(this.target) : null;
+		return super.areShared() && !hasNoPool();
 	}
 
 	private boolean hasNoPool() {
-		return DataSourceUnwrapper.unwrap(this.target, AbstractDriverBasedDataSource.class) != null
-				|| this.target instanceof EmbeddedDatabase;
-	}
-
-	@Override
-	public Connection getConnection() throws SQLException {
-		if (this.closed) {
-			throw new SQLException("The outbox has stopped");
-		}
-		try {
-			return connect();
-		}
-		finally {
-			// A stop does not wait for the thread of the outbox.
-			if (this.closed) {
-				release();
-			}
-		}
-	}
-
-	private Connection connect() throws SQLException {
-		// A wrapper can replace its pool, for example to change the login.
-		DataSource pool = copyablePool();
-		if (pool != this.copiedPool) {
-			release();
-			this.copy = (pool != null) ? copyIfEquivalent(pool) : null;
-			this.copiedPool = pool;
-		}
-		Copy own = this.copy;
-		if (own != null) {
-			return own.dataSource().getConnection();
-		}
-		return hasConnectionToSpare() ? reserve() : this.target.getConnection();
-	}
-
-	// A wrapper may also choose the database, the schema or the role.
-	private @Nullable Copy copyIfEquivalent(DataSource pool) throws SQLException {
-		if (pool != this.target) {
-			try (Copy trial = HikariPools.copyForOutbox(pool)) {
-				if (!identify(this.target).equals(identify(trial.dataSource()))) {
-					return null;
-				}
-			}
-		}
-		return HikariPools.copyForOutbox(pool);
-	}
-
-	private static List<@Nullable String> identify(DataSource dataSource) throws SQLException {
-		try (Connection connection = dataSource.getConnection()) {
-			// Some drivers add the settings of a pool to the URL.
-			String server = String.valueOf(connection.getMetaData().getURL()).split("[?;]", 2)[0];
-			return Arrays.asList(server, connection.getCatalog(), connection.getSchema(), roleOf(connection));
-		}
-	}
-
-	private static @Nullable String roleOf(Connection connection) throws SQLException {
-		if (!"PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())) {
-			return connection.getMetaData().getUserName();
-		}
-		try (Statement statement = connection.createStatement();
-				ResultSet role = statement.executeQuery("SELECT CURRENT_USER")) {
-			return role.next() ? role.getString(1) : null;
-		}
-	}
-
-	private boolean hasConnectionToSpare() {
-		DataSourcePoolMetadata pool = this.pools.getDataSourcePoolMetadata(this.target);
-		Integer size = (pool != null) ? pool.getMax() : null;
-		return size != null && (size < 0 || size >= MIN_POOL_SIZE_TO_RESERVE);
-	}
-
-	private Connection reserve() throws SQLException {
-		Connection connection = this.reserved;
-		if (connection == null || connection.isClosed() || !connection.isValid(VALIDATION_TIMEOUT_SECONDS)) {
-			JdbcUtils.closeConnection(connection);
-			connection = this.target.getConnection();
-			this.reserved = connection;
-		}
-		return new SingleConnectionDataSource(connection, true).getConnection();
-	}
-
-	@Override
-	public Connection getConnection(String username, String password) throws SQLException {
-		throw new SQLFeatureNotSupportedException("The outbox uses the login of the application");
-	}
-
-	@Override
-	public void close() {
-		this.closed = true;
-		release();
-	}
-
-	@Override
-	public void release() {
-		Copy own = this.copy;
-		Connection connection = this.reserved;
-		this.copiedPool = null;
-		this.copy = null;
-		this.reserved = null;
-		if (own != null) {
-			own.close();
-		}
-		JdbcUtils.closeConnection(connection);
+		return DataSourceUnwrapper.unwrap(this.copies.target(), AbstractDriverBasedDataSource.class) != null
+				|| this.copies.target() instanceof EmbeddedDatabase;
 	}
 
 }

@@ -34,8 +34,10 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesCheckAutoConfiguration;
+import io.github.atomixspring.internal.spring.jdbc.HikariPools;
+import io.github.atomixspring.internal.spring.jdbc.OwnConnections;
 import io.github.atomixspring.internal.spring.jdbc.OwnLoginTimeout;
-import io.github.atomixspring.internal.spring.jdbc.ReservingArchive;
+import io.github.atomixspring.internal.spring.jdbc.PoolCopies;
 import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
@@ -318,7 +320,6 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	@Test
 	void archiveKeepsAConnectionOfASharedPoolOnceItIsUsed() {
 		withSharedPool(3, (archive, pool) -> {
-			archive.list("shop");
 			assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
 			archive.put("shop", "first", new byte[1]);
 			try (Connection one = pool.getConnection(); Connection other = pool.getConnection()) {
@@ -344,13 +345,18 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	@Test
 	void idleArchiveReturnsItsConnection() {
 		withSharedPool(3, (unused, pool) -> {
-			new ReservingArchive(pool, "ATOMIX_ARCHIVE", Duration.ofMillis(50)).put("shop", "key", new byte[1]);
+			new OwnConnections(new PoolCopies(pool, HikariPools::copyForOutbox, null), () -> true,
+					Duration.ofMillis(50))
+				.getConnection()
+				.close();
 			await().until(() -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
 		});
 	}
 
 	private void withSharedPool(int size, SharedPoolTest test) {
-		try (HikariDataSource pool = new HikariDataSource()) {
+		// A subclass cannot be copied.
+		try (HikariDataSource pool = new HikariDataSource() {
+		}) {
 			pool.setJdbcUrl(this.url);
 			pool.setMaximumPoolSize(size);
 			this.runner.withBean(DataSource.class, () -> new DelegatingDataSource(pool))

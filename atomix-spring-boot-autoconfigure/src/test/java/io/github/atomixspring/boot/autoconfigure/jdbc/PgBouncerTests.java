@@ -108,7 +108,8 @@ class PgBouncerTests {
 	@Test
 	void registryAndArchiveChangeNoSettingThroughACopiedPool() {
 		this.pool.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
-		try (RegistryDatabase copy = RegistryDatabase.derivedFrom(this.pool, null, null)) {
+		try (RegistryDatabase copy = RegistryDatabase.derivedFrom(this.pool, null, null, "ATOMIX_CLUSTER",
+				(unknown) -> null)) {
 			JdbcClusterRegistry registry = new JdbcClusterRegistry(copy.dataSource());
 			registry.compareAndSet("shop", registry.compareAndSet("shop", null, "first"), "second");
 			assertThat(registry.read("shop").content()).isEqualTo("second");

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
+import io.github.atomixspring.internal.spring.jdbc.OwnConnections;
 import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.JdbcClusterArchive;
@@ -239,13 +240,40 @@ class PostgresRegistryTests {
 		this.pool.setAutoCommit(false);
 		RegistryProperties.Jdbc properties = new RegistryProperties.Jdbc();
 		properties.setInitializeSchema(RegistryProperties.SchemaInitialization.ALWAYS);
-		try (RegistryDatabase database = (ownPool) ? RegistryDatabase.derivedFrom(this.pool, null, null)
+		try (RegistryDatabase database = (ownPool)
+				? RegistryDatabase.derivedFrom(this.pool, null, null, "ATOMIX_CLUSTER", (unknown) -> null)
 				: RegistryDatabase.of(this.pool)) {
 			assertThat(database.isInMemory()).isFalse();
 			RegistrySchema.ofRegistry(database, properties, new DefaultResourceLoader()).initialize();
 			new JdbcClusterRegistry(database.dataSource()).compareAndSet("shop", null, "text");
 		}
 		assertThat(this.operator.queryForList("SELECT * FROM " + schema + ".ATOMIX_CLUSTER")).hasSize(1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aWrappedPoolIsCopiedUnlessARowPolicyApplies(boolean policy) {
+		String name = "tenant_" + policy;
+		this.operator.execute("""
+				CREATE ROLE %1$s; CREATE TABLE %1$s (LIKE ATOMIX_CLUSTER INCLUDING ALL); GRANT ALL ON %1$s TO %1$s;
+				CREATE POLICY own ON %1$s USING (current_setting('shop.tenant', true) = 'main');
+				ALTER TABLE %1$s %2$s ROW LEVEL SECURITY""".formatted(name, (policy) ? "ENABLE" : "DISABLE"));
+		this.pool.setConnectionInitSql("SET ROLE " + name);
+		DelegatingDataSource wrapper = new DelegatingDataSource(this.pool) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				Connection connection = super.getConnection();
+				connection.createStatement().execute("SET shop.tenant = 'main'");
+				return connection;
+			}
+
+		};
+		try (RegistryDatabase database = RegistryDatabase.derivedFrom(wrapper, null, null, name, (unknown) -> null)) {
+			assertThat(new JdbcClusterRegistry(database.dataSource(), name).compareAndSet("shop", null, "text"))
+				.isNotNull();
+			assertThat(((OwnConnections) database.dataSource()).areShared()).isEqualTo(policy);
+		}
 	}
 
 	private String create() {
