@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.peer.NodeMetadata;
@@ -145,9 +146,16 @@ final class ClusterFormation {
 	}
 
 	private static @Nullable Decision findCluster(String peer, List<NodeDescription> valid, List<String> problems) {
-		List<NodeDescription> formed = valid.stream()
-			.filter((answer) -> answer.isIn(NodeMetadata.Phase.FORMED) && answer.clusterId() != null)
-			.toList();
+		List<NodeDescription> formed = new ArrayList<>();
+		for (NodeDescription answer : valid) {
+			if (NodeState.FAILED.name().equals(answer.state())) {
+				// It may have yielded to another cluster, and its own may be given up.
+				problems.add("node '" + answer.node() + "' is out of service: " + answer.problem());
+			}
+			else if (answer.isIn(NodeMetadata.Phase.FORMED) && answer.clusterId() != null) {
+				formed.add(answer);
+			}
+		}
 		Set<String> ids = new HashSet<>();
 		formed.forEach((answer) -> ids.add(String.valueOf(answer.clusterId())));
 		if (ids.size() > 1) {

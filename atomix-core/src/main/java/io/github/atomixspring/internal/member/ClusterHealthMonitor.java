@@ -67,6 +67,8 @@ final class ClusterHealthMonitor {
 
 	private final SplitClusterDetector splitDetector;
 
+	private final ForeignMembers foreign;
+
 	private final RemovalCheck removalCheck;
 
 	private final WaitReporter reporter;
@@ -86,13 +88,14 @@ final class ClusterHealthMonitor {
 	private boolean ready;
 
 	ClusterHealthMonitor(MemberContext context, PeerMonitor peers, SplitClusterDetector splitDetector,
-			RemovalCheck removalCheck, WaitReporter reporter) {
+			ForeignMembers foreign, RemovalCheck removalCheck, WaitReporter reporter) {
 		this.config = context.config();
 		this.storage = context.storage();
 		this.memberList = context.memberList();
 		this.view = context.view();
 		this.peers = peers;
 		this.splitDetector = splitDetector;
+		this.foreign = foreign;
 		this.removalCheck = removalCheck;
 		this.reporter = reporter;
 		this.longAbsences = Problem.ofNode(logger, this.config.self().id());
@@ -118,9 +121,9 @@ final class ClusterHealthMonitor {
 		}
 		String split = (this.memberList.members().size() == 1) ? this.splitDetector.contradiction() : null;
 		if (split != null && this.splitLogTimer.isDue()) {
-			logger.warn("Node '{}': {}", this.config.self().id(), split);
+			logger.error("Node '{}': {}", this.config.self().id(), split);
 		}
-		this.view.setWarning(Problems.join(split, this.absences));
+		this.view.setWarning(new Problems().add(split).add(this.foreign.problem()).add(this.absences).text());
 		checkLeaders(server);
 	}
 

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MembershipException;
@@ -60,6 +61,13 @@ final class FixedMembership implements Membership {
 	 */
 	private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
+	/**
+	 * Longer than the pause between roll calls, whose answers then suffice.
+	 */
+	private static final long POLL_PAUSE = TimeUnit.SECONDS.toNanos(5);
+
+	private static final long RIVAL_POLL_PAUSE = TimeUnit.MILLISECONDS.toNanos(500);
+
 	private final Signal news = new Signal();
 
 	/**
@@ -75,6 +83,8 @@ final class FixedMembership implements Membership {
 	private final PendingRejoin rejoin;
 
 	private final SplitClusterDetector splitDetector;
+
+	private final ForeignMembers foreign;
 
 	private final RemovalCheck removalCheck;
 
@@ -94,11 +104,18 @@ final class FixedMembership implements Membership {
 
 	private final MemberChangeCoordinator changes;
 
+	/**
+	 * Whether the server runs without its groups because of {@link ForeignMembers}. It
+	 * keeps its port open, so that the others go on seeing the conflict.
+	 */
+	private boolean yielding;
+
 	FixedMembership(MemberContext context, FeatureLevelUpgrader levels, PeerMonitor peers) {
 		this.context = context;
 		this.peers = peers;
 		this.rejoin = new PendingRejoin(context.scheduler()::nanoTime, this.news::fire);
 		this.splitDetector = new SplitClusterDetector(context.config(), context.scheduler()::nanoTime);
+		this.foreign = new ForeignMembers(context);
 		this.removalCheck = new RemovalCheck(context.storage(), this.rejoin);
 		this.watermarks = new CommitWatermarks(context.storage());
 		MemberAdmission admission = new MemberAdmission(context, levels);
@@ -108,7 +125,8 @@ final class FixedMembership implements Membership {
 		WaitReporter reporter = new WaitReporter(context);
 		this.finder = new ClusterFinder(context, peers, this.splitDetector, reporter);
 		this.joiner = new ClusterJoiner(context, reporter);
-		this.health = new ClusterHealthMonitor(context, peers, this.splitDetector, this.removalCheck, reporter);
+		this.health = new ClusterHealthMonitor(context, peers, this.splitDetector, this.foreign, this.removalCheck,
+				reporter);
 		this.maintenance = new ClusterMaintenance(context, peers, this.removalCheck, this.watermarks, this.health,
 				this.changer);
 	}
@@ -130,13 +148,15 @@ final class FixedMembership implements Membership {
 			Collection<NodeDescription> answers = this.peers.askAll(this.context.view().request(), START_TIMEOUT);
 			this.removalCheck.check(answers);
 			new StaleDirectoryCheck(storage, this.context.memberList(), this.context.client()).check(answers);
+			this.foreign.update(answers);
 		}
 		if (this.rejoin.isDue()) {
 			storage.newIncarnation(this.rejoin.role());
 			this.rejoin.end();
 		}
 		NodeMetadata metadata = storage.metadata();
-		return (metadata.clusterId() != null) ? groups(metadata) : null;
+		this.yielding = this.foreign.mustYield();
+		return (metadata.clusterId() != null && !this.yielding) ? groups(metadata) : null;
 	}
 
 	private RaftGroups groups(NodeMetadata metadata) {
@@ -153,6 +173,15 @@ final class FixedMembership implements Membership {
 	@Override
 	public void started(Consensus server) {
 		NodeMetadata metadata = this.context.storage().metadata();
+		if (metadata.phase() == NodeMetadata.Phase.FORMED && !this.yielding && this.foreign.isRivalPossible()) {
+			// Of two members that start at once, the later to open its port sees the
+			// other.
+			this.foreign.update(this.peers.askAll(this.context.view().requestWithoutMembers(), START_TIMEOUT));
+		}
+		if (this.foreign.mustYield()) {
+			this.context.view().set(NodeState.FAILED, this.foreign.problem());
+			return;
+		}
 		showPhase(metadata);
 		if (metadata.clusterId() != null) {
 			serve(server);
@@ -188,6 +217,9 @@ final class FixedMembership implements Membership {
 		if (this.rejoin.isDue()) {
 			return (this.rejoin.role() == JoinRole.VOTER) ? "gets a vote" : "is a listener now";
 		}
+		if (this.yielding != this.foreign.mustYield()) {
+			return (this.yielding) ? "may serve its data again" : "has found a member of another cluster";
+		}
 		return null;
 	}
 
@@ -197,9 +229,21 @@ final class FixedMembership implements Membership {
 		switch (phase) {
 			case NEW -> findCluster(server);
 			case JOINING -> this.joiner.advance(server);
-			case FORMED -> this.maintenance.advance(server);
+			case FORMED -> maintain(server);
 		}
-		return phase == NodeMetadata.Phase.FORMED && !this.rejoin.isExpected();
+		return phase == NodeMetadata.Phase.FORMED && !this.rejoin.isExpected()
+				&& this.yielding == this.foreign.mustYield();
+	}
+
+	private void maintain(Consensus server) {
+		long pause = (this.foreign.isRivalPossible()) ? RIVAL_POLL_PAUSE : POLL_PAUSE;
+		this.foreign.update(this.peers.poll(this.context.view().requestWithoutMembers(), pause).values());
+		if (this.foreign.mustYield()) {
+			this.context.view().set(NodeState.FAILED, this.foreign.problem());
+		}
+		else {
+			this.maintenance.advance(server);
+		}
 	}
 
 	@Override

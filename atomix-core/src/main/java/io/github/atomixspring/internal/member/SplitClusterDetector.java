@@ -113,10 +113,9 @@ final class SplitClusterDetector {
 	 */
 	@Nullable String contradiction() {
 		String listedBy = describe(true);
-		return (listedBy != null)
-				? listedBy + ", but this node is a separate cluster: it elects its own leaders and grants its own "
-						+ "locks. To make it join theirs, stop it, delete its directory " + this.config.directory()
-						+ " (its data is lost), and start it with the same members (atomix.cluster.members)"
+		return (listedBy != null) ? listedBy
+				+ ", but this node is a separate cluster: it elects its own leaders and grants its own "
+				+ "locks, with the data in its directory " + this.config.directory() + ". " + ForeignMembers.REMEDY
 				: null;
 	}
 
