@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
+import io.github.atomixspring.internal.runtime.PossiblyTransientException;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.ApiServer.Answer;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,8 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code atomix-shop.client-keys}. Voters and spares need the same rights on all three. A
  * client needs {@code get} on all three, and {@code patch} on the last. If you do not
  * want to grant {@code create}, create the three Leases yourself, with a name and nothing
- * else. A pod that may not read its Lease does not start, and prints the name of that
+ * else. A pod that may not read its Lease tries for 15 seconds, since an API server that
+ * restarts refuses requests too. It then fails to start, and prints the name of that
  * Lease.
  *
  * @since 0.1.0
@@ -160,17 +162,18 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 	private RegistryException failure(String verb, String name, Answer answer) {
 		String problem = "Cannot " + verb + " the Lease " + this.namespace + "/" + name + ": " + this.server
 				+ " answers " + answer.status() + " (" + answer.body().path("message").asString("no Lease") + ")";
+		// An API server that has just started does not know all roles and resources yet.
 		if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
 			return new RegistrySetupException(problem,
 					"Bind the service account of the pod to a Role in the namespace '" + this.namespace
 							+ "' that allows create on leases of coordination.k8s.io, and get and patch on '" + name
 							+ "'",
-					null);
+					new PossiblyTransientException(problem));
 		}
 		if (answer.is("NotFound")) {
 			return new RegistrySetupException(problem,
 					"Create the namespace '" + this.namespace + "', or correct atomix.registry.kubernetes.namespace",
-					null);
+					new PossiblyTransientException(problem));
 		}
 		return new RegistryException(problem, null);
 	}

@@ -16,20 +16,24 @@
 
 package io.github.atomixspring.registry;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 import javax.net.ssl.SSLHandshakeException;
 
 import com.sun.net.httpserver.HttpHandler;
+import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.cluster.TlsCredentials;
 import io.github.atomixspring.internal.net.tls.KeyRole;
 import io.github.atomixspring.internal.registry.AutomaticTls;
@@ -44,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -164,6 +169,27 @@ class KubernetesClusterRegistryTests extends ClusterRegistryContract {
 			.isNotInstanceOf(RegistrySetupException.class)
 			.withMessageContaining(" " + status + " ");
 		assertThatExceptionOfType(RegistryException.class).isThrownBy(() -> write("1", "text"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "403, Forbidden", "404, NotFound", "401, Unauthorized", "503, ServiceUnavailable" })
+	void refusalOfARestartingServerDoesNotEndTheStart(int status, String reason) {
+		HttpHandler serving = this.server.handler;
+		Set<String> seen = new HashSet<>();
+		this.server.handler = (exchange) -> {
+			byte[] body = exchange.getRequestBody().readAllBytes();
+			exchange.setStreams(new ByteArrayInputStream(body), null);
+			if (seen.add(exchange.getRequestURI() + " " + JsonMapper.shared().readTree(body).at("/metadata/name"))) {
+				FakeApiServer.refuse(exchange, status, reason);
+			}
+			else {
+				serving.handle(exchange);
+			}
+		};
+		assertThat(leasesOfKeys("shop")).hasSize(2);
+		try (AtomixClient client = AtomixClient.builder().registry(this.registry).build()) {
+			client.start();
+		}
 	}
 
 	@Test

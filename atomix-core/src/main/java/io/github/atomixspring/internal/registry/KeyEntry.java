@@ -80,6 +80,8 @@ final class KeyEntry {
 
 	private final Problem problem;
 
+	private final RefusalGrace grace;
+
 	private volatile boolean ready;
 
 	KeyEntry(StoreCalls<ClusterRegistry> registry, String cluster, KeyRole role, Owner owner, Scheduler scheduler) {
@@ -90,18 +92,22 @@ final class KeyEntry {
 		this.scheduler = scheduler;
 		this.problem = new Problem(logger, (text) -> "Node '" + owner.node() + "': " + text,
 				(last) -> "Node '" + owner.node() + "' can use the " + role.label() + " keys in its registry again");
+		this.grace = new RefusalGrace(scheduler);
 		this.exchanges = new AsyncPoller(scheduler, scheduler::execute, MIN_INTERVAL, this::step);
 	}
 
 	/**
-	 * Begins the first exchange.
+	 * Begins the first exchange, and repeats it after a refusal that may pass.
 	 * @return completes when it has ended, or has taken as long as one call may; fails
 	 * only with a {@link RegistrySetupException}, since all other failures may pass
 	 */
 	CompletableFuture<Void> start() {
 		refresh();
-		Registration timeout = this.scheduler.schedule(TimeUnit.SECONDS.toNanos(RegistryCalls.TIMEOUT_SECONDS),
-				() -> this.started.complete(null));
+		Registration timeout = this.scheduler.schedule(TimeUnit.SECONDS.toNanos(RegistryCalls.TIMEOUT_SECONDS), () -> {
+			if (!this.grace.hasBegun()) {
+				this.started.complete(null);
+			}
+		});
 		this.started.whenComplete((done, failure) -> timeout.close());
 		return this.started;
 	}
@@ -195,6 +201,9 @@ final class KeyEntry {
 		if (this.problem.raise(text)) {
 			logger.debug("The exchange of keys has failed", failure);
 		}
+		if (this.grace.covers(failure)) {
+			return RefusalGrace.RETRY_DELAY;
+		}
 		if (setup != null) {
 			this.started.completeExceptionally(setup);
 			return SETUP_RETRY_DELAY;
@@ -222,6 +231,7 @@ final class KeyEntry {
 
 	void close() {
 		this.exchanges.stop();
+		this.started.complete(null);
 	}
 
 	/**

@@ -20,9 +20,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.archive.ArchiveMark;
@@ -67,6 +69,8 @@ final class RegistryCalls implements AutoCloseable {
 	 */
 	private final AtomicReference<@Nullable Long> silentSince = new AtomicReference<>();
 
+	private final AtomicBoolean firstRead = new AtomicBoolean(true);
+
 	private volatile boolean closed;
 
 	RegistryCalls(AsyncStore<ClusterRegistry> registry, String node, Scheduler scheduler) {
@@ -78,11 +82,21 @@ final class RegistryCalls implements AutoCloseable {
 	}
 
 	/**
-	 * Reads the entry of a cluster.
+	 * Reads the entry of a cluster. The first read decides whether the node starts, so it
+	 * outlasts a refusal that may pass.
 	 * @param parser converts the entry; if it throws, the call counts as failed
 	 */
 	<T> CompletableFuture<T> read(String cluster, Function<@Nullable RegistryEntry, T> parser) {
-		return track(this.registry.call((store) -> store.read(cluster), parser), false, (answer) -> false);
+		Supplier<CompletableFuture<T>> read = () -> track(this.registry.call((store) -> store.read(cluster), parser),
+				false, (answer) -> false);
+		return (this.firstRead.getAndSet(false)) ? repeat(read, new RefusalGrace(this.scheduler)) : read.get();
+	}
+
+	private <T> CompletableFuture<T> repeat(Supplier<CompletableFuture<T>> call, RefusalGrace grace) {
+		return call.get()
+			.exceptionallyCompose((failure) -> (grace.covers(failure))
+					? this.scheduler.delay(RefusalGrace.RETRY_DELAY).thenCompose((elapsed) -> repeat(call, grace))
+					: CompletableFuture.failedFuture(failure));
 	}
 
 	/**
