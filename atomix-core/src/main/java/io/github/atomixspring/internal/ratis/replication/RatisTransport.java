@@ -102,10 +102,17 @@ final class RatisTransport implements RaftServerRpc {
 
 	@Override
 	public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-		FirstElection.end(this.server.division(request.getServerRequest()));
+		RaftRpcRequestProto header = request.getServerRequest();
+		RaftServer.Division division = this.server.division(header);
+		FirstElection.end(division);
 		this.server.checkMayRequestVote(request);
-		return RequestVoteReplyProto
-			.parseFrom(call(request.getServerRequest(), PeerMethod.REQUEST_VOTE, request.toByteArray()));
+		RequestVoteReplyProto reply = RequestVoteReplyProto
+			.parseFrom(call(header, PeerMethod.REQUEST_VOTE, request.toByteArray()));
+		RaftPeer voter = division.getRaftConf().getPeer(RaftPeerId.valueOf(header.getReplyId()));
+		if (!request.getPreVote() && reply.getServerReply().getSuccess() && voter != null) {
+			this.replication.prepareWire(division.getMemberId().getGroupId(), voter);
+		}
+		return reply;
 	}
 
 	// Never throws. If this call fails quickly, Ratis neither ends the leadership

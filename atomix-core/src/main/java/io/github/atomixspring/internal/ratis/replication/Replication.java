@@ -58,6 +58,8 @@ public final class Replication {
 
 	private volatile @Nullable Consumer<String> disconnectListener;
 
+	private volatile boolean closed;
+
 	public Replication(MemberConfig config, int maxInflightAppends, FollowerChannel.Fallback fallback) {
 		this.maxInflightAppends = Math.max(1, maxInflightAppends);
 		this.fallback = fallback;
@@ -129,24 +131,45 @@ public final class Replication {
 	}
 
 	FollowerChannel openWire(RaftGroupId group, RaftPeer peer, FollowerChannel.Listener listener) {
+		Follower follower = new Follower(group.getUuid().toString(), peer.getId().toString());
+		WireChannel fresh = newChannel(follower, group, peer, listener);
+		WireChannel channel = this.channels.merge(follower, fresh,
+				(former, next) -> (former.reuse(listener)) ? former : next);
+		if (channel == fresh) {
+			channel.start();
+		}
+		return channel;
+	}
+
+	/**
+	 * Opens the channel to a peer that has just voted for this member, so that the TLS
+	 * handshakes run while Ratis sets up the leadership.
+	 */
+	void prepareWire(RaftGroupId group, RaftPeer peer) {
+		Follower follower = new Follower(group.getUuid().toString(), peer.getId().toString());
+		WireChannel channel = newChannel(follower, group, peer, null);
+		if (this.channels.putIfAbsent(follower, channel) == null) {
+			channel.start();
+			channel.closeLaterIfUnused();
+			// Ratis does not wait for its vote requests when it closes.
+			if (this.closed) {
+				channel.close();
+			}
+		}
+	}
+
+	private WireChannel newChannel(Follower follower, RaftGroupId group, RaftPeer peer,
+			FollowerChannel.@Nullable Listener listener) {
 		Member member = Member.parse(addressOf(peer));
 		Greeting greeting = new Greeting(Greeting.LOG, 0, this.node);
-		Follower follower = new Follower(group.getUuid().toString(), peer.getId().toString());
-		WireChannel former = this.channels.get(follower);
-		if (former != null && former.reuse(listener)) {
-			return former;
-		}
-		WireChannel channel = new WireChannel(name(peer),
+		return new WireChannel(name(peer),
 				(handler) -> Connection.to(name(peer), member, TlsEngines.client(this.tls, member), greeting, handler),
-				LogFrames.termRequest(group, peer.getId()), listener, (closed) -> {
-					this.channels.remove(follower, closed);
-					if (closed.hasOpened()) {
+				LogFrames.termRequest(group, peer.getId()), listener, (ended) -> {
+					this.channels.remove(follower, ended);
+					if (ended.hasOpened()) {
 						disconnected(PeerInfo.nodeOf(follower.peer()));
 					}
 				});
-		this.channels.put(follower, channel);
-		channel.start();
-		return channel;
 	}
 
 	FollowerChannel openFallback(RaftPeer peer, FollowerChannel.Listener listener) {
@@ -158,6 +181,7 @@ public final class Replication {
 	 * closed.
 	 */
 	public void close() {
+		this.closed = true;
 		this.channels.values().forEach(WireChannel::close);
 	}
 

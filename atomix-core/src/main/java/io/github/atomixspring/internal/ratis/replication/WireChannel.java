@@ -81,8 +81,8 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 
 	private volatile boolean ended;
 
-	WireChannel(String name, Function<FrameHandler, Connection> connections, byte[] termRequest, Listener listener,
-			Consumer<WireChannel> whenClosed) {
+	WireChannel(String name, Function<FrameHandler, Connection> connections, byte[] termRequest,
+			@Nullable Listener listener, Consumer<WireChannel> whenClosed) {
 		this.termRequest = termRequest;
 		this.listener = new AtomicReference<>(listener);
 		this.whenClosed = whenClosed;
@@ -125,6 +125,10 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 			return;
 		}
 		this.listener.set(null);
+		closeLaterIfUnused();
+	}
+
+	void closeLaterIfUnused() {
 		IDLE_TIMEOUT.execute(() -> {
 			if (this.listener.get() == null) {
 				close();

@@ -19,11 +19,13 @@ package io.github.atomixspring.internal.ratis.replication;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.member.TestConfig;
+import io.github.atomixspring.internal.net.DeclinedException;
 import io.github.atomixspring.internal.ratis.Transports;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -42,10 +44,35 @@ import static org.mockito.Mockito.timeout;
 class ReplicationTests {
 
 	@Test
-	void channelThatIsStillOpeningServesOneMoreTerm() throws IOException {
+	void channelThatIsPreparedInTheElectionServesTheTerm() throws IOException {
+		Replication replication = replication();
+		try (ServerSocket voter = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+			RaftGroupId group = RaftGroupId.randomId();
+			RaftPeer peer = RaftPeer.newBuilder().setId("n2@1").setAddress("127.0.0.1:" + voter.getLocalPort()).build();
+			FollowerChannel.Listener listener = mock(FollowerChannel.Listener.class);
+			replication.prepareWire(group, peer);
+			voter.setSoTimeout(60_000);
+			try (Socket prepared = voter.accept()) {
+				replication.openWire(group, peer, listener);
+				// Unlike a timeout of a second connection, this answer declines the wire.
+				prepared.getOutputStream().write(new byte[64]);
+				then(listener).should(timeout(60_000)).failed(any(DeclinedException.class));
+			}
+		}
+		finally {
+			replication.close();
+		}
+	}
+
+	private static Replication replication() {
 		Member self = new Member("n1", "127.0.0.1", 1);
-		Replication replication = Transports
-			.replication(TestConfig.of("test", "n1", List.of(self), Path.of("unused")).build(), new RaftProperties());
+		return Transports.replication(TestConfig.of("test", "n1", List.of(self), Path.of("unused")).build(),
+				new RaftProperties());
+	}
+
+	@Test
+	void channelThatIsStillOpeningServesOneMoreTerm() throws IOException {
+		Replication replication = replication();
 		try (ServerSocket slow = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			RaftGroupId group = RaftGroupId.randomId();
 			RaftPeer peer = RaftPeer.newBuilder().setId("n2@1").setAddress("127.0.0.1:" + slow.getLocalPort()).build();
