@@ -215,6 +215,8 @@ final class RollingUpgrade {
 		for (int level = this.oldLevel + 1; level <= this.newLevel; level++) {
 			say(this.cluster.awaitLog("raises the feature level of cluster 'upgrade' to " + level));
 		}
+		// Between releases of one level, a cluster that began below it may still lag.
+		this.cluster.await("the feature level is " + this.newLevel, () -> level() >= this.newLevel);
 		// This entry follows that of the raise in the log.
 		this.cluster.checkSameStates();
 		assertThat(level()).as("the feature level").isEqualTo(this.newLevel);

@@ -51,7 +51,8 @@ public final class ReleasedNode implements AutoCloseable {
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final List<Stored> CONTENT = List.of(new StoredValues(), new StoredMaps(), new StoredCollections(),
-			new StoredClaims(), new StoredMessages(), new StoredTasks(), new StoredOrderedTasks());
+			new StoredClaims(), new StoredMessages(), new StoredTasks(), new StoredOrderedTasks(),
+			new StoredSetAsideTasks(), new StoredPermits());
 
 	private final AtomixReplica replica;
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.work.ReleasedCompletions;
 import io.github.atomixspring.spring.testing.ChildJvm;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,15 +32,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Keeps the jobs, the outbox and an export of another release under the name
- * {@code keep.as}. The system properties {@code keep.from} and {@code keep.spring} name
- * its core and its Spring library. Run by {@code scripts/keep-data.sh}.
+ * Keeps the jobs, the outbox, completion records and an export of another release under
+ * the name {@code keep.as}. The system properties {@code keep.from} and
+ * {@code keep.spring} name its core and its Spring library. Run by
+ * {@code scripts/keep-data.sh}.
  */
 @EnabledIfSystemProperty(named = "keep.spring", matches = ".+")
 class KeepReleasedJobsTests {
 
 	@ParameterizedTest
-	@ValueSource(classes = { ReleasedJobs.class, ReleasedWork.class })
+	@ValueSource(classes = { ReleasedJobs.class, ReleasedWork.class, ReleasedCompletions.class })
 	void theReleaseWritesThemAndAnswers(Class<?> application) throws IOException {
 		Stream<String> release = Stream.of(System.getProperty("keep.from"), System.getProperty("keep.spring"));
 		String classPath = Stream.concat(release, ChildJvm.classPathWithoutAtomix())

@@ -97,7 +97,7 @@ public final class ReleasedJobs implements AutoCloseable {
 		System.exit(0);
 	}
 
-	static List<Path> all() throws IOException {
+	public static List<Path> all() throws IOException {
 		try (Stream<Path> releases = Files.list(ROOT)) {
 			return releases.sorted().toList();
 		}
