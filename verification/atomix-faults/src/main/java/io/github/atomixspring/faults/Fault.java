@@ -213,6 +213,69 @@ enum Fault {
 	},
 
 	/**
+	 * The connections from a follower to the leader are rejected, and then those from the
+	 * leader to another follower.
+	 */
+	RESET_ONE_WAY(0, Need.NAMESPACES, Need.USUAL_SESSIONS) {
+
+		@Override
+		void begin(Strike strike) throws IOException {
+			Resets.followerOneWay(strike);
+		}
+
+	},
+
+	/**
+	 * All connections between the leader and a follower are rejected, and then the link
+	 * to another follower flaps.
+	 */
+	RESET_FOLLOWER(0, Need.NAMESPACES, Need.USUAL_SESSIONS) {
+
+		@Override
+		void begin(Strike strike) throws IOException {
+			Resets.follower(strike);
+		}
+
+	},
+
+	/**
+	 * All connections between the leader and the other members are rejected.
+	 */
+	RESET_LEADER(0, Need.NAMESPACES, Need.USUAL_SESSIONS) {
+
+		@Override
+		void begin(Strike strike) throws IOException {
+			Resets.leader(strike);
+		}
+
+	},
+
+	/**
+	 * The connections of whichever member leads are rejected briefly, again and again.
+	 */
+	RESET_FLAPPING(0, Need.NAMESPACES, Need.USUAL_SESSIONS) {
+
+		@Override
+		void begin(Strike strike) throws IOException {
+			Resets.flappingLeader(strike);
+		}
+
+	},
+
+	/**
+	 * The link between the only two members flaps, and then rejects connections in each
+	 * direction and in both.
+	 */
+	RESET_TWO(0, Need.NAMESPACES, Need.USUAL_SESSIONS, Need.TWO_MEMBERS) {
+
+		@Override
+		void begin(Strike strike) throws IOException {
+			Resets.twoFixed(strike);
+		}
+
+	},
+
+	/**
 	 * Messages between members are delayed, reordered and repeated around elections.
 	 */
 	REORDERED_MESSAGES(0, Need.USUAL_SESSIONS) {
@@ -554,7 +617,7 @@ enum Fault {
 		this.needs = Set.of(needs);
 	}
 
-	private static List<Host> others(Strike strike, Host host) {
+	static List<Host> others(Strike strike, Host host) {
 		return strike.shuffled().stream().filter((other) -> other != host).toList();
 	}
 
@@ -572,11 +635,14 @@ enum Fault {
 	}
 
 	/**
-	 * Returns how many members a cluster must have for it.
-	 * @return the number
+	 * Returns how many members a cluster has for it.
+	 * @param wanted the number that was asked for
 	 */
-	int minMembers() {
-		return (this.needs.contains(Need.FIVE_MEMBERS)) ? 5 : 3;
+	int members(int wanted) {
+		if (this.needs.contains(Need.TWO_MEMBERS)) {
+			return 2;
+		}
+		return Math.max(wanted, (this.needs.contains(Need.FIVE_MEMBERS)) ? 5 : 3);
 	}
 
 	/**
@@ -610,7 +676,7 @@ enum Fault {
 		return directions;
 	}
 
-	private static Set<Direction> ways(List<Host> from, List<Host> to) {
+	static Set<Direction> ways(List<Host> from, List<Host> to) {
 		return from.stream()
 			.flatMap((one) -> to.stream().map((other) -> new Direction(one.id(), other.id())))
 			.collect(Collectors.toCollection(LinkedHashSet::new));
@@ -651,6 +717,11 @@ enum Fault {
 		FIVE_MEMBERS,
 
 		/**
+		 * Only two members, unless another fault of the row needs more.
+		 */
+		TWO_MEMBERS,
+
+		/**
 		 * Members that take snapshots often and keep nothing of the log behind them.
 		 */
 		SMALL_LOGS,
@@ -675,6 +746,11 @@ enum Fault {
 		 * Small heaps, and disks of a size that users may have. The fault happens once.
 		 */
 		LITTLE_ROOM,
+
+		/**
+		 * A network namespace for each node.
+		 */
+		NAMESPACES,
 
 		/**
 		 * A network that can lose some packets and deliver others.

@@ -375,9 +375,9 @@ public final class FaultSuite implements Callable<Integer> {
 			return new RegistryRound(scenario, archiveUse(scenario), chosen, this.repeats, this.seed, slack);
 		}
 		List<Fault> joined = Arrays.stream(name.split("\\+")).map(Fault::of).toList();
-		int least = joined.stream().mapToInt(Fault::minMembers).max().orElse(0);
-		return new Round(name, chosen, joined, Math.max(this.members, least),
-				Duration.ofSeconds((this.shortCut) ? SHORT_SECONDS : this.seconds), this.seed, this.bug, slack);
+		int size = joined.stream().mapToInt((fault) -> fault.members(this.members)).max().orElse(this.members);
+		return new Round(name, chosen, joined, size, Duration.ofSeconds((this.shortCut) ? SHORT_SECONDS : this.seconds),
+				this.seed, this.bug, slack);
 	}
 
 	private ArchiveUse archiveUse(Scenario scenario) {

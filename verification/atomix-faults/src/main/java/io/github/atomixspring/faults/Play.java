@@ -100,6 +100,13 @@ final class Play implements AutoCloseable {
 	}
 
 	/**
+	 * Returns how many terms have had a leader so far, in all epochs.
+	 */
+	int elections() {
+		return this.watch.changes().size();
+	}
+
+	/**
 	 * Notes that one new history has to begin during this fault. Any other fails the row.
 	 * @param safeUntil see {@link Loss#safeUntil()}
 	 */

@@ -164,6 +164,9 @@ record Round(String name, List<Workload> workloads, List<Fault> faults, int memb
 			return (loopback) ? "no packets can be lost on the loopback interface"
 					: NamespaceNetwork.largePacketsObstacle();
 		}
+		if (obstacle.isEmpty() && needs().contains(Fault.Need.NAMESPACES)) {
+			return (loopback) ? "it needs a network namespace for each node" : NamespaceNetwork.obstacle();
+		}
 		return obstacle;
 	}
 

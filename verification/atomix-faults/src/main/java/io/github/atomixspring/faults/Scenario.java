@@ -213,6 +213,31 @@ enum Scenario {
 	PERSISTENT_FROZEN(1, Restores::frozenOnlyVoter, Trait.SHORT_LEASE),
 
 	/**
+	 * The connections from one of two nodes to the other are rejected.
+	 */
+	PERSISTENT_RESET_ONE_WAY(2, Resets::twoOneWay, Trait.NAMESPACES, Trait.FIXED_PORTS),
+
+	/**
+	 * All connections between two nodes are rejected.
+	 */
+	PERSISTENT_RESET_BOTH_WAYS(2, Resets::twoBothWays, Trait.NAMESPACES, Trait.FIXED_PORTS),
+
+	/**
+	 * The connections between two nodes are rejected briefly, again and again.
+	 */
+	PERSISTENT_RESET_FLAPPING(2, Resets::twoFlapping, Trait.NAMESPACES, Trait.FIXED_PORTS),
+
+	/**
+	 * The connections between the leader and one of two followers are rejected.
+	 */
+	PERSISTENT_RESET_FOLLOWER(3, Resets::followerOfThree, Trait.NAMESPACES, Trait.FIXED_PORTS),
+
+	/**
+	 * The connections between the leader and both followers are rejected.
+	 */
+	PERSISTENT_RESET_LEADER(3, Resets::leaderOfThree, Trait.NAMESPACES, Trait.FIXED_PORTS),
+
+	/**
 	 * All shut down at once, and then new ones start.
 	 */
 	PERSISTENT_RECREATE(3, Restores::recreate, Trait.AUTOMATIC),
@@ -379,7 +404,8 @@ enum Scenario {
 		LARGE_HEAP,
 
 		/**
-		 * A new node has the port of the one that was in its place before.
+		 * Each node has the port that the network names for its place, as the one before
+		 * it had.
 		 */
 		FIXED_PORTS,
 

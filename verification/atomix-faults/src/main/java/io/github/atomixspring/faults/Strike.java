@@ -122,6 +122,10 @@ final class Strike {
 		return this.disks;
 	}
 
+	void note(String text) {
+		this.evidence.note(text);
+	}
+
 	void prove(boolean truth, String text) {
 		this.evidence.prove(truth, text);
 	}
@@ -275,6 +279,19 @@ final class Strike {
 		this.cluster.network().blockLarge(directions);
 		this.blocked.addAll(directions);
 		this.evidence.note("large packets blocked " + text(directions));
+	}
+
+	/**
+	 * Resets and refuses the connections in some directions, until the cluster is healed.
+	 * @throws IOException if it cannot be done
+	 */
+	void reject(Collection<Direction> directions) throws IOException {
+		this.cluster.members()
+			.stream()
+			.filter((host) -> directions.stream().map(Direction::from).anyMatch(host.id()::equals))
+			.forEach(this.victims::add);
+		this.cluster.network().reject(directions);
+		inEffect();
 	}
 
 	private static String text(Collection<Direction> directions) {

@@ -87,6 +87,16 @@ public final class LoopbackNetwork implements Network {
 	}
 
 	@Override
+	public void reject(Collection<Direction> directions) {
+		throw new UnsupportedOperationException("No connections can be rejected on the loopback interface");
+	}
+
+	@Override
+	public ResetCounts resets(Collection<Host> hosts) {
+		return new ResetCounts(0, 0, 0);
+	}
+
+	@Override
 	public SlowLink throttle(String node, int megabits) {
 		throw new UnsupportedOperationException("The nodes share the loopback interface");
 	}

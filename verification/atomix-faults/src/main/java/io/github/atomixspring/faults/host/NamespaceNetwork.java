@@ -33,9 +33,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A network namespace for each node, joined by a bridge. A direction is blocked by a
@@ -84,6 +84,8 @@ public final class NamespaceNetwork implements Network {
 	 * The nodes whose large packets are lost.
 	 */
 	private final Set<String> narrow = new LinkedHashSet<>();
+
+	private @Nullable Firewall firewall;
 
 	private NamespaceNetwork(String subnet) {
 		this.subnet = subnet;
@@ -161,18 +163,21 @@ public final class NamespaceNetwork implements Network {
 	private void build(Collection<String> nodes) throws IOException {
 		Shell.run("ip", "link", "add", this.bridge, "type", "bridge");
 		Shell.run("ip", "link", "set", this.bridge, "up");
-		int number = 0;
 		for (String node : nodes) {
-			String namespace = namespace(node);
-			String address = this.subnet + ++number;
-			this.members.put(node, new Member(node, address, PORT));
-			Shell.run("ip", "netns", "add", namespace);
-			Shell.run("ip", "link", "add", namespace, "type", "veth", "peer", "name", "eth0", "netns", namespace);
-			Shell.run("ip", "link", "set", namespace, "master", this.bridge, "up");
-			Shell.run("ip", "-n", namespace, "address", "add", address + "/24", "dev", "eth0");
-			Shell.run("ip", "-n", namespace, "link", "set", "lo", "up");
-			Shell.run("ip", "-n", namespace, "link", "set", "eth0", "up");
+			attach(node);
 		}
+	}
+
+	private void attach(String node) throws IOException {
+		String namespace = namespace(node);
+		String address = this.subnet + (this.members.size() + 1);
+		this.members.put(node, new Member(node, address, PORT));
+		Shell.run("ip", "netns", "add", namespace);
+		Shell.run("ip", "link", "add", namespace, "type", "veth", "peer", "name", "eth0", "netns", namespace);
+		Shell.run("ip", "link", "set", namespace, "master", this.bridge, "up");
+		Shell.run("ip", "-n", namespace, "address", "add", address + "/24", "dev", "eth0");
+		Shell.run("ip", "-n", namespace, "link", "set", "lo", "up");
+		Shell.run("ip", "-n", namespace, "link", "set", "eth0", "up");
 	}
 
 	private String namespace(String node) {
@@ -273,6 +278,35 @@ public final class NamespaceNetwork implements Network {
 	}
 
 	@Override
+	public void reject(Collection<Direction> directions) throws IOException {
+		if (this.firewall == null) {
+			attach(Firewall.NODE);
+			this.firewall = new Firewall(this, this.subnet + "0/24");
+		}
+		this.firewall.reject(directions);
+	}
+
+	/**
+	 * Runs a shell script in the namespace of a node, and returns its output.
+	 */
+	String runScript(String node, String script) throws IOException {
+		return Shell.run("nsenter", "--net=" + NAMESPACES + namespace(node), "sh", "-c", script);
+	}
+
+	@Override
+	public ResetCounts resets(Collection<Host> hosts) throws IOException {
+		long broken = 0;
+		long refused = 0;
+		for (Host host : hosts) {
+			List<String> lines = counters(host.id());
+			broken += counter(lines, "Tcp:", "EstabResets");
+			refused += counter(lines, "Tcp:", "AttemptFails");
+		}
+		return new ResetCounts((this.firewall != null) ? counter(counters(Firewall.NODE), "Tcp:", "OutRsts") : 0,
+				broken, refused);
+	}
+
+	@Override
 	public SlowLink throttle(String node, int megabits) throws IOException {
 		// The device at the bridge has the name of the namespace that it leads to.
 		return new SlowLink(namespace(node), megabits);
@@ -280,6 +314,9 @@ public final class NamespaceNetwork implements Network {
 
 	@Override
 	public void heal() throws IOException {
+		if (this.firewall != null) {
+			this.firewall.open();
+		}
 		for (String node : List.copyOf(this.narrow)) {
 			tc(namespace(node), "qdisc delete dev eth0 root");
 			this.narrow.remove(node);
@@ -324,10 +361,7 @@ public final class NamespaceNetwork implements Network {
 		long lost = 0;
 		for (Host host : hosts) {
 			String namespace = namespace(host.id());
-			List<String> lines = Stream
-				.of(Shell.run("ip", "netns", "exec", namespace, "cat", "/proc/net/snmp", "/proc/net/netstat"))
-				.flatMap(String::lines)
-				.toList();
+			List<String> lines = counters(host.id());
 			lost += counter(lines, "Ip:", "OutNoRoutes") + counter(lines, "TcpExt:", "TCPRetransFail");
 			if (this.narrow.contains(host.id())) {
 				Matcher dropped = DROPPED.matcher(tc(namespace, "-s qdisc show dev eth0"));
@@ -335,6 +369,12 @@ public final class NamespaceNetwork implements Network {
 			}
 		}
 		return lost;
+	}
+
+	private List<String> counters(String node) throws IOException {
+		return Shell.run("ip", "netns", "exec", namespace(node), "cat", "/proc/net/snmp", "/proc/net/netstat")
+			.lines()
+			.toList();
 	}
 
 	private static long counter(List<String> lines, String group, String name) throws IOException {

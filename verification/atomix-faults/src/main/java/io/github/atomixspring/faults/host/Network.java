@@ -76,6 +76,20 @@ public interface Network extends AutoCloseable {
 	void blockLarge(Collection<Direction> directions) throws IOException;
 
 	/**
+	 * Rejects from now on the connections that are opened in some directions to the port
+	 * of a {@linkplain #member member}. New ones are refused, and established ones break
+	 * at both ends. This replaces the directions of an earlier call.
+	 * @throws IOException if it cannot be done
+	 */
+	void reject(Collection<Direction> directions) throws IOException;
+
+	/**
+	 * Returns how many connections of the hosts were rejected so far.
+	 * @throws IOException if they cannot be counted
+	 */
+	ResetCounts resets(Collection<Host> hosts) throws IOException;
+
+	/**
 	 * Limits the bandwidth of all that is sent to a node.
 	 * @param node the name of a node that the network was made for
 	 * @param megabits the limit, per second
@@ -85,7 +99,7 @@ public interface Network extends AutoCloseable {
 	SlowLink throttle(String node, int megabits) throws IOException;
 
 	/**
-	 * Loses nothing any more.
+	 * Loses and rejects nothing any more.
 	 * @throws IOException if it cannot be done
 	 */
 	void heal() throws IOException;
