@@ -89,6 +89,17 @@ class CrashScenarioTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void aNewcomerWhoseLinkToTheLeaderFailsKeepsItsLogOpen() {
+		ServerInstance leader = form(2, Settings.DEFAULTS.withData(Duration.ofSeconds(1), Duration.ZERO)).get(0);
+		ServerInstance newcomer = this.cluster.startServer();
+		await(() -> newcomer.name.equals(this.cluster.record.joining()));
+		this.world.time.runFor(Duration.ofMillis(500));
+		flap(List.of(leader), List.of(newcomer), Duration.ofSeconds(5), 1);
+		assertRecoversWithoutLoss();
+		assertThat(this.world.trace.lines()).noneMatch((line) -> line.contains("stops waiting for an election"));
+	}
+
+	@Test
 	void aFollowerThatHearsItsLeaderDoesNotTakeOverAfterARefusal() {
 		List<ServerInstance> nodes = form(2);
 		this.world.network.rejectConnections(nodes.get(1)::equals, nodes.get(0)::equals, Duration.ofSeconds(2));

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.ratis.log.RatisPeers;
+import io.github.atomixspring.internal.ratis.replication.Replication;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -39,11 +40,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Monitors a configuration change of one partition on its leader, until the change ends.
  * <p>
- * A Ratis leader does not recover from two states, so this class makes it step down, and
- * the next leader starts afresh. First, as long as there are writes, it waits forever for
- * a new peer that has died while catching up, and rejects all other changes and
- * leadership transfers. Second, after a failed change it may have stopped replicating to
- * an existing peer. Needed up to Ratis 3.3.0.
+ * A Ratis leader does not recover from two states by itself. First, as long as there are
+ * writes, it waits forever for a new peer that has died while catching up, and rejects
+ * all other changes and leadership transfers. This class then makes it check its timeout.
+ * Second, after a failed change it may have stopped replicating to an existing peer. This
+ * class then makes it step down, and the next leader starts afresh. Needed up to Ratis
+ * 3.3.0.
  */
 final class PeerChange {
 
@@ -116,12 +118,10 @@ final class PeerChange {
 				.filter(this.newPeers::contains)
 				.toList();
 			if (!silent.isEmpty() && isUnchanged()) {
-				stepDown("node '" + PeerInfo.nodeOf(silent.get(0)) + "' stopped answering while it was added")
-					.thenRun(() -> watchNewPeers(change));
+				this.reason = "node '" + PeerInfo.nodeOf(silent.get(0)) + "' stopped answering while it was added";
+				Replication.of(this.division).checkNewPeers(this.division);
 			}
-			else {
-				watchNewPeers(change);
-			}
+			watchNewPeers(change);
 		}).exceptionally((failure) -> {
 			logger.warn("{} cannot watch its change of members", this.division.getMemberId(), failure);
 			return null;

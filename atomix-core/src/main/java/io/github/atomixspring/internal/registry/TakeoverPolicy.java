@@ -71,7 +71,10 @@ final class TakeoverPolicy {
 				return Decision.AWAIT_OTHERS;
 			}
 			if (!sealed.contains(self)) {
-				return Decision.SEAL;
+				// A newcomer follows the voters that it reaches, which may still hear the
+				// leader.
+				boolean follows = !record.oldVoters().contains(self.peer().id()) && sealed.isEmpty() && !leaseEnded;
+				return (follows) ? Decision.AWAIT_OTHERS : Decision.SEAL;
 			}
 		}
 		Gossip best = sealed.stream().max(MOST_UP_TO_DATE).orElse(null);

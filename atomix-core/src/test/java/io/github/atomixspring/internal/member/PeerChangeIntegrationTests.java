@@ -105,6 +105,7 @@ class PeerChangeIntegrationTests {
 	@Test
 	void aNewcomerThatDiesWhileThereAreWritesHoldsNothingUp() throws Exception {
 		String leader = this.cluster.awaitLeader();
+		long term = this.cluster.status(leader).term();
 		AtomicBoolean busy = new AtomicBoolean(true);
 		CompletableFuture<Void> writes = CompletableFuture.runAsync(() -> write(leader, busy));
 		try {
@@ -117,9 +118,10 @@ class PeerChangeIntegrationTests {
 			busy.set(false);
 		}
 		writes.join();
-		String next = this.cluster.awaitLeader();
-		String other = this.cluster.ids().stream().filter((id) -> !id.equals(next)).findFirst().orElseThrow();
-		this.cluster.member(next).transfers().orElseThrow().transfer(other, TestCluster.TIMEOUT).join();
+		assertThat(this.cluster.awaitLeader()).isEqualTo(leader);
+		assertThat(this.cluster.status(leader).term()).isEqualTo(term);
+		String other = this.cluster.ids().stream().filter((id) -> !id.equals(leader)).findFirst().orElseThrow();
+		this.cluster.member(leader).transfers().orElseThrow().transfer(other, TestCluster.TIMEOUT).join();
 		assertThat(this.cluster.awaitLeader()).isEqualTo(other);
 	}
 

@@ -52,6 +52,9 @@ class TakeoverPolicyTests {
 			a b!      | a:1:7       |                   | TAKE_OVER
 			a b       | a:1:7       | expired           | TAKE_OVER
 			a b +c    | a           |                   | AWAIT_LEASE
+			a b +c    | c b         | stuck             | AWAIT_OTHERS
+			a b +c    | c b:1:7     |                   | SEAL
+			a b +c    | c           | expired           | SEAL
 			a b +c    | a:1:7 c:1:3 |                   | TAKE_OVER
 			a b -a    | a           |                   | AWAIT_LEASE
 			a +b      | b           |                   | AWAIT_LEASE

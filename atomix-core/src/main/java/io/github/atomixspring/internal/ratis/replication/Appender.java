@@ -250,6 +250,13 @@ final class Appender extends LogAppenderBase {
 		return !this.snapshotOffered && getLeaderState().isFollowerBootstrapping(getFollower());
 	}
 
+	// For a new peer, this callback records no success, and only triggers the check.
+	void checkIfNewPeer() {
+		if (getLeaderState().isFollowerBootstrapping(getFollower())) {
+			getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+		}
+	}
+
 	void snapshotOffered() {
 		this.snapshotOffered = true;
 	}

@@ -106,6 +106,16 @@ public final class Replication {
 	}
 
 	/**
+	 * Makes a leader check the progress of the peers that it adds, as it does when it is
+	 * idle.
+	 */
+	public void checkNewPeers(RaftServer.Division division) {
+		this.appenders.stream()
+			.filter((appender) -> appender.getServer() == division)
+			.forEach(Appender::checkIfNewPeer);
+	}
+
+	/**
 	 * Returns the running appenders. Each adds and removes itself.
 	 */
 	Set<Appender> appenders() {
