@@ -151,6 +151,21 @@ public record RateSlots(List<Slot> list) {
 	}
 
 	/**
+	 * Removes the newest permits, so that the others come back when they would have.
+	 */
+	public RateSlots withoutNewest(long permits) {
+		List<Slot> slots = new ArrayList<>();
+		long kept = total() - permits;
+		for (Slot slot : this.list) {
+			if (kept > 0) {
+				slots.add(new Slot(slot.timer(), (int) Math.min(slot.permits(), kept)));
+			}
+			kept -= slot.permits();
+		}
+		return new RateSlots(slots);
+	}
+
+	/**
 	 * Removes the permits that are older than one period. A slot before an expired one
 	 * has expired too, even if the id of its timer is in use again.
 	 * @param running tells whether a timer still runs

@@ -39,6 +39,14 @@ class RateSlotsTests {
 	}
 
 	@Test
+	void returnedPermitsComeOffTheNewestSlots() {
+		RateSlots older = RateSlots.decode(null).plus(2, 1, 2);
+		RateSlots slots = older.plus(2, 2, 2).plus(1, 3, 2);
+		assertThat(slots.withoutNewest(2)).isEqualTo(older.plus(1, 2, 2));
+		assertThat(slots.withoutNewest(6).list()).isEmpty();
+	}
+
+	@Test
 	void limitOfAThousandTakesSixtyBytes() {
 		RateSlots slots = this.empty;
 		for (int timer = 0; timer < 1000; timer++) {

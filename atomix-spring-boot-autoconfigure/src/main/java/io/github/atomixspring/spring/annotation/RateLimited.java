@@ -49,8 +49,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>
  * Atomix checks the limits whose names have expressions first. Apart from that, it checks
  * shorter periods before longer ones. A user who has reached their own limit therefore
- * cannot use up a total limit. If the total limit rejects a call, the user's permit is
- * not wasted: this instance keeps it for that user's next call.
+ * cannot use up a total limit. If one limit rejects a call, the permits of the others are
+ * {@linkplain io.github.atomixspring.spring.limit.RateReservation#giveBack() given back}.
  *
  * <h2>Changing a limit at run time</h2>
  * <p>

@@ -18,7 +18,6 @@ package io.github.atomixspring.spring.limit;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Scheduler;
@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
@@ -62,7 +63,7 @@ public final class RateLimiter {
 	/** How many permits a busy name gets for each one that it has used. */
 	private static final int GROWTH = 16;
 
-	/** A stock takes about 200 bytes, so all of them take about 2% of the heap. */
+	/** A stock takes about 240 bytes, so all of them take about 2% of the heap. */
 	private static final long HEAP_PER_STOCK = 10_000;
 
 	private static final int POLLS_PER_PERIOD = 40;
@@ -132,10 +133,7 @@ public final class RateLimiter {
 	 * unreachable. Canceling it ends the wait
 	 */
 	public CompletableFuture<Boolean> tryAcquire(String name, Duration maxWait) {
-		CompletableFuture<RateDecision> decision = decide(name, maxWait);
-		CompletableFuture<Boolean> answer = decision.thenApply(RateDecision::isPermitted);
-		answer.whenComplete((permitted, ex) -> decision.cancel(true));
-		return answer;
+		return view(reserve(name, maxWait), (reservation) -> reservation.decision().isPermitted());
 	}
 
 	/**
@@ -147,6 +145,25 @@ public final class RateLimiter {
 	 * Canceling it ends the wait
 	 */
 	public CompletableFuture<RateDecision> decide(String name, Duration maxWait) {
+		return view(reserve(name, maxWait), RateReservation::decision);
+	}
+
+	private static <T> CompletableFuture<T> view(CompletableFuture<RateReservation> reservation,
+			Function<RateReservation, T> part) {
+		CompletableFuture<T> answer = reservation.thenApply(part);
+		answer.whenComplete((result, ex) -> reservation.cancel(true));
+		return answer;
+	}
+
+	/**
+	 * Tries to acquire a permit like {@link #decide}, for a call that something else may
+	 * still reject.
+	 * @param name the name of the limit
+	 * @param maxWait the maximum time to wait while the limit is reached
+	 * @return a future of the reservation, which fails if the cluster is unreachable.
+	 * Canceling it ends the wait
+	 */
+	public CompletableFuture<RateReservation> reserve(String name, Duration maxWait) {
 		Assert.hasText(name, "'name' must not be blank");
 		Assert.isTrue(!maxWait.isNegative(), "'maxWait' must not be negative");
 		long key = this.window.key(name);
@@ -155,13 +172,13 @@ public final class RateLimiter {
 		boolean first;
 		synchronized (this.stocks) {
 			sweep();
-			stock = this.stocks.computeIfAbsent(key, (absent) -> new Stock());
-			if (stock.permits > 0) {
-				stock.permits--;
-				return CompletableFuture.completedFuture(RateDecision.PERMITTED);
+			stock = this.stocks.computeIfAbsent(key, Stock::new);
+			RateReservation permit = (stock.waiters.isEmpty()) ? poll(stock) : null;
+			if (permit != null) {
+				return CompletableFuture.completedFuture(permit);
 			}
 			if (maxWait.isZero() && isKnownEmpty(stock)) {
-				return CompletableFuture.completedFuture(stock.decision);
+				return CompletableFuture.completedFuture(new RateReservation(stock.decision, null));
 			}
 			stock.waiters.add(waiter);
 			first = !stock.refilling;
@@ -178,18 +195,54 @@ public final class RateLimiter {
 	}
 
 	/**
-	 * Returns an unused permit, so that the next call with that name on this instance can
-	 * use it. The permit is dropped if the instance has a full block or is fetching one.
+	 * Gives back an unused permit, as {@link RateReservation#giveBack()} does. It counts
+	 * as being as old as the last permit that this limiter has granted for the name, so
+	 * prefer {@link #reserve} if you hold permits for long.
 	 * @param name the name of the limit that granted the permit
 	 */
 	public void giveBack(String name) {
 		long key = this.window.key(name);
 		synchronized (this.stocks) {
 			Stock stock = this.stocks.get(key);
-			if (stock != null && !stock.refilling && stock.permits < this.blockSize) {
-				stock.permits++;
+			if (stock != null && stock.granted > 0) {
+				giveBack(stock, stock.lastGrantFetched);
 			}
 		}
+	}
+
+	private void giveBack(Stock stock, long fetched) {
+		synchronized (this.stocks) {
+			if (stock.returned == null) {
+				stock.returned = new ReturnedPermits(this.window, stock.key, this.period, this.scheduler,
+						() -> forgetRejection(stock));
+			}
+			stock.granted--;
+			stock.returned.add(fetched);
+		}
+	}
+
+	private void forgetRejection(Stock stock) {
+		synchronized (this.stocks) {
+			stock.decision = RateDecision.PERMITTED;
+		}
+	}
+
+	private @Nullable RateReservation poll(Stock stock) {
+		Long returned = (stock.returned != null) ? stock.returned.poll() : null;
+		if (returned != null) {
+			return grant(stock, returned);
+		}
+		if (stock.permits == 0) {
+			return null;
+		}
+		stock.permits--;
+		return grant(stock, stock.fetched);
+	}
+
+	private RateReservation grant(Stock stock, long fetched) {
+		stock.granted++;
+		stock.lastGrantFetched = fetched;
+		return new RateReservation(RateDecision.PERMITTED, () -> giveBack(stock, fetched));
 	}
 
 	private boolean isKnownEmpty(Stock stock) {
@@ -216,7 +269,7 @@ public final class RateLimiter {
 			}
 			decision = stock.decision;
 		}
-		waiter.answer.complete(decision);
+		waiter.answer.complete(new RateReservation(decision, null));
 	}
 
 	// Names that are made from arguments come and go without end.
@@ -250,7 +303,9 @@ public final class RateLimiter {
 	}
 
 	private void refill(String name, Stock stock) {
-		CompletableFuture.completedFuture(name).thenCompose((limit) -> take(limit, stock)).whenComplete((block, ex) -> {
+		ReturnedPermits returned = stock.returned;
+		CompletableFuture<Void> ready = (returned != null) ? returned.sent() : CompletableFuture.completedFuture(null);
+		ready.thenCompose((nothing) -> take(name, stock)).whenComplete((block, ex) -> {
 			if (ex != null) {
 				fail(stock, AtomixException.unwrap(ex));
 			}
@@ -267,6 +322,7 @@ public final class RateLimiter {
 			if (!stock.isBusy(this.scheduler.nanoTime())) {
 				stock.demand = 0;
 			}
+			stock.fetched = this.scheduler.nanoTime();
 			wanted = nextBlockSize(stock.demand);
 			exhausted = !stock.decision.isPermitted() && age(stock) < stock.decision.retryAfter().toNanos();
 		}
@@ -283,7 +339,7 @@ public final class RateLimiter {
 	}
 
 	private void distribute(String name, Stock stock, SlidingWindow.Block block) {
-		List<Waiter> answered = new ArrayList<>();
+		Map<Waiter, RateReservation> answered = new LinkedHashMap<>();
 		boolean more;
 		synchronized (this.stocks) {
 			stock.permits = block.permits();
@@ -291,13 +347,20 @@ public final class RateLimiter {
 			stock.decision = block.decision();
 			stock.refilled = this.scheduler.nanoTime();
 			stock.waiters.removeIf((waiter) -> waiter.answer.isDone());
+			serveWaiters(stock, answered);
 			if (block.permits() == 0) {
-				stock.waiters.stream().filter((waiter) -> !waiter.patient).forEach(answered::add);
+				RateReservation rejection = new RateReservation(block.decision(), null);
+				stock.waiters.stream()
+					.filter((waiter) -> !waiter.patient)
+					.forEach((waiter) -> answered.put(waiter, rejection));
 				stock.waiters.removeIf((waiter) -> !waiter.patient);
 			}
-			while (stock.permits > 0 && !stock.waiters.isEmpty()) {
-				stock.permits--;
-				answered.add(stock.waiters.remove());
+			// Nobody needs the block if its callers are gone, or have got returned
+			// permits.
+			else if (stock.permits == block.permits()) {
+				for (; stock.permits > 0; stock.permits--) {
+					grant(stock, stock.fetched).giveBack();
+				}
 			}
 			more = !stock.waiters.isEmpty();
 			stock.refilling = more;
@@ -306,7 +369,21 @@ public final class RateLimiter {
 			DelayedTasks.schedule(this.scheduler, Duration.ofNanos((block.permits() > 0) ? 0 : this.pause),
 					() -> refill(name, stock));
 		}
-		answered.forEach((waiter) -> waiter.answer.complete(block.decision()));
+		answered.forEach((waiter, reservation) -> {
+			if (!waiter.answer.complete(reservation)) {
+				reservation.giveBack();
+			}
+		});
+	}
+
+	private void serveWaiters(Stock stock, Map<Waiter, RateReservation> answered) {
+		while (!stock.waiters.isEmpty()) {
+			RateReservation permit = poll(stock);
+			if (permit == null) {
+				return;
+			}
+			answered.put(stock.waiters.remove(), permit);
+		}
 	}
 
 	private void fail(Stock stock, Throwable failure) {
@@ -320,13 +397,25 @@ public final class RateLimiter {
 	}
 
 	/**
-	 * What this node has of one limit: permits or waiters, never both.
+	 * What this node has of one limit: the rest of a block or waiters, never both.
 	 */
 	private static final class Stock {
 
 		private final Queue<Waiter> waiters = new ArrayDeque<>(1);
 
+		private final long key;
+
 		private int permits;
+
+		/** When the block was requested. */
+		private long fetched;
+
+		/** The permits that calls have got, and not given back. */
+		private long granted;
+
+		private long lastGrantFetched;
+
+		private volatile @Nullable ReturnedPermits returned;
 
 		/** The permits that were fetched since the name became busy, up to one block. */
 		private int demand;
@@ -337,6 +426,10 @@ public final class RateLimiter {
 		private RateDecision decision = RateDecision.PERMITTED;
 
 		private long refilled;
+
+		Stock(long key) {
+			this.key = key;
+		}
 
 		boolean isBusy(long now) {
 			return now - this.refilled <= BUSY_INTERVAL * Math.max(1, Math.min(this.demand, MAX_BUSY_INTERVALS));
@@ -349,7 +442,7 @@ public final class RateLimiter {
 	 */
 	private static final class Waiter {
 
-		private final CompletableFuture<RateDecision> answer = new CompletableFuture<>();
+		private final CompletableFuture<RateReservation> answer = new CompletableFuture<>();
 
 		/** Whether it goes on waiting when the cluster has no permit. */
 		private boolean patient;

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.PermitSource;
@@ -149,7 +150,8 @@ final class SlidingWindow {
 
 	private CompletableFuture<Block> add(Usage usage, RateSlots slots, int permits) {
 		return this.timers.current()
-			.thenCompose((timer) -> write(usage, slots.plus(permits, timer, RateSlots.capacity(this.rate.limit()))))
+			.thenCompose((timer) -> write(usage.key(), usage.stored(),
+					slots.plus(permits, timer, RateSlots.capacity(this.rate.limit()))))
 			.thenApply((won) -> (won) ? Block.of(permits) : Block.CONFLICT);
 	}
 
@@ -157,20 +159,30 @@ final class SlidingWindow {
 	// conflict or a crash counts them twice rather than not at all.
 	private CompletableFuture<Block> moveToLegacy(Usage usage, RateSlots slots) {
 		return this.legacy.take(usage.legacy(), slots.total())
-			.thenCompose((moved) -> (moved > 0) ? write(usage, slots.minus(moved))
+			.thenCompose((moved) -> (moved > 0) ? write(usage.key(), usage.stored(), slots.minus(moved))
 					: CompletableFuture.completedFuture(false))
 			.thenApply((won) -> Block.CONFLICT);
 	}
 
-	private CompletableFuture<Boolean> write(Usage usage, RateSlots slots) {
+	/**
+	 * Tries once to take unused permits off the count of a name.
+	 * @param permits is asked after the read, so that it can leave out expired permits
+	 * @return false if the name has no entry, or another node has just changed it
+	 */
+	CompletableFuture<Boolean> giveBack(long key, LongSupplier permits) {
+		return map().get(key)
+			.thenCompose((stored) -> (stored != null)
+					? write(key, stored, RateSlots.decode(stored).withoutNewest(permits.getAsLong()))
+					: CompletableFuture.completedFuture(false));
+	}
+
+	private CompletableFuture<Boolean> write(long key, byte @Nullable [] stored, RateSlots slots) {
 		// Replicated time is rounded down to milliseconds.
 		Duration life = this.rate.period().plusMillis(1);
-		byte[] stored = usage.stored();
 		if (stored == null) {
-			return map().putIfAbsent(usage.key(), slots.encode(), life).thenApply(Objects::isNull);
+			return map().putIfAbsent(key, slots.encode(), life).thenApply(Objects::isNull);
 		}
-		return (slots.total() > 0) ? map().replace(usage.key(), stored, slots.encode(), life)
-				: map().remove(usage.key(), stored);
+		return (slots.total() > 0) ? map().replace(key, stored, slots.encode(), life) : map().remove(key, stored);
 	}
 
 	private AsyncDistributedMap<Long, byte[]> map() {

@@ -21,15 +21,25 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.boot.autoconfigure.SharedNode;
+import io.github.atomixspring.boot.autoconfigure.limit.AtomixLimitsAutoConfiguration;
 import io.github.atomixspring.docs.SingleMember;
+import io.github.atomixspring.spring.annotation.Otherwise;
+import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -84,6 +94,63 @@ class RateLimiterTests {
 		assertThat(permitted(60, 20)).isEqualTo(10);
 	}
 
+	@Test
+	void returnedPermitsReachOtherLimitersAndAddNothing() {
+		RateLimiter limiter = new RateLimiter(SingleMember.atomix(), Rate.of(20, Duration.ofHours(1)));
+		assertThat(permitted(20, 5)).isEqualTo(5);
+		assertThat(Stream.generate(() -> limiter.tryAcquire(this.name, Duration.ZERO)).limit(15).toList())
+			.allMatch(CompletableFuture::join);
+		IntStream.range(0, 20).forEach((i) -> limiter.giveBack(this.name));
+		AtomicLong elsewhere = new AtomicLong();
+		await().until(() -> elsewhere.addAndGet(permitted(20, 20)) >= 15);
+		assertThat(elsewhere).hasValue(15);
+		assertThat(limiter.tryAcquire(this.name, Duration.ZERO).join()).isFalse();
+	}
+
+	@Test
+	void returnedPermitServesACallThatWaits() {
+		RateLimiter limiter = new RateLimiter(SingleMember.atomix(), Rate.of(1, Duration.ofHours(1)));
+		limiter.tryAcquire(this.name, Duration.ZERO).join();
+		CompletableFuture<Boolean> waiting = limiter.tryAcquire(this.name, Duration.ofSeconds(20));
+		limiter.giveBack(this.name);
+		assertThat(waiting.join()).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void returnedPermitDoesNotOutliveItsPeriod(boolean reserved) {
+		Rate rate = Rate.of(1, Duration.ofMillis(200));
+		RateLimiter limiter = new RateLimiter(SingleMember.atomix(), rate);
+		long start = System.nanoTime();
+		if (reserved) {
+			RateReservation first = limiter.reserve(this.name, Duration.ZERO).join();
+			limiter.tryAcquire(this.name, Duration.ofMinutes(1)).join();
+			first.giveBack();
+		}
+		else {
+			limiter.tryAcquire(this.name, Duration.ZERO).join();
+			new RateLimiter(SingleMember.atomix(), rate).tryAcquire(this.name, Duration.ofMinutes(1)).join();
+			limiter.giveBack(this.name);
+		}
+		assertThat(limiter.tryAcquire(this.name, Duration.ofMinutes(1)).join()).isTrue();
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(rate.period().multipliedBy(2));
+	}
+
+	@Test
+	void concurrentCallsThatATotalRejectsUseUpNoQuota() {
+		SharedNode.contextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixLimitsAutoConfiguration.class))
+			.withPropertyValues("total=total-" + this.name)
+			.withBean(Api.class)
+			.run((context) -> {
+				Api api = context.getBean(Api.class);
+				assertThat(Flux.range(0, 30).flatMap((i) -> api.call(this.name)).count().block()).isEqualTo(3);
+				AtomicLong left = new AtomicLong();
+				await().until(() -> left.addAndGet(permitted(20, 20)) >= 17);
+				assertThat(left).hasValue(17);
+			});
+	}
+
 	private long permitted(int limit, int calls) {
 		RateLimiter limiter = new RateLimiter(SingleMember.atomix(), Rate.of(limit, Duration.ofHours(1)));
 		return IntStream.range(0, calls).filter((i) -> limiter.tryAcquire(this.name, Duration.ZERO).join()).count();
@@ -116,6 +183,16 @@ class RateLimiterTests {
 		}
 		assertThatExceptionOfType(CompletionException.class)
 			.isThrownBy(limiter.tryAcquire(this.name, Duration.ZERO)::join);
+	}
+
+	static class Api {
+
+		@RateLimited(name = "#{#user}", limit = 20, period = "1h", otherwise = Otherwise.SKIP)
+		@RateLimited(name = "${total}", limit = 3, period = "1h", otherwise = Otherwise.SKIP)
+		Mono<String> call(String user) {
+			return Mono.just(user);
+		}
+
 	}
 
 }

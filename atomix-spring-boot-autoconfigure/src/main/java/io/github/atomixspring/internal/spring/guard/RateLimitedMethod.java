@@ -29,6 +29,7 @@ import io.github.atomixspring.spring.limit.LimitObserver;
 import io.github.atomixspring.spring.limit.Rate;
 import io.github.atomixspring.spring.limit.RateDecision;
 import io.github.atomixspring.spring.limit.RateLimiter;
+import io.github.atomixspring.spring.limit.RateReservation;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +78,9 @@ public final class RateLimitedMethod {
 
 	private void ask(List<Request> requests, List<Passage> passed, CompletableFuture<LimitAnswer> answer) {
 		if (passed.size() == requests.size()) {
-			answer.complete(new LimitAnswer.Permit(() -> passed.forEach(Passage::report), null));
+			if (!answer.complete(new LimitAnswer.Permit(() -> passed.forEach(Passage::report), null))) {
+				passed.forEach(Passage::giveBack);
+			}
 			return;
 		}
 		Request request = requests.get(passed.size());
@@ -85,15 +88,15 @@ public final class RateLimitedMethod {
 				answer);
 		LimitAnswer.Permit unasked = request.limit().bypass().beforeRequest();
 		if (unasked != null) {
-			pass.accept(new Passage(request, unasked));
+			pass.accept(new Passage(request, null, unasked));
 			return;
 		}
-		CompletableFuture<RateDecision> asked = request.limiter().decide(request.name(), request.limit().maxWait());
+		CompletableFuture<RateReservation> asked = request.limiter().reserve(request.name(), request.limit().maxWait());
 		answer.whenComplete((given, ex) -> asked.cancel(true));
-		asked.whenComplete((decision, ex) -> {
+		asked.whenComplete((reservation, ex) -> {
 			LimitAnswer.Permit bypass = (ex != null) ? request.limit().bypass().afterFailure(ex) : null;
-			if (bypass != null || (ex == null && decision.isPermitted())) {
-				pass.accept(new Passage(request, bypass));
+			if (bypass != null || (ex == null && reservation.decision().isPermitted())) {
+				pass.accept(new Passage(request, reservation, bypass));
 				return;
 			}
 			passed.forEach(Passage::giveBack);
@@ -101,7 +104,7 @@ public final class RateLimitedMethod {
 				answer.completeExceptionally(ex);
 			}
 			else {
-				answer.complete(request.limit().rejection(decision, request.name()));
+				answer.complete(request.limit().rejection(reservation.decision(), request.name()));
 			}
 		});
 	}
@@ -145,7 +148,8 @@ public final class RateLimitedMethod {
 	 *
 	 * @param bypass what it got instead of a permit, or null if it has one
 	 */
-	private record Passage(Request request, LimitAnswer.@Nullable Permit bypass) {
+	private record Passage(Request request, @Nullable RateReservation reservation,
+			LimitAnswer.@Nullable Permit bypass) {
 
 		void report() {
 			if (this.bypass != null) {
@@ -157,8 +161,8 @@ public final class RateLimitedMethod {
 		}
 
 		void giveBack() {
-			if (this.bypass == null) {
-				this.request.limiter().giveBack(this.request.name());
+			if (this.reservation != null) {
+				this.reservation.giveBack();
 			}
 		}
 
