@@ -35,8 +35,10 @@ import org.springframework.core.annotation.AliasFor;
  * leadership listeners} share, in the order given by {@code @Order}, and should return
  * quickly. If it throws, the log and the health details show that, and it is called again
  * after a pause that grows from one second to 30 seconds, until it succeeds or the
- * leadership ends. Each grant is later followed by a call of the
- * {@link OnLeadershipRevoked @OnLeadershipRevoked} methods for the same term.
+ * leadership ends. Each call is later followed by a call of the
+ * {@link OnLeadershipRevoked @OnLeadershipRevoked} methods for the same term. If the bean
+ * has such methods for the election, a retry therefore calls them first, and then all of
+ * the bean's grant methods for that election.
  * <p>
  * If the instance loses contact with the cluster, and reconnects before another one is
  * elected, the method is called again, and {@code term()} is unchanged. While a slow

@@ -28,7 +28,8 @@ import org.springframework.core.annotation.AliasFor;
 /**
  * Calls a method each time this instance stops being the leader: because it resigned,
  * another candidate was made the leader, its session was suspended or lost, or the
- * application is shutting down.
+ * application is shutting down. It is also called before a failed grant method of the
+ * same bean is tried again, so it must cope with a start that is half done.
  * <p>
  * The same rules apply as for {@link OnLeadershipGranted @OnLeadershipGranted}.
  *

@@ -37,7 +37,7 @@ public interface LeadershipListener {
 	 * Called when this instance has been elected, or when the listener is added while the
 	 * instance is the leader. If it throws, the health details show that, and it is
 	 * called again after a pause that grows from one second to 30 seconds, until it
-	 * succeeds or the leadership ends.
+	 * succeeds or the leadership ends. Before each retry, {@link #onRevoked} is called.
 	 * @param leadership the leadership, which may already have ended
 	 */
 	default void onGranted(Leadership leadership) {
@@ -46,8 +46,9 @@ public interface LeadershipListener {
 	/**
 	 * Called when the leadership has ended: because this instance resigned, another
 	 * candidate was made the leader, the session was suspended or lost, or the
-	 * application is shutting down.
-	 * @param leadership the leadership that has ended
+	 * application is shutting down. Also called before a failed {@link #onGranted} is
+	 * tried again.
+	 * @param leadership the leadership, which has ended unless a retry follows
 	 */
 	default void onRevoked(Leadership leadership) {
 	}

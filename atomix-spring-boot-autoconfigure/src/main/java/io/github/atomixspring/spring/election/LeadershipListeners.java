@@ -17,15 +17,23 @@
 package io.github.atomixspring.spring.election;
 
 import java.lang.reflect.UndeclaredThrowableException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.BeanCallback;
+import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.primitive.Registration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +46,8 @@ import org.springframework.core.annotation.AnnotationAwareOrderComparator;
 class LeadershipListeners {
 
 	private static final Log logger = LogFactory.getLog(LeadershipListeners.class);
+
+	private static final Duration BLOCKED_AFTER = Duration.ofMinutes(5);
 
 	private final Map<String, List<Entry>> entries = new ConcurrentHashMap<>();
 
@@ -124,12 +134,13 @@ class LeadershipListeners {
 			if (before != null && before.term() == leadership.term()) {
 				this.told = null;
 				endRetries();
-				call(leadership, this.listener::onRevoked);
+				stop(leadership);
 			}
 		}
 
 		private void start(Leadership leadership) {
-			Throwable failure = call(leadership, this.listener::onGranted);
+			// The retries report their failures themselves, and less often.
+			Throwable failure = call(leadership, this.listener::onGranted, this.retries.get() == null);
 			if (failure == null) {
 				endRetries();
 				return;
@@ -139,9 +150,33 @@ class LeadershipListeners {
 			current.failed(this.listener + " has failed on the leader of '" + this.election + "', which keeps trying: "
 					+ failure, () -> LeadershipListeners.this.listenerThread.execute(() -> {
 						if (this.retries.get() == current) {
-							start(leadership);
+							restart(leadership);
 						}
 					}));
+		}
+
+		private void stop(Leadership leadership) {
+			call(leadership, this.listener::onRevoked, true);
+		}
+
+		// The call that failed may have started a part of its work.
+		private void restart(Leadership leadership) {
+			List<Entry> affected = restartedTogether();
+			affected.forEach((entry) -> entry.stop(leadership));
+			affected.forEach((entry) -> entry.start(leadership));
+		}
+
+		/**
+		 * Returns all callbacks of the bean if it has a revocation method, since that
+		 * also stops what its other grant methods have started.
+		 */
+		private List<Entry> restartedTogether() {
+			List<Entry> ofBean = of(this.election).stream()
+				.filter((entry) -> this.listener instanceof BeanCallback own
+						&& entry.listener instanceof BeanCallback other && own.owner() == other.owner())
+				.toList();
+			return (ofBean.stream().anyMatch((entry) -> ((BeanCallback) entry.listener).isRevocation())) ? ofBean
+					: List.of(this);
 		}
 
 		private void endRetries() {
@@ -155,20 +190,33 @@ class LeadershipListeners {
 		 * Calls the listener, unless it was removed.
 		 * @return what it has thrown, or null
 		 */
-		private @Nullable Throwable call(Leadership leadership, Consumer<Leadership> method) {
-			try {
+		private @Nullable Throwable call(Leadership leadership, Consumer<Leadership> method, boolean logFailure) {
+			CompletableFuture<Void> ended = new CompletableFuture<>();
+			try (Registration timer = DelayedTasks.schedule(Schedulers.of(LeadershipListeners.this.node), BLOCKED_AFTER,
+					() -> reportUntil(ended))) {
 				if (!this.removed) {
 					method.accept(leadership);
 				}
 				return null;
 			}
 			catch (Exception | Error ex) {
-				// The retries report their failures themselves, and less often.
-				if (this.retries.get() == null) {
+				if (logFailure) {
 					logger.error("Listener of " + leadership + " failed: " + this.listener, ex);
 				}
 				return (ex instanceof UndeclaredThrowableException && ex.getCause() != null) ? ex.getCause() : ex;
 			}
+			finally {
+				ended.complete(null);
+			}
+		}
+
+		private void reportUntil(CompletableFuture<Void> ended) {
+			NodeProblem problem = new NodeProblem(LeadershipListeners.this.node, logger,
+					ChronoUnit.FOREVER.getDuration());
+			problem.report(this.listener + " has not returned after " + BLOCKED_AFTER.toMinutes()
+					+ " minutes, and holds up all leadership callbacks of this instance, including revocations. "
+					+ "Start long work in another thread");
+			ended.thenRun(problem::resolve);
 		}
 
 	}

@@ -54,11 +54,16 @@ final class StartRetries {
 
 	synchronized void failed(String description, Runnable retry) {
 		this.problem.report(description);
+		cancelTimer();
 		this.timer = DelayedTasks.schedule(this.scheduler, Duration.ofMillis(this.backOff.failed()), retry);
 	}
 
 	synchronized void end() {
 		this.problem.resolve();
+		cancelTimer();
+	}
+
+	private void cancelTimer() {
 		if (this.timer != null) {
 			this.timer.close();
 		}

@@ -38,6 +38,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.SimpleTransactionStatus;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -84,6 +85,19 @@ class LeadershipListenerMethodsTests {
 			await().until(() -> this.log.lines.contains("after"));
 			this.node.election("main").elect("other");
 			await().until(() -> this.log.lines.contains("revoked"));
+		});
+	}
+
+	@Test
+	void retryRevokesAndRestartsOnlyTheBeanThatFailed() {
+		this.contextRunner.withUserConfiguration(FailingOnce.class, Listeners.class).run((context) -> {
+			List<String> calls = context.getBean(FailingOnce.class).calls;
+			elect("main");
+			await()
+				.untilAsserted(() -> assertThat(calls).containsExactly("poll", "announce", "stop", "poll", "announce"));
+			assertThat(this.log.lines).containsExactly("first 1 current 1", "second");
+			this.node.election("main").elect("other");
+			await().untilAsserted(() -> assertThat(calls).hasSize(6).endsWith("stop"));
 		});
 	}
 
@@ -232,6 +246,30 @@ class LeadershipListenerMethodsTests {
 		@OnLeadershipRevoked("main")
 		void revoked() {
 			this.log.lines.add("revoked");
+		}
+
+	}
+
+	static class FailingOnce {
+
+		private final List<String> calls = new CopyOnWriteArrayList<>();
+
+		@OnLeadershipGranted("main")
+		@Order(1)
+		void poll() {
+			this.calls.add("poll");
+		}
+
+		@OnLeadershipGranted("main")
+		void announce() {
+			this.calls.add("announce");
+			Assert.state(this.calls.size() > 2, "expected by the test");
+		}
+
+		@OnLeadershipRevoked("main")
+		void stop() {
+			this.calls.add("stop");
+			Assert.state(this.calls.size() > 3, "expected by the test");
 		}
 
 	}

@@ -102,7 +102,8 @@ import org.springframework.context.annotation.Configuration;
  * after the last such call.
  * <li>Another application is in the cluster. The warning goes away when its last instance
  * has left.
- * <li>A task listener ignores its timeout. The warning goes away when its method ends.
+ * <li>A task listener ignores its timeout, or a leadership callback blocks. The warning
+ * goes away when the method ends.
  * <li>A task listener waits for a feature level. The warning goes away when the level
  * rises.
  * </ul>

@@ -23,6 +23,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.spring.BeanCallback;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
@@ -40,7 +41,7 @@ import org.springframework.util.ReflectionUtils;
 /**
  * A method that is called when this application starts or stops leading.
  */
-public abstract class LeadershipListenerMethod implements LeadershipListener, Ordered {
+public abstract class LeadershipListenerMethod implements LeadershipListener, BeanCallback, Ordered {
 
 	private final Supplier<Object> bean;
 
@@ -48,10 +49,13 @@ public abstract class LeadershipListenerMethod implements LeadershipListener, Or
 
 	private final String place;
 
+	private final boolean revocation;
+
 	private LeadershipListenerMethod(Supplier<Object> bean, Method method, Class<? extends Annotation> annotation) {
 		this.bean = bean;
 		this.method = method;
 		this.place = "@" + annotation.getSimpleName() + " on method " + ClassUtils.getQualifiedMethodName(method);
+		this.revocation = annotation == OnLeadershipRevoked.class;
 		check();
 	}
 
@@ -120,6 +124,16 @@ public abstract class LeadershipListenerMethod implements LeadershipListener, Or
 		catch (IllegalAccessException ex) {
 			throw new IllegalStateException("Could not call " + invocable, ex);
 		}
+	}
+
+	@Override
+	public Object owner() {
+		return this.bean;
+	}
+
+	@Override
+	public boolean isRevocation() {
+		return this.revocation;
 	}
 
 	@Override
