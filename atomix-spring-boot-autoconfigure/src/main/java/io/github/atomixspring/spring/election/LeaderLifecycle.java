@@ -76,6 +76,9 @@ public class LeaderLifecycle
 
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
+	private static final String BROKER_HINT = ". For an annotated JMS, Kafka or RabbitMQ listener, start its container "
+			+ "in an @OnLeadershipGranted method instead, and stop it in an @OnLeadershipRevoked method";
+
 	private final LeaderElections elections;
 
 	private final String election;
@@ -108,7 +111,7 @@ public class LeaderLifecycle
 	public LeaderLifecycle(LeaderElections elections, String election, Lifecycle... lifecycles) {
 		Assert.notNull(elections, "'elections' must not be null");
 		Assert.hasText(election, "'election' must not be blank");
-		Assert.noNullElements(lifecycles, "'lifecycles' must not have null elements");
+		Assert.noNullElements(lifecycles, "'lifecycles' must not have null elements" + BROKER_HINT);
 		this.elections = elections;
 		this.election = election;
 		this.lifecycles = Arrays.stream(lifecycles)
@@ -121,7 +124,7 @@ public class LeaderLifecycle
 		for (Lifecycle lifecycle : this.lifecycles) {
 			Assert.isTrue(!startsAutomatically.test(lifecycle),
 					() -> "'" + lifecycle + "' must run only on the leader of '" + this.election
-							+ "', but starts automatically: set its auto-startup to false");
+							+ "', but starts automatically: set its auto-startup to false" + BROKER_HINT);
 		}
 	}
 
