@@ -63,6 +63,7 @@ public final class PrimitiveInjection implements ObjectFactory<Object> {
 		beanFactory.setAutowireCandidateResolver(new PrimitiveAutowireCandidateResolver(
 				beanFactory.getAutowireCandidateResolver(), primitives, injection));
 		beanFactory.registerResolvableDependency(DistributedPrimitive.class, injection);
+		beanFactory.addBeanPostProcessor(new PrimitiveFieldCheck(beanFactory, injection));
 	}
 
 	/**
