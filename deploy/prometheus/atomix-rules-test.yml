@@ -36,6 +36,7 @@ tests:
       - {series: 'atomix_tasks_failing{queue="mails"}', values: 0x9 1 0x49}
       - {series: 'atomix_tasks_attempts_seconds_count{queue="mails",outcome="succeeded"}', values: 0+9x9 0+9x50}
       - {series: 'atomix_jobs_runs_seconds_count{name="repeated",outcome="abandoned"}', values: 0x9 1x50}
+      - {series: 'atomix_problems', values: 0x9 1x10 0x39}
       - {series: 'atomix_registry_history', values: 1x9 0 1x49}
       - {series: 'atomix_session_connected', values: 1x9 0 1x49}
       - {series: 'atomix_persistence_active', values: 1x9 0 1x49}
@@ -45,6 +46,41 @@ tests:
       - {series: 'atomix_raft_log_applied_index{instance="spare"}', values: -1x60}
     promql_expr_test:
       - expr: count by (alertname) (last_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 1h
+        exp_samples: []
+
+  - name: Work that hangs alerts, but work of an hour does not
+    interval: 1m
+    input_series:
+      - {series: 'atomix_jobs_running_seconds{name="hung"}', values: 0+60x180}
+      - {series: 'atomix_jobs_running_seconds{name="long"}', values: 0+60x60 0+60x60 0+60x60}
+      - {series: 'atomix_tasks{queue="unobserved",state="running"}', values: 1x180}
+      - {series: 'atomix_tasks_attempts_seconds_count{queue="unobserved"}', values: 7x180}
+      - {series: 'atomix_task_process_active_seconds_max{queue="one-of-many"}', values: 0+60x180}
+      - {series: 'atomix_tasks_attempts_seconds_count{queue="one-of-many"}', values: 0+9x180}
+      - {series: 'atomix_tasks{queue="long",state="running"}', values: 1x180}
+      - {series: 'atomix_task_process_active_seconds_max{queue="long"}', values: 0+60x60 0+60x60 0+60x60}
+      - {series: 'atomix_tasks_attempts_seconds_count{queue="long"}', values: 0x60 1x60 2x60}
+      - {series: 'atomix_tasks{queue="rare",state="running"}', values: 0x130 1x50}
+      - {series: 'atomix_tasks_attempts_seconds_count{queue="rare"}', values: 0x180}
+    promql_expr_test:
+      - expr: count by (alertname, name, queue) (last_over_time(ALERTS{alertstate="firing"}[3h]))
+        eval_time: 3h
+        exp_samples:
+          - {labels: '{alertname="AtomixJobStuck",name="hung"}', value: 1}
+          - {labels: '{alertname="AtomixTaskStuck",queue="unobserved"}', value: 1}
+          - {labels: '{alertname="AtomixTaskStuck",queue="one-of-many"}', value: 1}
+
+  - name: The first failed operations alert, but not again after a failed scrape
+    interval: 1m
+    input_series:
+      - {series: 'atomix_operations_seconds_count{outcome="unknown"}', values: _x10 5x19 stale 5x30}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="AtomixOperationsFailing"}', value: 1}
+      - expr: last_over_time(ALERTS[40m])
         eval_time: 1h
         exp_samples: []
 
@@ -74,6 +110,7 @@ tests:
       - {series: 'atomix_persistence_active{namespace="healthy"}', values: 1x60}
       - {series: 'atomix_persistence_lag_seconds', values: 0+60x60}
       - {series: 'atomix_persistence_refused', values: 1x60}
+      - {series: 'atomix_problems', values: 1x50 0 1x8}
       - {series: 'atomix_memory_short', values: 1x60}
       - {series: 'atomix_storage_short', values: 1x60}
       - {series: 'atomix_snapshots_failed_total', values: 0+1x60}
@@ -98,6 +135,7 @@ tests:
           - {labels: '{alertname="AtomixRegistryUnreachable"}', value: 1}
           - {labels: '{alertname="AtomixNoLeader"}', value: 1}
           - {labels: '{alertname="AtomixInstanceDisconnected"}', value: 1}
+          - {labels: '{alertname="AtomixLastingProblem"}', value: 1}
           - {labels: '{alertname="AtomixLocksLost"}', value: 1}
           - {labels: '{alertname="AtomixOperationsFailing"}', value: 1}
           - {labels: '{alertname="AtomixNotPersistent"}', value: 1}

@@ -29,6 +29,26 @@ groups:
         annotations:
           summary: The job {{ $labels.name }} has been due for five minutes, and no instance has started it.
 
+      # Raise the two hours in these two rules if your work may take longer.
+      - alert: AtomixJobStuck
+        expr: max by (namespace, job, name) (atomix_jobs_running_seconds) > 2 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: A run of the job {{ $labels.name }} has lasted for two hours. Take a thread dump, and give the job a timeout.
+
+      # The first line needs observations. The others find a queue that stands still without them.
+      - alert: AtomixTaskStuck
+        expr: |
+          max by (namespace, job, queue) (atomix_task_process_active_seconds_max) > 2 * 3600
+          or (
+            min_over_time(max by (namespace, job, queue) (atomix_tasks{state="running"})[2h:1m]) > 0
+            and max by (namespace, job, queue) (atomix_tasks{state="running"} offset 2h) > 0
+            and sum by (namespace, job, queue) (increase(atomix_tasks_attempts_seconds_count[2h])) == 0
+          )
+        labels: {severity: warning}
+        annotations:
+          summary: A task of the queue {{ $labels.queue }} has been running for two hours. Take a thread dump, and give the listener a timeout.
+
       - alert: AtomixTasksFailing
         expr: max by (namespace, job, queue) (atomix_tasks_failing) > 0
         for: 2m
@@ -134,8 +154,24 @@ groups:
         annotations:
           summary: The instance {{ $labels.instance }} has lost its locks, because of a long pause, overload or the network.
 
+      # One failed call causes a warning of up to ten minutes, which raises no alert.
+      - alert: AtomixLastingProblem
+        expr: max_over_time(atomix_problems[3m]) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The instance {{ $labels.instance }} has had a problem for 15 minutes. Its health details and its log say which.
+
+      # A series appears with its first failures, which increase() does not see.
       - alert: AtomixOperationsFailing
-        expr: sum by (namespace, job) (increase(atomix_operations_seconds_count{outcome=~"unknown|unavailable"}[5m])) > 0
+        expr: |
+          sum by (namespace, job) (
+            increase(atomix_operations_seconds_count{outcome=~"unknown|unavailable"}[5m]) > 0
+            or (
+              atomix_operations_seconds_count{outcome=~"unknown|unavailable"}
+              unless last_over_time(atomix_operations_seconds_count{outcome=~"unknown|unavailable"}[15m] offset 5m)
+            )
+          ) > 0
         labels: {severity: warning}
         annotations:
           summary: The application gets exceptions from the cluster.

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheMetricsAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfiguration;
@@ -35,6 +36,8 @@ import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
 import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
+import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
@@ -64,6 +67,7 @@ record ApplicationMeters(Map<String, Meter.Id> byName, String scrape) {
 	private static ApplicationMeters collect() {
 		PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 		AtomicReference<ApplicationMeters> result = new AtomicReference<>();
+		ObservationRegistry observations = ObservationRegistry.create();
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(MetricsAutoConfiguration.class, AtomixAutoConfiguration.class,
 					AtomixMetricsAutoConfiguration.class, AtomixElectionMetricsAutoConfiguration.class,
@@ -74,6 +78,7 @@ record ApplicationMeters(Map<String, Meter.Id> byName, String scrape) {
 					"atomix.cache.local.enabled=true", "atomix.metrics.ratis=false",
 					"management.metrics.use-global-registry=false")
 			.withBean(PrometheusMeterRegistry.class, () -> registry)
+			.withBean(ObservationRegistry.class, () -> observations)
 			.withBean(MemoryRegistry.class)
 			.withBean(ConcurrentMapCacheManager.class)
 			.withBean(Shop.class)
@@ -83,6 +88,10 @@ record ApplicationMeters(Map<String, Meter.Id> byName, String scrape) {
 				await().until(() -> registry.find("atomix.waits").timer() != null);
 				Map<String, Meter.Id> byName = new TreeMap<>();
 				registry.forEachMeter((meter) -> byName.put(meter.getId().getName(), meter.getId()));
+				// An alert also uses a meter that Spring Boot makes of an observation.
+				observations.observationConfig().observationHandler(new DefaultMeterObservationHandler(registry));
+				context.getBean(Atomix.class).taskQueue("mails", String.class).submit("mail");
+				await().until(() -> registry.find("atomix.task.process").timer() != null);
 				result.set(new ApplicationMeters(byName, registry.scrape()));
 			});
 		return result.get();

@@ -21,7 +21,9 @@ import java.util.List;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.primitive.Registration;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +83,9 @@ public class AtomixMetrics implements MeterBinder, AutoCloseable {
 		ReplicaMeters replicaMeters = null;
 		registrations.add(this.atomix.session().addObserver(new OperationMeters(registry)));
 		registrations.add(SessionMeters.bind(this.atomix.session(), registry));
+		Gauge.builder("atomix.problems", this.atomix, AtomixMetrics::countProblems)
+			.description("Warnings and problems that health shows for this node, apart from failed or missing work")
+			.register(registry);
 		if (this.atomix.registryStatus().isPresent()) {
 			RegistryMeters.bind(this.atomix, registry);
 		}
@@ -95,6 +100,10 @@ public class AtomixMetrics implements MeterBinder, AutoCloseable {
 			}
 		}
 		return new Bound(registry, registrations, replicaMeters);
+	}
+
+	private static double countProblems(Atomix node) {
+		return ProblemRegister.all(node, (node instanceof AtomixReplica replica) ? replica.status() : null).size();
 	}
 
 	/**

@@ -49,6 +49,8 @@ import io.micrometer.core.instrument.binder.MeterBinder;
  * instances.</li>
  * <li>{@code atomix.jobs.overdue} is how long the oldest unclaimed tick has been
  * due.</li>
+ * <li>{@code atomix.jobs.running} is how long the run in progress has lasted, on any
+ * instance.</li>
  * <li>{@code atomix.jobs.last.success} is when a run last succeeded on any instance, as
  * Unix time.</li>
  * <li>{@code atomix.jobs.paused} is 1 while the job is paused.</li>
@@ -59,9 +61,9 @@ import io.micrometer.core.instrument.binder.MeterBinder;
  * <p>
  * All stored schedules of a handler share one set of meters, whose {@code name} is
  * {@code handler/} followed by the name of the bean. There, {@code paused} and
- * {@code failing} count schedules, and {@code overdue} and {@code last.success} are the
- * maximum. Each registered job has nine meters of its own, so prefer stored schedules if
- * you have thousands.
+ * {@code failing} count schedules, and {@code overdue}, {@code running} and
+ * {@code last.success} are the maximum. Each registered job has ten meters of its own, so
+ * prefer stored schedules if you have thousands.
  *
  * @since 0.1.0
  */
@@ -127,6 +129,12 @@ public class JobMetrics implements MeterBinder {
 						.tag("name", name)
 						.register(this.registry),
 					TimeGauge
+						.builder("atomix.jobs.running", () -> measure(states, Meters::running, Math::max),
+								TimeUnit.MILLISECONDS)
+						.description("How long the run in progress has lasted on any node, or 0 if there is none")
+						.tag("name", name)
+						.register(this.registry),
+					TimeGauge
 						.builder("atomix.jobs.last.success", () -> measure(states, Meters::lastSuccess, Math::max),
 								TimeUnit.MILLISECONDS)
 						.description("When a run last succeeded on any node, as Unix time")
@@ -152,6 +160,12 @@ public class JobMetrics implements MeterBinder {
 
 		private static double overdue(JobState state, Instant now) {
 			return state.overdue(now).toMillis();
+		}
+
+		private static double running(JobState state, Instant now) {
+			ClaimedRun run = state.running();
+			Instant started = (run != null) ? run.execution().started() : null;
+			return (started != null) ? Math.max(0, Duration.between(started, now).toMillis()) : 0;
 		}
 
 		private static double lastSuccess(JobState state, Instant now) {

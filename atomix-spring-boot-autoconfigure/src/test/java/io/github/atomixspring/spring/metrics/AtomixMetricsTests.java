@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.internal.member.ServerConfig;
+import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link AtomixMetrics} on a real member.
@@ -79,6 +81,16 @@ class AtomixMetricsTests {
 	@AfterEach
 	void close() {
 		this.metrics.close();
+	}
+
+	@Test
+	void warningsAreCountedWhileTheyLast() {
+		await().until(() -> value("atomix.problems") == 0);
+		NodeProblem problem = new NodeProblem(this.replica, mock(), Duration.ofHours(1));
+		problem.report("The cache is full");
+		assertThat(value("atomix.problems")).isOne();
+		problem.resolve();
+		assertThat(value("atomix.problems")).isZero();
 	}
 
 	@Test
