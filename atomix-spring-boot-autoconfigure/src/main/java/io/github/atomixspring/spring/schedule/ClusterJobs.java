@@ -73,7 +73,9 @@ import org.springframework.util.function.SingletonSupplier;
  * <p>
  * The methods that inspect and control jobs call the cluster, and can fail like any
  * operation on a primitive. They throw {@link NoSuchJobException} if the cluster has no
- * job with the given name.
+ * job with the given name. For a new job of this instance, they wait until the cluster
+ * has it, unless this bean is stopped or its auto-startup is off. That also works while
+ * {@code atomix.work.start} holds the runs back.
  * <p>
  * As with Spring's own scheduling, no run begins before the application context is
  * refreshed, or after it has begun to close. With {@code atomix.work.start}, runs begin
@@ -155,6 +157,8 @@ public class ClusterJobs
 	private @Nullable RetryingRegistration<Boolean> jobsQuery;
 
 	private volatile boolean running;
+
+	private boolean stopped;
 
 	private volatile Instant activatedAt = Instant.EPOCH;
 
@@ -447,7 +451,7 @@ public class ClusterJobs
 	 * @return the job
 	 */
 	public JobInfo job(String name) {
-		JobState state = this.store.require(name);
+		JobState state = require(name);
 		JobInfo job = state.describe(name);
 		return stored(name, state).map(StoredSchedule::argument).map(job::withArgument).orElse(job);
 	}
@@ -460,7 +464,7 @@ public class ClusterJobs
 	 * @throws io.github.atomixspring.codec.CodecException if it does not fit the type
 	 */
 	public <T> Optional<T> argument(String name, Class<T> type) {
-		return stored(name, this.store.require(name)).map((stored) -> this.handlers.get().decode(stored, type));
+		return stored(name, require(name)).map((stored) -> this.handlers.get().decode(stored, type));
 	}
 
 	/**
@@ -468,7 +472,7 @@ public class ClusterJobs
 	 * @return the argument, or empty for an annotated or registered job
 	 */
 	public Optional<String> argumentJson(String name) {
-		return stored(name, this.store.require(name)).map(StoredSchedule::argument);
+		return stored(name, require(name)).map(StoredSchedule::argument);
 	}
 
 	private Optional<StoredSchedule> stored(String name, JobState state) {
@@ -480,7 +484,7 @@ public class ClusterJobs
 	 * {@linkplain JobSchedule#endAt last date}.
 	 */
 	public boolean hasEnded(String name) {
-		return this.store.require(name).hasEnded();
+		return require(name).hasEnded();
 	}
 
 	/**
@@ -492,7 +496,7 @@ public class ClusterJobs
 	 * @return the entries, the newest first
 	 */
 	public List<JobExecution> history(String name) {
-		return this.store.history(name);
+		return onceRegistered(name, () -> this.store.history(name));
 	}
 
 	/**
@@ -513,7 +517,7 @@ public class ClusterJobs
 	 * that an instance has already claimed continues.
 	 */
 	public void pause(String name) {
-		this.store.operate(name, JobState::pause);
+		operate(name, JobState::pause);
 		logger.info("Job '" + name + "' is paused");
 	}
 
@@ -522,7 +526,7 @@ public class ClusterJobs
 	 * pause are skipped.
 	 */
 	public void resume(String name) {
-		this.store.operate(name, JobState::resume);
+		operate(name, JobState::resume);
 		logger.info("Job '" + name + "' is resumed");
 	}
 
@@ -534,7 +538,7 @@ public class ClusterJobs
 	 * @throws IllegalStateException if the job is paused
 	 */
 	public void runNow(String name) {
-		this.store.operate(name, (state) -> {
+		operate(name, (state) -> {
 			requireNotPaused(name, state);
 			state.request();
 		});
@@ -561,7 +565,7 @@ public class ClusterJobs
 		Assert.isTrue(tick != null && !tick.isBefore(Instant.EPOCH) && tick.isBefore(JobDates.LATEST_START),
 				() -> "'tick' must be between 1970 and " + JobDates.LATEST_START + ", not " + tick);
 		AtomicLong number = new AtomicLong();
-		this.store.operate(name, (state) -> {
+		operate(name, (state) -> {
 			requireNotPaused(name, state);
 			number.set(state.request(tick, now()));
 		});
@@ -579,10 +583,45 @@ public class ClusterJobs
 	 * job. A stored schedule is gone.
 	 */
 	public void forget(String name) {
-		if (!this.store.delete(name, false)) {
+		if (!this.store.delete(name, false) && findExpected(name) == null) {
 			throw new NoSuchJobException(name);
 		}
 		logger.info("Job '" + name + "' was removed from the cluster");
+	}
+
+	private JobState require(String name) {
+		return onceRegistered(name, () -> this.store.require(name));
+	}
+
+	private void operate(String name, Consumer<JobState> change) {
+		onceRegistered(name, () -> this.store.operate(name, change));
+	}
+
+	private <T> T onceRegistered(String name, Supplier<T> call) {
+		try {
+			return call.get();
+		}
+		catch (NoSuchJobException ex) {
+			JobDefinition own = findExpected(name);
+			if (own == null) {
+				throw ex;
+			}
+			// The scheduler plans by the time of the cluster, but may not start before
+			// the caller has returned.
+			scheduler().ifPresent((started) -> started.awaitRegistration(name));
+			JobDeclaration.create(this.store, own, now());
+			return call.get();
+		}
+	}
+
+	/**
+	 * Returns a job that this instance runs or is yet to start, or null.
+	 */
+	private @Nullable JobDefinition findExpected(String name) {
+		boolean expected = this.lock.get(() -> (this.running && this.contextReady)
+				? scheduler().flatMap((started) -> started.runner(name)).isPresent()
+				: this.running || (this.autoStartup && !this.stopped));
+		return (expected) ? this.definitions.get(name) : null;
 	}
 
 	boolean add(JobDefinition job) {
@@ -794,6 +833,7 @@ public class ClusterJobs
 		this.gate.forget(this);
 		return this.lock.get(() -> {
 			this.running = false;
+			this.stopped = true;
 			stopScheduler();
 			return this.drained;
 		});
@@ -818,7 +858,7 @@ public class ClusterJobs
 	/**
 	 * Returns whether the cluster has all jobs that this instance runs. A new job gets
 	 * there in the background, shortly after the start or after {@link #register}. Until
-	 * then, a method that is given its name throws {@link NoSuchJobException}.
+	 * then, lists such as {@link #jobs()} lack it.
 	 * @return true also if this instance runs no jobs
 	 */
 	public boolean isRegistered() {

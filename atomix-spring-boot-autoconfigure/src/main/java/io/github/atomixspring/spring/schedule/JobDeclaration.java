@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.time.Instant;
+
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +109,7 @@ final class JobDeclaration {
 	private void review(JobDefinition own) {
 		JobState state = this.store.states().get(own.name());
 		if (state == null) {
-			state = create(own);
+			state = create(this.store, own, this.clock.now());
 		}
 		String conflict = conflict(own, state);
 		if (conflict != null && !conflict.equals(this.logged)) {
@@ -130,18 +132,21 @@ final class JobDeclaration {
 		}
 	}
 
-	private JobState create(JobDefinition own) {
-		JobState created = JobState.create(own.settings(), this.clock.now());
-		JobState existing = this.store.states().putIfAbsent(own.name(), created);
+	/**
+	 * Creates a job in the cluster, unless it exists.
+	 * @return its state
+	 */
+	static JobState create(JobStore store, JobDefinition own, Instant now) {
+		JobState created = JobState.create(own.settings(), now);
+		JobState existing = store.states().putIfAbsent(own.name(), created);
 		if (existing != null) {
 			return existing;
 		}
-		this.declared = null;
-		if (this.store.hasLostData()) {
+		if (store.hasLostData()) {
 			logger.warn("Job '" + own.name() + "' is new to a cluster that has lost its data, and starts with "
 					+ own.schedule() + ". If the job existed before, its history and paused state are gone, missed "
-					+ "runs are not caught up, and a fixed rate or delay starts over" + ((this.store.isPersistent())
-							? "" : ". To keep the data when all instances stop, set atomix.persistence.enabled=true"));
+					+ "runs are not caught up, and a fixed rate or delay starts over" + ((store.isPersistent()) ? ""
+							: ". To keep the data when all instances stop, set atomix.persistence.enabled=true"));
 		}
 		else {
 			logger.debug("Job '" + own.name() + "' is new to the cluster, with " + own.schedule());
@@ -153,7 +158,7 @@ final class JobDeclaration {
 		// The node that started last decides while it lives, so that a rolling update and
 		// its rollback both end with the schedule of the nodes that are left.
 		JobSettings before = this.declared;
-		return before == null || !before.schedule().equals(own.schedule())
+		return before == null || state.declarer().isEmpty() || !before.schedule().equals(own.schedule())
 				|| !before.initialDelay().equals(own.settings().initialDelay())
 				|| (!state.follows(own.settings()) && !this.clock.isAlive(state.declarer()));
 	}

@@ -36,6 +36,7 @@ import java.util.function.IntSupplier;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.BackgroundWork;
 import io.github.atomixspring.internal.runtime.LogThrottle;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.KeepAliveThread;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -57,6 +58,8 @@ final class JobScheduler extends AbstractLoop {
 	private static final Duration OUTAGE_LOG_INTERVAL = Duration.ofSeconds(10);
 
 	private static final Duration CLOCK_JITTER = Duration.ofSeconds(1);
+
+	private static final Duration REGISTRATION_POLL = Duration.ofMillis(10);
 
 	private final Map<String, JobRunner> runners = new ConcurrentHashMap<>();
 
@@ -259,6 +262,19 @@ final class JobScheduler extends AbstractLoop {
 	 */
 	boolean isRegistered() {
 		return runners().stream().allMatch((runner) -> runner.declaration().job() == null || runner.seen() != null);
+	}
+
+	/**
+	 * Waits up to a session timeout until a job has been seen in the cluster. It does not
+	 * wait for a free thread, since the caller may be the run that holds it.
+	 */
+	void awaitRegistration(String job) {
+		Scheduler time = this.clock.scheduler();
+		long deadline = time.nanoTime() + this.store.session().timeout().toNanos();
+		while (runner(job).filter((runner) -> runner.seen() == null).isPresent() && !isStopped() && !isSaturated()
+				&& time.nanoTime() - deadline < 0) {
+			time.delay(REGISTRATION_POLL.toNanos()).join();
+		}
 	}
 
 	MissingJobs missing() {

@@ -160,13 +160,14 @@ final class JobStore {
 	 * Changes a job for an operator, whose node has no say in the size of the history.
 	 * @param job the name
 	 * @param change the change, which may be repeated
+	 * @return the new state
 	 */
-	void operate(String job, Consumer<JobState> change) {
-		states().compute(job, (key, stored) -> {
+	JobState operate(String job, Consumer<JobState> change) {
+		return require(job, states().compute(job, (key, stored) -> {
 			JobState state = require(job, stored);
 			change.accept(state);
 			return state;
-		});
+		}));
 	}
 
 	/**

@@ -180,6 +180,20 @@ class WorkStartTests {
 		assertThat(container("mails").isRunning()).isTrue();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "ready", "never" })
+	void runnerCanPauseANewJobBeforeItsFirstRun(String start) {
+		String job = this.name + "-job";
+		application(() -> this.context.getBean(ClusterJobs.class).pause(job)).run("--atomix.work.start=" + start);
+		ClusterJobs jobs = this.context.getBean(ClusterJobs.class);
+		jobs.start();
+		await().until(jobs::isRegistered);
+		assertThat(jobs.job(job).paused()).isTrue();
+		assertThat(jobs.history(job)).isEmpty();
+		jobs.resume(job);
+		await().until(() -> done().contains("job"));
+	}
+
 	@Test
 	void readyDoesNotStartWhatIsSwitchedOff() {
 		application(this::submitWork).run("--atomix.work.start=ready", "--atomix.jobs.auto-startup=false",

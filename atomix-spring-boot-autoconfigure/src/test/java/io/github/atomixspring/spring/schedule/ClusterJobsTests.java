@@ -118,6 +118,40 @@ class ClusterJobsTests {
 	}
 
 	@Test
+	void newJobCanBePausedDirectlyAfterTheStart() {
+		ClusterJobs jobs = start(nodes.get(0), DAILY, this.runs::add);
+		jobs.pause(this.name);
+		assertThat(jobs.job(this.name).paused()).isTrue();
+		assertThatExceptionOfType(NoSuchJobException.class).isThrownBy(() -> jobs.pause("undeclared"));
+	}
+
+	@Test
+	void newJobCanBePausedWhileAllThreadsAreBusy() {
+		ClusterJobs jobs = create(nodes.get(0), Clock.systemUTC(), Schedule.of(Schedule.Kind.FIXED_RATE, DAILY),
+				this::block);
+		jobs.setMaxConcurrentRuns(1);
+		jobs.start();
+		await().until(() -> !this.runs.isEmpty());
+		String added = this.name + "-added";
+		jobs.register(added, JobSchedule.fixedDelay(DAILY), this.runs::add);
+		jobs.pause(added);
+		assertThat(jobs.job(added).paused()).isTrue();
+	}
+
+	@Test
+	void runInProgressIsMeasuredWithoutBeingOverdue() {
+		ClusterJobs jobs = create(nodes.get(0), Clock.systemUTC(), Schedule.of(Schedule.Kind.FIXED_DELAY, DAILY),
+				this::block);
+		SimpleMeterRegistry meters = new SimpleMeterRegistry();
+		new JobMetrics(jobs).bindTo(meters);
+		jobs.start();
+		await().until(() -> meters.get("atomix.jobs.running").timeGauge().value() > 0);
+		assertThat(meters.get("atomix.jobs.overdue").timeGauge().value()).isZero();
+		this.proceed.complete(null);
+		await().until(() -> meters.get("atomix.jobs.running").timeGauge().value() == 0);
+	}
+
+	@Test
 	void eachTickRunsOnceUntilTheJobIsPaused() {
 		nodes.forEach((node) -> start(node, OFTEN, this.runs::add));
 		ClusterJobs jobs = this.started.get(0);
