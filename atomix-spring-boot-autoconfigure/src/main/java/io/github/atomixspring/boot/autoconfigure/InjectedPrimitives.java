@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure;
 import java.util.Map;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import io.github.atomixspring.spring.annotation.ElementTypes;
@@ -33,7 +34,17 @@ import io.github.atomixspring.spring.annotation.InjectablePrimitive;
  * @param codecs write the elements
  */
 record InjectedPrimitives<P extends DeclaredPrimitive>(PrimitiveKind<P, ?> kind, PrimitivesProperties properties,
-		BeanCodecs codecs) implements InjectablePrimitive {
+		BeanCodecs codecs, SettingNames names) implements InjectablePrimitive {
+
+	InjectedPrimitives(PrimitiveKind<P, ?> kind, PrimitivesProperties properties, BeanCodecs codecs) {
+		this(kind, properties, codecs,
+				new SettingNames("atomix." + kind.group(),
+						kind.declared(properties)
+							.entrySet()
+							.stream()
+							.map((bean) -> bean.getValue().nameOr(bean.getKey()))
+							.toList()));
+	}
 
 	@Override
 	public Class<? extends DistributedPrimitive> type() {
@@ -53,6 +64,7 @@ record InjectedPrimitives<P extends DeclaredPrimitive>(PrimitiveKind<P, ?> kind,
 				return new PrimitiveSpec<>(this.kind.path(bean), name, found, elementTypes, this.codecs);
 			}
 		}
+		this.names.used(name);
 		return new PrimitiveSpec<>(this.kind.path(name), name, this.kind.undeclared().get(), elementTypes, this.codecs);
 	}
 

@@ -18,9 +18,12 @@ package io.github.atomixspring.spring.cache;
 
 import java.lang.reflect.Type;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -28,6 +31,8 @@ import java.util.function.Function;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.spring.HeapShare;
+import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
+import io.github.atomixspring.spring.cache.CacheRules.Settings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -64,6 +69,8 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 
 	private final Map<String, AtomixCacheOptions> known;
 
+	private final Set<String> immediatePuts;
+
 	private final boolean dynamic;
 
 	/** Shared by all caches, or null to fail at once. */
@@ -76,12 +83,21 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 	/** One for each name, however often the manager is initialized. */
 	private final Map<String, AtomixCache> caches = new ConcurrentHashMap<>();
 
+	private final CacheDirectory directory;
+
+	private final SettingNames configured;
+
+	private volatile List<String> annotated = List.of();
+
 	AtomixCacheManager(Builder builder) {
+		this.directory = new CacheDirectory(builder.atomix, builder.prefix);
+		this.configured = new SettingNames("atomix.cache.caches", builder.caches.keySet());
 		this.atomix = builder.atomix;
 		this.prefix = builder.prefix;
 		this.defaults = builder.defaults;
 		this.known = new LinkedHashMap<>(builder.caches);
 		builder.names.forEach((name) -> this.known.putIfAbsent(name, builder.defaults));
+		this.immediatePuts = Set.copyOf(builder.immediatePuts);
 		this.dynamic = builder.dynamic;
 		this.outage = (builder.failFast) ? null : CacheOutage.of(builder.atomix.session());
 		this.budget = new CacheBudget(builder.atomix, builder.maxBytes);
@@ -103,7 +119,39 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		if (this.valueTypes instanceof CachedReturnTypes returnTypes) {
 			returnTypes.check((name) -> this.known.getOrDefault(name, this.defaults).valueCodec() == null);
 			returnTypes.checkKeys((name) -> this.known.getOrDefault(name, this.defaults).keyCodec() == null);
+			returnTypes.cacheNames().forEach(this.configured::used);
+			this.annotated = (this.dynamic) ? returnTypes.cacheNames() : List.of();
 		}
+	}
+
+	/**
+	 * Returns the caches that are configured, named by annotations, or in use on this
+	 * instance.
+	 */
+	@Override
+	public Collection<String> getCacheNames() {
+		Set<String> names = new LinkedHashSet<>(super.getCacheNames());
+		names.addAll(this.annotated);
+		return Collections.unmodifiableSet(names);
+	}
+
+	/**
+	 * Clears all caches, including those that only other instances have used.
+	 */
+	@Override
+	public void resetCaches() {
+		Collection<String> own = getCacheNames();
+		own.forEach(this::clear);
+		if (this.dynamic) {
+			this.directory.names(this.outage == null)
+				.stream()
+				.filter((name) -> !own.contains(name))
+				.forEach(this::clear);
+		}
+	}
+
+	private void clear(String name) {
+		Objects.requireNonNull(getCache(name)).clear();
 	}
 
 	@Override
@@ -117,8 +165,24 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 	}
 
 	private AtomixCache create(String name, AtomixCacheOptions options) {
-		return this.caches.computeIfAbsent(name, (key) -> new AtomixCache(key, this.atomix, this.prefix + key,
-				complete(key, options), this.outage, this.budget, this::isTransactionAware));
+		return this.caches.computeIfAbsent(name, (key) -> {
+			SharedStore store = new SharedStore(name, this.atomix, this.prefix + name, complete(name, options),
+					this.outage, this.budget);
+			this.configured.used(name);
+			if (!this.known.containsKey(name) && !this.annotated.contains(name)) {
+				this.directory.add(name);
+			}
+			boolean immediate = this.immediatePuts.contains(name);
+			Settings settings = new Settings(immediate, () -> isTransactionAware() && !immediate, this.outage == null,
+					options.loadTimeout(), store.counters());
+			return new AtomixCache(name, options.allowNullValues(), store,
+					new CacheRules<>(this.atomix, name, store, settings));
+		});
+	}
+
+	@Override
+	protected Cache decorateCache(Cache cache) {
+		return this.immediatePuts.contains(cache.getName()) ? cache : super.decorateCache(cache);
 	}
 
 	private AtomixCacheOptions complete(String name, AtomixCacheOptions options) {
@@ -147,6 +211,8 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		private final Map<String, AtomixCacheOptions> caches = new LinkedHashMap<>();
 
 		private final Set<String> names = new LinkedHashSet<>();
+
+		private final Set<String> immediatePuts = new LinkedHashSet<>();
 
 		private String prefix = DEFAULT_PREFIX;
 
@@ -274,6 +340,17 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 			Assert.state(!transactionAware || ClassUtils.isPresent(TRANSACTIONS, null),
 					"Transaction-aware caches need 'spring-tx' on the class path");
 			this.transactionAware = transactionAware;
+			return this;
+		}
+
+		/**
+		 * Names caches whose puts take effect at once inside a transaction, and survive
+		 * its rollback. These caches are never transaction-aware.
+		 * @param names the names of the caches
+		 * @return this builder
+		 */
+		public Builder immediatePuts(Collection<String> names) {
+			this.immediatePuts.addAll(names);
 			return this;
 		}
 

@@ -17,8 +17,14 @@
 package io.github.atomixspring.spring.cache;
 
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+
+import io.github.atomixspring.spring.cache.CacheStore.Caller;
+import io.github.atomixspring.spring.cache.InvocationCache.Context;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
@@ -31,7 +37,8 @@ import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
  * may be old when the cluster is back. No method fails because its key cannot be stored.
  * <p>
  * It also keeps {@code @Cacheable} from storing a value whose key was evicted during the
- * load.
+ * load, and keeps a method that returns a {@code CompletableFuture} on the thread of its
+ * caller, unless that is an event loop.
  *
  * @since 0.1.0
  */
@@ -40,6 +47,8 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 	private volatile boolean reportFailures;
 
 	private volatile boolean failFast;
+
+	private volatile @Nullable CacheErrorHandler errorHandler;
 
 	/**
 	 * Creates a resolver.
@@ -60,6 +69,15 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 	}
 
 	/**
+	 * Sets the error handler of the application, which then learns of values that cannot
+	 * be stored. By default, they are only logged.
+	 * @param errorHandler the handler that the cache annotations use
+	 */
+	public void setErrorHandler(CacheErrorHandler errorHandler) {
+		this.errorHandler = errorHandler;
+	}
+
+	/**
 	 * Sets whether annotated methods get all failures of their caches, including those of
 	 * lookups and of keys that cannot be stored. By default they do not.
 	 * @param failFast whether they get them
@@ -71,16 +89,20 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 	@Override
 	public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> context) {
 		Collection<? extends Cache> caches = super.resolveCaches(context);
-		boolean cacheable = context.getOperation() instanceof CacheableOperation;
-		return caches.stream().map((cache) -> optional(cache, cacheable)).toList();
+		return caches.stream().map((cache) -> optional(cache, context)).toList();
 	}
 
-	private Cache optional(Cache cache, boolean cacheable) {
+	private Cache optional(Cache cache, CacheOperationInvocationContext<?> context) {
 		if (cache instanceof AtomixCache atomixCache) {
-			return new OptionalCache(atomixCache, cacheable, this.reportFailures, this.failFast);
+			boolean blocking = CompletableFuture.class.isAssignableFrom(context.getMethod().getReturnType())
+					&& !EventLoops.isCurrentThread();
+			Caller caller = (context.getOperation() instanceof CacheableOperation) ? null
+					: new Caller(false, this.reportFailures || this.failFast, 0);
+			return new InvocationCache<>(
+					new Context<>(cache, atomixCache.rules(), this.errorHandler, this.failFast, blocking), caller);
 		}
 		return (cache instanceof TransactionAwareCacheDecorator decorator)
-				? new TransactionAwareCacheDecorator(optional(decorator.getTargetCache(), cacheable)) : cache;
+				? new TransactionAwareCacheDecorator(optional(decorator.getTargetCache(), context)) : cache;
 	}
 
 }

@@ -17,11 +17,11 @@
 package io.github.atomixspring.spring.cache;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.map.DistributedMap;
 
 /**
  * The heap that the caches of one manager may take on each member. Callers from outside
@@ -43,10 +43,9 @@ final class CacheBudget {
 	/**
 	 * Adds a cache.
 	 * @param name the name of the cache
-	 * @param counter asks the cluster for the number of its entries
 	 */
-	CacheUsage add(String name, Supplier<CompletableFuture<Integer>> counter) {
-		CacheUsage usage = new CacheUsage(this.atomix, name, this, counter);
+	CacheUsage add(String name, DistributedMap<byte[], byte[]> map) {
+		CacheUsage usage = new CacheUsage(this.atomix, name, this, map);
 		this.caches.add(usage);
 		return usage;
 	}
@@ -55,9 +54,12 @@ final class CacheBudget {
 		return this.maxBytes;
 	}
 
-	long leftFor(CacheUsage cache) {
-		return this.maxBytes
-				- this.caches.stream().filter((other) -> other != cache).mapToLong(CacheUsage::bytes).sum();
+	long left(ToLongFunction<CacheUsage> used) {
+		return this.maxBytes - this.caches.stream().mapToLong(used).sum();
+	}
+
+	void inspect() {
+		this.caches.forEach(CacheUsage::inspectIfDue);
 	}
 
 	/**

@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.cache;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,9 +39,12 @@ import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
+import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache.ValueWrapper;
 
 /**
  * The right to load a value, which one node at a time has for a key.
@@ -53,7 +57,8 @@ import org.jspecify.annotations.Nullable;
  * holding the lock takes it over: its owner has lost the lock or is done.
  * <p>
  * A load that lets nobody wait has a claim without a lock, which it shares with all other
- * loads of the key.
+ * loads of the key. Instances that have waited in vain for an overtaken load go on in
+ * that way, since they would otherwise load one after another.
  */
 final class CacheClaims {
 
@@ -61,6 +66,12 @@ final class CacheClaims {
 
 	/** A claim whose owner died stays until somebody wants the value, or so long. */
 	static final Duration CLAIM_TIME_TO_LIVE = Duration.ofHours(1);
+
+	/** Keeps the heap small that a flood of fruitless misses takes. */
+	private static final Duration CROWDED_CLAIM_TIME_TO_LIVE = Duration.ofSeconds(5);
+
+	/** Long enough for an instance that waits for the lock to find the claim. */
+	private static final Duration FAILED_CLAIM_TIME_TO_LIVE = Duration.ofSeconds(1);
 
 	private final Atomix atomix;
 
@@ -74,25 +85,22 @@ final class CacheClaims {
 
 	private final CacheUsage usage;
 
+	private final CacheCounters counters;
+
 	private final AtomixCacheOptions options;
 
-	/**
-	 * The nanoseconds for which a claim without a lock stays. Nobody withdraws it if the
-	 * method fails or its result is not to be cached, so it lives only as long as loads
-	 * need it.
-	 */
-	private final AtomicLong missLifetime = new AtomicLong();
+	private final AtomicLong longestLoad = new AtomicLong();
 
 	CacheClaims(Atomix atomix, String cache, DistributedMap<byte[], byte[]> map, CacheValues values, CacheUsage usage,
-			AtomixCacheOptions options) {
+			CacheCounters counters, AtomixCacheOptions options) {
 		this.atomix = atomix;
 		this.cache = cache;
 		this.lockPrefix = map.name() + "/";
 		this.map = map;
 		this.values = values;
 		this.usage = usage;
+		this.counters = counters;
 		this.options = options;
-		extendMissLifetime(options.loadTimeout());
 	}
 
 	/**
@@ -100,16 +108,15 @@ final class CacheClaims {
 	 * @param seen what the lookup has found: nothing, a claim, or an unreadable value
 	 * @return the claim, or null if the value is not to be stored
 	 */
-	CompletableFuture<@Nullable Miss> claimWithoutLock(byte[] key, byte @Nullable [] seen) {
-		long now = Schedulers.of(this.atomix).nanoTime();
+	CompletableFuture<byte @Nullable []> claimWithoutLock(byte[] key, byte @Nullable [] seen) {
 		if (seen != null && !CacheValues.isValue(seen)) {
-			return CompletableFuture.completedFuture(new Miss(key, seen, now));
+			return CompletableFuture.completedFuture(seen);
 		}
 		byte[] mark = newMark();
 		if (!this.usage.admitClaim(key, mark)) {
 			return CompletableFuture.completedFuture(null);
 		}
-		Duration lifetime = Duration.ofNanos(this.missLifetime.get());
+		Duration lifetime = missLifetime();
 		CompletableFuture<byte @Nullable []> held = (seen != null)
 				? async().replace(key, seen, mark, lifetime).thenApply((taken) -> (taken) ? mark : seen)
 				: async().putIfAbsent(key, mark, lifetime).thenApply((present) -> (present != null) ? present : mark);
@@ -118,7 +125,7 @@ final class CacheClaims {
 				this.usage.release(key, mark);
 			}
 			if (entry != null) {
-				return CacheValues.isValue(entry) ? null : new Miss(key, entry, now);
+				return CacheValues.isValue(entry) ? null : entry;
 			}
 			if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal) {
 				this.values.refused(mark, refusal);
@@ -135,65 +142,85 @@ final class CacheClaims {
 	/**
 	 * Takes note that a load has ended, so that later claims outlast such a load.
 	 */
-	void loaded(Miss miss) {
-		extendMissLifetime(Duration.ofNanos(Schedulers.of(this.atomix).nanoTime() - miss.since()).multipliedBy(2));
+	void loaded(long since) {
+		this.longestLoad.accumulateAndGet(Schedulers.of(this.atomix).nanoTime() - since, Math::max);
 	}
 
-	private void extendMissLifetime(Duration needed) {
-		this.missLifetime.accumulateAndGet(Math.min(TimeUnit.NANOSECONDS.convert(needed), CLAIM_TIME_TO_LIVE.toNanos()),
-				Math::max);
+	/**
+	 * Returns how long a claim without a lock stays. Nobody withdraws it if the method
+	 * fails or its result is not to be cached, so it lives only as long as loads need it.
+	 */
+	private Duration missLifetime() {
+		long least = Math.min(TimeUnit.NANOSECONDS.convert(this.options.loadTimeout()),
+				(this.usage.hasManyClaims() ? CROWDED_CLAIM_TIME_TO_LIVE : CLAIM_TIME_TO_LIVE).toNanos());
+		return Duration.ofNanos(Math.max(least, Math.min(2 * this.longestLoad.get(), CLAIM_TIME_TO_LIVE.toNanos())));
 	}
 
 	/**
 	 * Takes a claim back, as nothing was stored.
-	 * @return whether it was still there
 	 */
-	CompletableFuture<Boolean> withdraw(byte[] key, byte[] mark) {
-		return async().remove(key, mark).exceptionally((ex) -> {
-			logger.debug("Cache '" + this.cache + "': a claim stays behind: " + ex.getMessage());
-			return false;
-		});
+	void withdraw(byte[] key, byte[] mark) {
+		async().remove(key, mark).exceptionally(this::staysBehind);
+	}
+
+	private boolean staysBehind(Throwable failure) {
+		logger.debug("Cache '" + this.cache + "': a claim stays behind: " + failure.getMessage());
+		return false;
 	}
 
 	/**
 	 * Waits for the right to load a value, or for the value.
+	 * @return the claim, or null if the cluster has no room for one
 	 */
-	CompletableFuture<Claim> claim(byte[] key) {
+	CompletableFuture<@Nullable Claim<byte[]>> claim(byte[] key, Duration timeout) {
 		DistributedLock lock = this.atomix.lock(this.lockPrefix + digest(key));
-		return acquire(lock).thenCompose((handle) -> {
-			if (handle.isEmpty()) {
-				return CompletableFuture.failedFuture(timeout());
-			}
-			byte[] mark = CacheValues.claim(handle.get().fencingToken());
-			return mark(key, mark).thenApply((present) -> new Claim(key, lock, mark, present));
-		}).whenComplete((claim, ex) -> {
-			if (ex != null) {
+		return acquire(lock, Duration.ZERO)
+			.thenCompose(
+					(free) -> free.isPresent() ? mark(key, lock, free.get(), false)
+							: acquire(lock, timeout).thenCompose((handle) -> mark(key, lock,
+									handle.orElseThrow(
+											() -> CacheLoads.timedOut(this.cache, this.options.loadTimeout())),
+									true)))
+			.exceptionally((ex) -> {
 				lock.close();
-			}
-		});
+				if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal) {
+					this.values.refused(key, refusal);
+					return null;
+				}
+				throw new CompletionException(AtomixException.unwrap(ex));
+			});
 	}
 
 	// Without a cluster, the caller loads the value itself instead of blaming another
 	// loader.
-	private CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock) {
+	private CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock, Duration timeout) {
 		try (Registration strict = StrictWaits.set(true)) {
-			return lock.async().tryLock(this.options.loadTimeout());
+			return timeout.isZero() ? lock.async().tryLock() : lock.async().tryLock(timeout);
 		}
 	}
 
 	/**
 	 * Puts a claim unless there is a value.
-	 * @param mark the claim
-	 * @return the value, or null if the claim was put
+	 * @param waited whether another instance had the lock. If that has left neither a
+	 * value nor its claim, it could not store what it has loaded
 	 */
-	private CompletableFuture<@Nullable Object> mark(byte[] key, byte[] mark) {
+	private CompletableFuture<@Nullable Claim<byte[]>> mark(byte[] key, DistributedLock lock, LockHandle handle,
+			boolean waited) {
+		byte[] exclusive = CacheValues.claim(handle.fencingToken());
+		byte[] mark = (waited) ? newMark() : exclusive;
 		return async().putIfAbsent(key, mark, CLAIM_TIME_TO_LIVE).thenCompose((present) -> {
-			Object value = this.values.decode(present);
-			if (present == null || value != null) {
-				return CompletableFuture.completedFuture(value);
+			ValueWrapper value = this.values.decode(present);
+			if (present == null || value != null || (waited && CacheValues.isClaimWithoutLock(present))) {
+				LockedClaim claim = new LockedClaim(key, lock, (present != null) ? present : mark, value);
+				if (waited) {
+					claim.release(false);
+				}
+				return CompletableFuture.completedFuture(claim);
 			}
-			return async().replace(key, present, mark, CLAIM_TIME_TO_LIVE)
-				.thenCompose((taken) -> (taken) ? CompletableFuture.completedFuture(null) : mark(key, mark));
+			return async().replace(key, present, exclusive, CLAIM_TIME_TO_LIVE)
+				.thenCompose((taken) -> (taken)
+						? CompletableFuture.completedFuture(new LockedClaim(key, lock, exclusive, null))
+						: mark(key, lock, handle, waited));
 		});
 	}
 
@@ -205,11 +232,6 @@ final class CacheClaims {
 		return this.map.async();
 	}
 
-	CacheLoadTimeoutException timeout() {
-		return new CacheLoadTimeoutException("Cache '" + this.cache + "': waited "
-				+ this.options.loadTimeout().toMillis() + " ms for a value that another thread or node is loading");
-	}
-
 	/**
 	 * Finds a name for a key that is short enough for a primitive.
 	 */
@@ -219,19 +241,9 @@ final class CacheClaims {
 	}
 
 	/**
-	 * A lookup that has found nothing, and whose caller is going to load the value.
-	 *
-	 * @param claim what the value replaces, or null if the value is only for the
-	 * transaction of the caller
-	 * @param since the time of the lookup
-	 */
-	record Miss(byte[] key, byte @Nullable [] claim, long since) {
-	}
-
-	/**
 	 * The right to load a value, or the value that was found instead.
 	 */
-	final class Claim {
+	private final class LockedClaim implements Claim<byte[]> {
 
 		private final byte[] key;
 
@@ -239,21 +251,35 @@ final class CacheClaims {
 
 		private final byte[] mark;
 
-		private final @Nullable Object present;
+		private final @Nullable ValueWrapper present;
 
-		private Claim(byte[] key, DistributedLock lock, byte[] mark, @Nullable Object present) {
+		private boolean released;
+
+		LockedClaim(byte[] key, DistributedLock lock, byte[] mark, @Nullable ValueWrapper present) {
 			this.key = key;
 			this.lock = lock;
 			this.mark = mark;
 			this.present = present;
 		}
 
-		/**
-		 * Returns the value that somebody else has loaded.
-		 * @return the value, or null if it is to be loaded
-		 */
-		@Nullable Object present() {
+		@Override
+		public @Nullable ValueWrapper present() {
 			return this.present;
+		}
+
+		@Override
+		public boolean holds(byte @Nullable [] seen) {
+			return Arrays.equals(seen, this.mark);
+		}
+
+		@Override
+		public CompletableFuture<?> store(byte @Nullable [] entry) {
+			return ((entry != null) ? replace(entry) : CompletableFuture.completedFuture(false))
+				.thenAccept((stored) -> {
+					if (!stored) {
+						withdraw(this.key, this.mark);
+					}
+				});
 		}
 
 		/**
@@ -262,7 +288,8 @@ final class CacheClaims {
 		 * @return whether it is surely stored. That the cluster cannot be reached is no
 		 * failure: the caller has its value
 		 */
-		CompletableFuture<Boolean> store(byte[] value) {
+		private CompletableFuture<Boolean> replace(byte[] value) {
+			CacheClaims.this.counters.put();
 			if (!CacheClaims.this.usage.admit(this.key, value)) {
 				return CompletableFuture.completedFuture(false);
 			}
@@ -270,7 +297,10 @@ final class CacheClaims {
 			Duration timeToLive = CacheClaims.this.options.timeToLive();
 			CompletableFuture<Boolean> stored = (timeToLive != null)
 					? map.replace(this.key, this.mark, value, timeToLive) : map.replace(this.key, this.mark, value);
-			return stored.exceptionally((ex) -> {
+			return stored.thenApply((replaced) -> {
+				CacheClaims.this.usage.release(this.key, (replaced) ? null : value);
+				return replaced;
+			}).exceptionally((ex) -> {
 				Throwable cause = AtomixException.unwrap(ex);
 				if (cause instanceof LimitExceededException refusal) {
 					CacheClaims.this.usage.release(this.key, value);
@@ -286,18 +316,20 @@ final class CacheClaims {
 			});
 		}
 
-		/**
-		 * Takes the claim back, as nothing was stored.
-		 */
-		void withdraw() {
-			CacheClaims.this.withdraw(this.key, this.mark);
-		}
-
-		/**
-		 * Lets the next one load. Does not wait for the cluster.
-		 */
-		void release() {
-			this.lock.close();
+		@Override
+		public synchronized void release(boolean failed) {
+			if (!this.released) {
+				this.released = true;
+				this.lock.close();
+			}
+			if (failed) {
+				// The next instance takes the claim over, and the others go on waiting.
+				// One without a lock may still be in use.
+				Duration lifetime = CacheValues.isClaimWithoutLock(this.mark) ? missLifetime()
+						: FAILED_CLAIM_TIME_TO_LIVE;
+				CacheLoads.attempt(() -> async().replace(this.key, this.mark, this.mark, lifetime))
+					.exceptionally(CacheClaims.this::staysBehind);
+			}
 		}
 
 	}

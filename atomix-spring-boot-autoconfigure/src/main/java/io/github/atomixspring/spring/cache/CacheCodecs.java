@@ -62,8 +62,8 @@ import org.springframework.util.function.SingletonSupplier;
  * cache, or if the cache should use your {@code Codec} bean for that type.
  * <p>
  * A cache without a known type only takes strings, numbers, booleans, characters, UUIDs,
- * dates and times. For anything else it throws a {@code CodecException}, which names the
- * property to set.
+ * and the dates and times of {@code java.time}. For anything else, a direct call throws a
+ * {@code CodecException}, which names the property to set.
  *
  * @since 0.1.0
  */

@@ -82,17 +82,16 @@ final class CacheKeys {
 	}
 
 	/**
-	 * Returns whether a key can be encoded, and reports it otherwise.
+	 * Encodes a key, or reports that it cannot be stored and returns null.
 	 */
-	boolean isStorable(Object key) {
+	byte @Nullable [] encodeIfStorable(Object key) {
 		try {
-			encode(key);
-			return true;
+			return encode(key);
 		}
 		catch (CodecException ex) {
 			this.uncached.report(ex.getMessage()
 					+ ". Nothing is cached for such a key: @Cacheable methods run for each call, and @CachePut and @CacheEvict do nothing");
-			return false;
+			return null;
 		}
 	}
 

@@ -16,301 +16,309 @@
 
 package io.github.atomixspring.spring.cache;
 
-import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.spring.cache.CacheClaims.Claim;
+import io.github.atomixspring.spring.cache.CacheRules.Refusals;
+import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.cache.Cache.ValueWrapper;
+import org.springframework.cache.support.SimpleValueWrapper;
+
 /**
- * The loads of one cache that run on this node. There is one at a time for a key: the
- * first caller claims the key in the cluster and loads, the others share what becomes of
- * it.
+ * The loads of one cache that callers on this instance share. A caller joins a load
+ * unless that was overtaken before the caller asked. It then starts the next load at
+ * once, so that no queue forms.
+ *
+ * @param <K> the type of the keys
+ * @param <E> the type of the entries
  */
-final class CacheLoads {
+final class CacheLoads<K, E> {
 
 	private final Scheduler scheduler;
 
-	private final CacheClaims claims;
+	private final String name;
 
-	private final CacheValues values;
+	private final CacheRules<K, E> rules;
 
-	private final CacheCounters counters;
+	private final CacheStore<K, E> store;
 
-	private final AtomixCacheOptions options;
+	private final @Nullable Duration timeout;
 
-	private final Map<ByteBuffer, Load> running = new ConcurrentHashMap<>();
+	private final Map<K, Load<E>> running = new ConcurrentHashMap<>();
 
-	CacheLoads(Scheduler scheduler, CacheClaims claims, CacheValues values, CacheCounters counters,
-			AtomixCacheOptions options) {
+	/** Orders the beginnings and ends of loads with the lookups. */
+	private final AtomicLong clock = new AtomicLong();
+
+	private final AtomicLong lastEnd = new AtomicLong();
+
+	CacheLoads(Scheduler scheduler, String name, CacheRules<K, E> rules, CacheStore<K, E> store,
+			@Nullable Duration timeout) {
 		this.scheduler = scheduler;
-		this.claims = claims;
-		this.values = values;
-		this.counters = counters;
-		this.options = options;
+		this.name = name;
+		this.rules = rules;
+		this.store = store;
+		this.timeout = timeout;
+	}
+
+	long now() {
+		return this.clock.get();
+	}
+
+	CompletableFuture<@Nullable E> read(K key, boolean blocking) {
+		return (blocking || !this.store.isShared())
+				? attempt(() -> CompletableFuture.completedFuture(this.store.read(key))) : this.store.readAsync(key);
 	}
 
 	/**
-	 * Loads a value on the calling thread, unless somebody else does.
-	 * @param loader the loader of values as they are stored
-	 * @return the value, or null to look again: somebody else has loaded and there is
-	 * nothing to share
-	 * @throws LoaderException if the loader fails, here or on the thread of this node
-	 * that loads
+	 * Waits for a future on request, so that its next stage runs on this thread.
 	 */
-	@Nullable Object load(byte[] key, Callable<Object> loader) {
-		Load own = new Load(key, Thread.currentThread());
-		Load other = this.running.putIfAbsent(own.id, own);
-		if (other == null) {
-			return lead(own, loader);
+	static <T extends @Nullable Object> CompletableFuture<T> awaitIf(boolean blocking, CompletableFuture<T> future) {
+		if (blocking && !future.isDone()) {
+			Waits.join(future.handle((value, ex) -> true));
 		}
-		if (other.thread == Thread.currentThread()) {
-			// The loader asks for what it is loading: it would wait for itself.
-			return call(loader);
-		}
-		return await(share(other));
+		return future;
 	}
 
-	private Object lead(Load load, Callable<Object> loader) {
-		Claim claim = null;
+	static <T extends @Nullable Object> CompletableFuture<T> attempt(Callable<CompletableFuture<T>> action) {
 		try {
-			claim = await(this.claims.claim(load.key));
-			Object value = claim.present();
-			boolean stored = false;
-			if (value == null) {
-				value = call(loader);
-				stored = await(store(load, claim, value));
-			}
-			end(load, claim, (stored) ? value : null, null);
-			return value;
-		}
-		catch (RuntimeException | Error ex) {
-			end(load, claim, null, ex);
-			throw ex;
-		}
-	}
-
-	/**
-	 * Calls a loader.
-	 * @return the value
-	 * @throws LoaderException if it fails
-	 */
-	Object call(Callable<Object> loader) {
-		this.counters.loaded();
-		try {
-			return loader.call();
+			return action.call();
 		}
 		catch (Exception | Error ex) {
-			throw new LoaderException(ex);
-		}
-	}
-
-	/**
-	 * Loads a value without blocking, unless somebody else does.
-	 * @param loader the loader of values as they are stored
-	 * @return the value, or null to look again; fails with {@link LoaderException} if the
-	 * loader fails
-	 */
-	CompletableFuture<@Nullable Object> loadAsync(byte[] key, Supplier<CompletableFuture<Object>> loader) {
-		Load load = new Load(key, null);
-		Load other = this.running.putIfAbsent(load.id, load);
-		if (other != null) {
-			return share(other);
-		}
-		CompletableFuture<@Nullable Object> own = new CompletableFuture<>();
-		claim(key).whenComplete((claim, ex) -> {
-			if (claim == null) {
-				Throwable failure = AtomixException.unwrap(ex);
-				end(load, null, null, failure);
-				own.completeExceptionally(failure);
-			}
-			else {
-				leadAsync(load, claim, loader, own);
-			}
-		});
-		return own;
-	}
-
-	private CompletableFuture<Claim> claim(byte[] key) {
-		try {
-			return this.claims.claim(key);
-		}
-		catch (RuntimeException ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
 	}
 
-	private void leadAsync(Load load, Claim claim, Supplier<CompletableFuture<Object>> loader,
-			CompletableFuture<@Nullable Object> own) {
-		loadAsync(load, claim, loader).whenComplete((loaded, ex) -> {
-			if (ex != null) {
-				Throwable failure = AtomixException.unwrap(ex);
-				end(load, claim, null, failure);
-				own.completeExceptionally(failure);
-			}
-			else {
-				end(load, claim, (loaded.stored()) ? loaded.value() : null, null);
-				own.complete(loaded.value());
-			}
-		});
-	}
-
-	private CompletableFuture<Loaded> loadAsync(Load load, Claim claim, Supplier<CompletableFuture<Object>> loader) {
-		try {
-			Object present = claim.present();
-			if (present != null) {
-				return CompletableFuture.completedFuture(new Loaded(present, false));
-			}
-			return callAsync(loader)
-				.thenCompose((value) -> store(load, claim, value).thenApply((stored) -> new Loaded(value, stored)));
-		}
-		catch (RuntimeException ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
+	static CacheLoadTimeoutException timedOut(String cache, Duration timeout) {
+		return new CacheLoadTimeoutException("Cache '" + cache + "': waited " + timeout.toMillis()
+				+ " ms for a value that another thread or node is loading");
 	}
 
 	/**
-	 * Calls a loader that does not block.
-	 * @return the value; fails with {@link LoaderException} if the loader does
+	 * Joins the load of another caller, or leads one.
+	 * @param asked the clock before the lookup
+	 * @param seen what the lookup has found instead of a value
 	 */
-	CompletableFuture<Object> callAsync(Supplier<CompletableFuture<Object>> loader) {
-		this.counters.loaded();
-		CompletableFuture<Object> loaded;
-		try {
-			loaded = loader.get();
+	CompletableFuture<ValueWrapper> once(Call<K> call, long asked, @Nullable E seen) {
+		Load<E> own = new Load<>();
+		while (true) {
+			Load<E> other = this.running.putIfAbsent(call.key(), own);
+			if (other == null) {
+				return lead(call, own, asked);
+			}
+			if (other.thread == Thread.currentThread()) {
+				// The loader asks for what it is loading, and would wait for itself.
+				return alone(call, null);
+			}
+			if (other.began > asked || (other.claim != null && other.claim.holds(seen))) {
+				return join(call, other);
+			}
+			end(call.key(), other, false);
 		}
-		catch (RuntimeException | Error ex) {
-			loaded = CompletableFuture.failedFuture(ex);
-		}
-		return loaded.exceptionallyCompose(
-				(ex) -> CompletableFuture.failedFuture(new LoaderException(AtomixException.unwrap(ex))));
 	}
 
-	private CompletableFuture<Boolean> store(Load load, Claim claim, Object value) {
-		byte[] encoded = this.values.encodeIfStorable(value);
-		if (encoded == null) {
-			return CompletableFuture.completedFuture(false);
+	private CompletableFuture<ValueWrapper> join(Call<K> call, Load<E> load) {
+		boolean blocking = call.waiting() != Waiting.NEVER;
+		return waitFor(call, load.loading, blocking)
+			.thenCompose((loading) -> waitFor(call, load.value, call.waiting() == Waiting.FOR_VALUE))
+			.thenCompose((shared) -> {
+				if (shared != null) {
+					return CompletableFuture.completedFuture(shared);
+				}
+				long asked = now();
+				return after(call, read(call.key(), blocking), (seen) -> {
+					ValueWrapper value = this.store.decode(seen);
+					return (value != null) ? CompletableFuture.completedFuture(value) : once(call, asked, seen);
+				});
+			});
+	}
+
+	private <T extends @Nullable Object> CompletableFuture<T> waitFor(Call<K> call, CompletableFuture<T> future,
+			boolean blocking) {
+		CompletableFuture<T> own = future.copy();
+		Duration limit = this.timeout;
+		if (limit != null && !own.isDone()) {
+			Registration timer = DelayedTasks.schedule(this.scheduler, remaining(call),
+					() -> own.completeExceptionally(timedOut(this.name, limit)));
+			own.whenComplete((value, ex) -> timer.close());
 		}
-		load.storing = true;
-		this.counters.put();
-		return claim.store(encoded);
+		return awaitIf(blocking, own);
+	}
+
+	private Duration remaining(Call<K> call) {
+		Duration left = (this.timeout != null) ? this.timeout.minusNanos(this.scheduler.nanoTime() - call.since())
+				: Duration.ZERO;
+		return left.isNegative() ? Duration.ZERO : left;
 	}
 
 	/**
-	 * Ends a load. The lock is closed before the next load of this node may open it.
-	 * @param claim its claim, or null if it got none
-	 * @param shared the value that is stored, or null if others look again
-	 * @param failure the failure, or null
+	 * Goes on after a lookup, or loads without the cache in an outage.
 	 */
-	private void end(Load load, @Nullable Claim claim, @Nullable Object shared, @Nullable Throwable failure) {
-		if (claim != null) {
-			claim.release();
-		}
-		this.running.remove(load.id, load);
-		if (claim != null && claim.present() == null && shared == null) {
-			claim.withdraw();
-		}
-		if (failure != null) {
-			load.result.completeExceptionally(failure);
-		}
-		else {
-			load.result.complete(shared);
-		}
-	}
-
-	/**
-	 * Waits for the load of another, but not forever. Its value is good only for those
-	 * who asked before it was stored, and only if it was: else it may have been evicted
-	 * before they asked.
-	 * @return the value, or null to look again
-	 */
-	private CompletableFuture<@Nullable Object> share(Load load) {
-		CompletableFuture<@Nullable Object> outcome = (load.storing) ? load.result.handle((value, ex) -> null)
-				: load.result.copy();
-		CompletableFuture<@Nullable Object> shared = new CompletableFuture<>();
-		Registration timeout = DelayedTasks.schedule(this.scheduler, this.options.loadTimeout(),
-				() -> shared.completeExceptionally(this.claims.timeout()));
-		outcome.whenComplete((value, ex) -> {
-			timeout.close();
+	CompletableFuture<ValueWrapper> after(Call<K> call, CompletableFuture<@Nullable E> lookup,
+			Function<@Nullable E, CompletableFuture<ValueWrapper>> next) {
+		return lookup.handle((seen, ex) -> {
 			if (ex == null) {
-				shared.complete(value);
+				return next.apply(seen);
+			}
+			this.rules.tolerate(ex);
+			return alone(call, null);
+		}).thenCompose(Function.identity());
+	}
+
+	private CompletableFuture<ValueWrapper> lead(Call<K> call, Load<E> load, long asked) {
+		K key = call.key();
+		CompletableFuture<@Nullable Claim<E>> claimed = attempt(
+				() -> this.store.claimExclusively(key, remaining(call), this.lastEnd.get() > asked));
+		return awaitIf(call.waiting() != Waiting.NEVER, claimed).exceptionally((ex) -> {
+			this.rules.tolerate(ex);
+			return null;
+		}).thenCompose((claim) -> {
+			load.claim = claim;
+			ValueWrapper present = (claim != null) ? claim.present() : null;
+			return (present != null) ? CompletableFuture.completedFuture(present) : run(call, load, claim);
+		}).whenComplete((value, ex) -> {
+			Throwable failure = (ex != null) ? AtomixException.unwrap(ex) : null;
+			end(key, load, failure != null);
+			// The others have time left, and a value that was only found may be older
+			// than their calls.
+			if (failure == null || failure instanceof CacheLoadTimeoutException) {
+				load.value.complete((load.shareable) ? value : null);
 			}
 			else {
-				shared.completeExceptionally(AtomixException.unwrap(ex));
+				load.value.completeExceptionally(failure);
 			}
+			load.loading.complete(null);
 		});
-		return shared;
+	}
+
+	private CompletableFuture<ValueWrapper> run(Call<K> call, Load<E> load, @Nullable Claim<E> claim) {
+		if (claim != null) {
+			this.rules.loading(call.key());
+		}
+		load.thread = Thread.currentThread();
+		load.began = this.clock.incrementAndGet();
+		// The loader may change the key in its transaction. The others then load for
+		// themselves, and need their own threads for that.
+		if (!CacheTransactions.isWriting()) {
+			load.loading.complete(null);
+		}
+		CompletableFuture<ValueWrapper> loaded = invoke(call);
+		load.thread = null;
+		load.shareable = this.rules.covering(call.key()) == null;
+		if (!load.shareable) {
+			end(call.key(), load, false);
+			load.value.complete(null);
+		}
+		load.loading.complete(null);
+		return loaded.thenCompose((value) -> store(call, (load.shareable) ? claim : null, value));
+	}
+
+	// The lock is closed before the next load of this instance may open it.
+	private void end(K key, Load<E> load, boolean failed) {
+		if (load.claim != null) {
+			load.claim.release(failed);
+		}
+		this.lastEnd.accumulateAndGet(this.clock.incrementAndGet(), Math::max);
+		this.running.remove(key, load);
 	}
 
 	/**
-	 * Waits for a future. Interruption does not end the wait and is kept as the flag of
-	 * the thread, as everywhere in blocking APIs that cannot throw it.
-	 * @param <T> the type of the result
-	 * @return the result
+	 * Loads a value that no other caller shares.
 	 */
-	private static <T extends @Nullable Object> T await(CompletableFuture<T> future) {
+	CompletableFuture<ValueWrapper> alone(Call<K> call, @Nullable Claim<E> claim) {
+		return invoke(call).thenCompose((value) -> store(call, claim, value));
+	}
+
+	private CompletableFuture<ValueWrapper> invoke(Call<K> call) {
+		this.rules.countLoad();
 		try {
-			return Waits.join(future);
+			return call.loader().call().handle((value, ex) -> {
+				if (ex != null) {
+					throw new LoaderException(AtomixException.unwrap(ex));
+				}
+				return new SimpleValueWrapper(value);
+			});
 		}
-		catch (CompletionException ex) {
-			Throwable cause = AtomixException.unwrap(ex);
-			if (cause instanceof RuntimeException failure) {
-				throw failure;
-			}
-			if (cause instanceof Error error) {
-				throw error;
-			}
-			throw ex;
+		catch (Exception | Error ex) {
+			return CompletableFuture.failedFuture(new LoaderException(ex));
 		}
 	}
 
+	private CompletableFuture<ValueWrapper> store(Call<K> call, @Nullable Claim<E> claim, ValueWrapper value) {
+		if (claim == null) {
+			return CompletableFuture.completedFuture(value);
+		}
+		CompletableFuture<ValueWrapper> stored = attempt(
+				() -> claim.store(this.store.encode(value.get())).thenApply((done) -> value));
+		return awaitIf(call.waiting() == Waiting.FOR_VALUE, stored).exceptionally((ex) -> {
+			if (!(AtomixException.unwrap(ex) instanceof RuntimeException failure)) {
+				throw new CompletionException(AtomixException.unwrap(ex));
+			}
+			if (CacheRules.isForbiddenNull(failure, value.get())) {
+				throw new LoaderException(failure);
+			}
+			call.refusals().onRefusal(failure, call.source(), value.get());
+			claim.store(null);
+			return value;
+		});
+	}
+
+	Call<K> call(Object source, K key, Callable<CompletableFuture<?>> loader, Refusals refusals, Waiting waiting) {
+		return new Call<>(source, key, loader, refusals, waiting, this.scheduler.nanoTime());
+	}
+
 	/**
-	 * One load.
+	 * How long a caller blocks its thread.
 	 */
-	private static final class Load {
+	enum Waiting {
 
-		private final byte[] key;
-
-		private final ByteBuffer id;
-
-		/** The thread that loads, or null if it does not wait for the loader. */
-		private final @Nullable Thread thread;
-
-		/** What those get who share it: the value, or null to look again. */
-		private final CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
-
-		/** Whether the value is on its way to the cluster, or further. */
-		private volatile boolean storing;
-
-		Load(byte[] key, @Nullable Thread thread) {
-			this.key = key;
-			this.id = ByteBuffer.wrap(key);
-			this.thread = thread;
-		}
+		NEVER, FOR_TURN, FOR_VALUE
 
 	}
 
 	/**
-	 * What was loaded or found.
+	 * A caller that has missed a value.
 	 *
-	 * @param stored whether it was stored here
+	 * @param <K> the type of the key
+	 * @param source the key as the application has it
+	 * @param since when its wait began
 	 */
-	private record Loaded(Object value, boolean stored) {
+	record Call<K>(Object source, K key, Callable<CompletableFuture<?>> loader, Refusals refusals, Waiting waiting,
+			long since) {
+	}
+
+	private static final class Load<E> {
+
+		/** Completes when it is known whether the other callers will share the value. */
+		private final CompletableFuture<@Nullable Void> loading = new CompletableFuture<>();
+
+		/** What the other callers get: the value, or null to look again. */
+		private final CompletableFuture<@Nullable ValueWrapper> value = new CompletableFuture<>();
+
+		private volatile long began = Long.MAX_VALUE;
+
+		private volatile @Nullable Claim<E> claim;
+
+		private volatile @Nullable Thread thread;
+
+		private volatile boolean shareable;
 
 	}
 
 	/**
-	 * A loader has failed, in contrast to the cache.
+	 * A failure after which the loader must not be called again.
 	 */
 	@SuppressWarnings("serial")
 	static final class LoaderException extends RuntimeException {

@@ -16,111 +16,127 @@
 
 package io.github.atomixspring.spring.cache;
 
-import java.nio.ByteBuffer;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.internal.spring.AfterCommit;
-import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.spring.cache.PendingChanges.Change;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
 /**
- * The transactions of this node that have changed one shared cache. A change removes the
- * old value at once. Others load it again until the commit, so the key is evicted once
- * more when the transaction ends, unless the commit can store its new value.
+ * Finds what the transaction of a thread has done with one cache, and tells the rules how
+ * it ends. It works without spring-tx, and then finds nothing.
+ *
+ * @param <K> the type of the keys
+ * @param <E> the type of the entries
  */
-final class CacheTransactions implements TransactionParticipant<PendingChanges> {
+final class CacheTransactions<K, E> {
 
-	private static final boolean TRANSACTIONS = ClassUtils.isPresent(AfterCommit.REQUIRED_CLASS,
+	private static final boolean PRESENT = ClassUtils.isPresent(AfterCommit.REQUIRED_CLASS,
 			CacheTransactions.class.getClassLoader());
 
-	private final AtomixCache cache;
+	private final CacheRules<K, E> rules;
 
-	/**
-	 * Spares most lookups the search for a transaction.
-	 */
+	/** A search of the synchronizations would copy and sort them for each hit. */
+	private final ThreadLocal<@Nullable Binding> bound = new ThreadLocal<>();
+
+	/** Spares most hits even the thread-local variable. */
 	private final AtomicInteger open = new AtomicInteger();
 
-	CacheTransactions(AtomixCache cache) {
-		this.cache = cache;
+	CacheTransactions(CacheRules<K, E> rules) {
+		this.rules = rules;
+	}
+
+	static void afterCommit(Runnable work) {
+		if (!PRESENT || !AfterCommit.defer(work)) {
+			work.run();
+		}
+	}
+
+	static boolean isWriting() {
+		return PRESENT && AfterCommit.isTransactionActive()
+				&& !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
 	}
 
 	/**
-	 * Returns where to note a change, or null if this thread has no transaction.
+	 * Returns where to note something, or null if this thread has no transaction.
 	 */
-	@Nullable PendingChanges current() {
-		return TRANSACTIONS ? DeferredEvictions.current(this) : null;
+	@Nullable PendingChanges<K, E> current() {
+		PendingChanges<K, E> pending = find();
+		return (pending == null && PRESENT && AfterCommit.isTransactionActive()) ? new Binding().register() : pending;
 	}
 
 	/**
-	 * Returns the changes of the transaction of this thread, if it has changed a key.
+	 * Like {@link #current}, but returns null if nothing has been noted yet.
 	 */
-	@Nullable PendingChanges covering(byte[] key) {
-		PendingChanges pending = (this.open.get() > 0) ? DeferredEvictions.find(this) : null;
-		return (pending != null && pending.covers(key)) ? pending : null;
+	@Nullable PendingChanges<K, E> find() {
+		Binding binding = (this.open.get() > 0) ? this.bound.get() : null;
+		return (binding != null && !binding.ended && AfterCommit.isTransactionActive()) ? binding.pending : null;
 	}
 
-	@Override
-	public PendingChanges begin() {
-		this.open.incrementAndGet();
-		return new PendingChanges();
-	}
+	/**
+	 * Comes before the completion callbacks of the application, which must neither read
+	 * what was rolled back, nor find these changes in transactions of their own.
+	 */
+	private final class Binding implements TransactionSynchronization {
 
-	@Override
-	public void discardValues(PendingChanges pending) {
-		pending.discardValues();
-	}
+		private final PendingChanges<K, E> pending = new PendingChanges<>();
 
-	@Override
-	public void committed(PendingChanges pending) {
-		this.open.decrementAndGet();
-		try {
-			complete(pending);
+		private volatile boolean ended;
+
+		PendingChanges<K, E> register() {
+			TransactionSynchronizationManager.registerSynchronization(this);
+			// A commit keeps its place among the puts that a decorator has held back.
+			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public void afterCommit() {
+					Binding.this.afterCompletion(STATUS_COMMITTED);
+				}
+
+			});
+			CacheTransactions.this.open.incrementAndGet();
+			resume();
+			return this.pending;
 		}
-		catch (UnavailableException | UnknownOutcomeException ex) {
-			// The transaction has ended, so its caller must not get a failure.
-			this.cache.bypassed(ex);
-			if (pending.isCleared()) {
-				this.cache.owe(null);
-			}
-			pending.changes().values().forEach((change) -> this.cache.owe(change.key()));
+
+		@Override
+		public int getOrder() {
+			return HIGHEST_PRECEDENCE;
 		}
-	}
 
-	@Override
-	public void rolledBack(PendingChanges pending) {
-		pending.discardValues();
-		committed(pending);
-	}
-
-	private void complete(PendingChanges pending) {
-		Set<ByteBuffer> stored = new HashSet<>();
-		for (Map.Entry<ByteBuffer, Change> entry : pending.changes().entrySet()) {
-			if (store(entry.getKey().array(), entry.getValue())) {
-				stored.add(entry.getKey());
-				this.cache.evictEarlierForms(entry.getValue().key());
-			}
-			else if (!pending.isCleared()) {
-				this.cache.removeAllForms(entry.getValue().key());
+		@Override
+		public void suspend() {
+			if (CacheTransactions.this.bound.get() == this) {
+				CacheTransactions.this.bound.remove();
 			}
 		}
-		if (pending.isCleared()) {
-			this.cache.removeAllExcept(stored);
-		}
-	}
 
-	// If the entry has changed, it is unknown whose value is newer, and neither may stay.
-	private boolean store(byte[] key, Change change) {
-		byte[] value = change.value();
-		byte[] claim = change.claim();
-		return value != null
-				&& ((claim != null) ? this.cache.replaceClaim(key, claim, value) : this.cache.holds(key, value));
+		@Override
+		public void resume() {
+			if (!this.ended) {
+				CacheTransactions.this.bound.set(this);
+			}
+		}
+
+		@Override
+		public void savepointRollback(Object savepoint) {
+			CacheTransactions.this.rules.undo(this.pending);
+		}
+
+		@Override
+		public void afterCompletion(int status) {
+			if (!this.ended) {
+				this.ended = true;
+				suspend();
+				CacheTransactions.this.open.decrementAndGet();
+				CacheTransactions.this.rules.complete(this.pending, status == STATUS_COMMITTED,
+						status == STATUS_ROLLED_BACK);
+			}
+		}
+
 	}
 
 }

@@ -17,15 +17,16 @@
 package io.github.atomixspring.spring.cache;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * This node knows the sizes of its own writes. It learns of expired entries and of those
  * of other nodes by counting all entries in the background, and takes the latter to be as
  * large as its own recent ones.
+ * <p>
+ * That count includes the claims of misses, which are small. So before entries of an
+ * unknown kind make the cache full, this node reads them to count the values.
  */
 final class CacheUsage {
 
@@ -58,6 +62,17 @@ final class CacheUsage {
 
 	private static final long COUNT_INTERVAL = Duration.ofSeconds(1).toNanos();
 
+	private static final long INSPECTION_INTERVAL = Duration.ofSeconds(30).toNanos();
+
+	private static final int INSPECTIONS_PER_BUDGET = 16;
+
+	/**
+	 * So few entries of an unknown kind, relative to the values, are taken for values.
+	 */
+	private static final double NEGLIGIBLE_SHARE = 0.1;
+
+	private static final double SHARE_FOR_LASTING_CLAIMS = 0.1;
+
 	private static final Duration PROBLEM_LIFETIME = Duration.ofMinutes(1);
 
 	private final Scheduler scheduler;
@@ -68,7 +83,7 @@ final class CacheUsage {
 
 	private final CacheBudget budget;
 
-	private final Supplier<CompletableFuture<Integer>> counter;
+	private final DistributedMap<byte[], byte[]> map;
 
 	private final Mutex lock = new Mutex();
 
@@ -90,21 +105,38 @@ final class CacheUsage {
 
 	private long counted;
 
+	/** How many of the other entries are known to be values. */
+	private long otherValues;
+
+	private long ownClaims;
+
+	private double averageClaim;
+
+	private boolean inspecting;
+
+	private long inspected;
+
+	private long bytesSinceInspection;
+
+	/** The heap of the known values. */
 	private volatile long bytes;
+
+	/** The heap if all other entries are claims. */
+	private volatile long leastBytes;
+
+	/** The heap if all other entries are values. */
+	private volatile long mostBytes;
 
 	private volatile long rejections;
 
-	CacheUsage(Atomix atomix, String name, CacheBudget budget, Supplier<CompletableFuture<Integer>> counter) {
+	CacheUsage(Atomix atomix, String name, CacheBudget budget, DistributedMap<byte[], byte[]> map) {
 		this.scheduler = Schedulers.of(atomix);
 		this.full = new NodeProblem(atomix, logger, PROBLEM_LIFETIME);
 		this.counted = this.scheduler.nanoTime() - COUNT_INTERVAL;
 		this.name = name;
 		this.budget = budget;
-		this.counter = counter;
-	}
-
-	long bytes() {
-		return this.bytes;
+		this.map = map;
+		this.inspected = this.counted - INSPECTION_INTERVAL;
 	}
 
 	long rejections() {
@@ -134,11 +166,25 @@ final class CacheUsage {
 	}
 
 	/**
-	 * Takes room for a claim, which says nothing about the usual size of an entry.
+	 * Admits a claim, which may use the part of the budget that new keys leave free.
 	 * @return whether there was room
 	 */
 	boolean admitClaim(byte[] key, byte[] claim) {
-		return decide(() -> take(size(key, claim), SHARE_FOR_NEW_KEYS) || reject());
+		long size = size(key, claim);
+		return decide(() -> {
+			if (!fits(size, SHARE_FOR_NEW_KEYS) || this.budget.left((cache) -> cache.leastBytes) < size) {
+				return reject();
+			}
+			this.averageClaim += (size - this.averageClaim) / ((this.averageClaim > 0) ? AVERAGED_WRITES : 1);
+			this.ownClaims++;
+			this.bytesSinceCount += size;
+			return true;
+		});
+	}
+
+	boolean hasManyClaims() {
+		return this.lock
+			.get(() -> this.ownClaims * this.averageClaim > this.budget.maxBytes() * SHARE_FOR_LASTING_CLAIMS);
 	}
 
 	/**
@@ -155,7 +201,10 @@ final class CacheUsage {
 	 * @param value the value, or null if there was none
 	 */
 	void release(byte[] key, byte @Nullable [] value) {
-		if (value != null) {
+		if (value != null && !CacheValues.isValue(value)) {
+			this.lock.run(() -> this.ownClaims = Math.max(0, this.ownClaims - 1));
+		}
+		else if (value != null) {
 			this.lock.run(() -> add(-1, -size(key, value)));
 		}
 	}
@@ -170,12 +219,16 @@ final class CacheUsage {
 	}
 
 	String describeShortage() {
-		return "Cache '" + this.name + "' is full: it uses about " + this.bytes + " bytes of the "
+		return "Cache '" + this.name + "' is full: it uses about " + this.leastBytes + " bytes of the "
 				+ this.budget.maxBytes() + " that 'atomix.cache.max-size' allows for all caches on each member";
 	}
 
 	private boolean decide(BooleanSupplier decision) {
 		boolean room = this.lock.get(decision::getAsBoolean);
+		if (!room || this.mostBytes > (this.budget.left((cache) -> cache.mostBytes) + this.mostBytes)
+				* SHARE_FOR_NEW_KEYS) {
+			this.budget.inspect();
+		}
 		if (room) {
 			recountIfDue();
 		}
@@ -186,7 +239,7 @@ final class CacheUsage {
 	}
 
 	private boolean fits(long size, double share) {
-		return this.bytes + size <= this.budget.leftFor(this) * share;
+		return this.bytes + size <= (this.budget.left((cache) -> cache.bytes) + this.bytes) * share;
 	}
 
 	private boolean take(long size, double share) {
@@ -200,20 +253,31 @@ final class CacheUsage {
 	private void add(long entries, long size) {
 		this.entriesSinceCount += entries;
 		this.bytesSinceCount += size;
+		this.bytesSinceInspection += size;
 		this.ownEntries = Math.max(0, this.ownEntries + entries);
 		this.ownBytes = (this.ownEntries > 0) ? Math.max(0, this.ownBytes + size) : 0;
 		estimate();
 	}
 
 	private void estimate() {
-		this.bytes = this.ownBytes + (long) (this.otherEntries * this.averageBytes);
+		this.otherValues = Math.min(this.otherValues, this.otherEntries);
+		long unknown = unknownEntries();
+		this.bytes = this.ownBytes + (long) ((this.otherEntries - unknown) * this.averageBytes);
+		this.leastBytes = this.bytes + (long) (unknown * this.averageClaim);
+		this.mostBytes = this.bytes + (long) (unknown * this.averageBytes);
+	}
+
+	private long unknownEntries() {
+		long unknown = this.otherEntries - this.otherValues;
+		return (unknown > (this.ownEntries + this.otherValues) * NEGLIGIBLE_SHARE) ? unknown : 0;
 	}
 
 	private boolean reject() {
 		this.rejections++;
 		this.full
 			.report(describeShortage() + ". Values of new keys are not cached until entries expire or are evicted. "
-					+ "Set 'atomix.cache.time-to-live', or raise the size if the members have the heap for it");
+					+ "Set 'atomix.cache.time-to-live' and then clear the caches, since existing entries keep their "
+					+ "lifetime. Or raise the size if the members have the heap for it");
 		return false;
 	}
 
@@ -231,8 +295,7 @@ final class CacheUsage {
 		finally {
 			this.lock.unlock();
 		}
-		CompletableFuture.completedFuture(this.counter)
-			.thenCompose(Supplier::get)
+		CacheLoads.attempt(() -> this.map.async().size())
 			.whenComplete((entries, failure) -> this.lock.run(() -> counted(entries, failure)));
 	}
 
@@ -243,13 +306,51 @@ final class CacheUsage {
 			logger.debug("The entries of cache '" + this.name + "' could not be counted", failure);
 			return;
 		}
-		long entries = Math.max(0, count + this.entriesSinceCount);
+		this.otherEntries = beyondOwn(Math.max(0, count + this.entriesSinceCount));
+		this.ownClaims = Math.min(this.ownClaims, this.otherEntries);
+		estimate();
+	}
+
+	/**
+	 * Returns how many entries are not values of this node, and forgets those that are
+	 * gone.
+	 */
+	private long beyondOwn(long entries) {
 		if (entries < this.ownEntries) {
 			this.ownBytes = (long) (this.ownBytes * ((double) entries / this.ownEntries));
 			this.ownEntries = entries;
 		}
-		this.otherEntries = entries - this.ownEntries;
-		estimate();
+		return entries - this.ownEntries;
+	}
+
+	void inspectIfDue() {
+		this.lock.run(() -> {
+			if (!this.inspecting && unknownEntries() > 0
+					&& (this.scheduler.nanoTime() - this.inspected >= INSPECTION_INTERVAL
+							|| this.bytesSinceInspection > this.budget.maxBytes() / INSPECTIONS_PER_BUDGET)) {
+				this.inspecting = true;
+				this.bytesSinceInspection = 0;
+				long own = this.ownEntries;
+				DelayedTasks.schedule(this.scheduler, Duration.ZERO, () -> inspect(own));
+			}
+		});
+	}
+
+	private void inspect(long ownBefore) {
+		try {
+			long values = this.map.values().stream().filter(CacheValues::isValue).count();
+			this.lock.run(() -> this.otherValues = beyondOwn(values + Math.max(0, this.ownEntries - ownBefore)));
+		}
+		catch (AtomixException ex) {
+			logger.debug("The values of cache '" + this.name + "' could not be counted", ex);
+		}
+		finally {
+			this.lock.run(() -> {
+				this.inspecting = false;
+				this.inspected = this.scheduler.nanoTime();
+				estimate();
+			});
+		}
 	}
 
 	private static long size(byte[] key, byte[] value) {

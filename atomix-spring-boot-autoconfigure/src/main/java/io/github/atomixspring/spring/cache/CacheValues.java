@@ -36,12 +36,15 @@ import io.github.atomixspring.internal.keyform.HiddenPropertyException;
 import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.keyform.KeyFormCodec;
 import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import io.github.atomixspring.primitive.LimitExceededException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.cache.Cache.ValueWrapper;
 import org.springframework.cache.support.NullValue;
+import org.springframework.cache.support.SimpleValueWrapper;
 
 /**
  * Turns the values of one cache into the bytes of its map and back. The first byte tells
@@ -178,8 +181,7 @@ final class CacheValues {
 		if (failure instanceof ClassCastException) {
 			return "its values are declared as " + this.codec;
 		}
-		String property = "atomix.cache.caches"
-				+ ((this.cache.matches("[\\w-]+")) ? "." + this.cache : "[" + this.cache + "]") + ".value-type";
+		String property = SettingNames.path("atomix.cache.caches", this.cache) + ".value-type";
 		if (!(this.codec instanceof SimpleTypeCodec)) {
 			return failure.getMessage() + ". Or declare a Codec bean for the type, and name that type in " + property;
 		}
@@ -202,20 +204,21 @@ final class CacheValues {
 	 * Decodes what the map has. What cannot be read is no value: another release of the
 	 * application may have put it, for which the same holds the other way round.
 	 * @param bytes the bytes, or null
-	 * @return the value or {@link NullValue}, or null if there is none
+	 * @return the value, or null if there is none
 	 */
-	@Nullable Object decode(byte @Nullable [] bytes) {
+	@Nullable ValueWrapper decode(byte @Nullable [] bytes) {
 		if (bytes == null || !isValue(bytes)) {
 			return null;
 		}
 		if (bytes[0] == NULL) {
-			return NullValue.INSTANCE;
+			return new SimpleValueWrapper(null);
 		}
 		try {
 			if (bytes[0] != this.format && bytes[0] != UNKNOWN_FORMAT && this.format != UNKNOWN_FORMAT) {
 				throw new CodecException("it was written as another type", null);
 			}
-			return this.codec.decode(Arrays.copyOfRange(bytes, 1, bytes.length));
+			Object value = this.codec.decode(Arrays.copyOfRange(bytes, 1, bytes.length));
+			return (value != null) ? new SimpleValueWrapper(value) : null;
 		}
 		catch (RuntimeException ex) {
 			String text = "Cache '" + this.cache + "' contains a value that cannot be read as " + this.codec
@@ -248,6 +251,10 @@ final class CacheValues {
 			.putLong(id.getMostSignificantBits())
 			.putLong(id.getLeastSignificantBits())
 			.array();
+	}
+
+	static boolean isClaimWithoutLock(byte[] bytes) {
+		return !isValue(bytes) && bytes.length > 1 + Long.BYTES;
 	}
 
 	/**

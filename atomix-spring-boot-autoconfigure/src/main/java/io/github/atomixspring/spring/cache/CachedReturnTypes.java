@@ -153,6 +153,16 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 		}
 	}
 
+	/**
+	 * Returns the caches that annotations fill through the default cache manager.
+	 */
+	List<String> cacheNames() {
+		return methods().keySet()
+			.stream()
+			.filter((cache) -> !methods(cache).allMatch(CachedMethod::namesManager))
+			.toList();
+	}
+
 	private Stream<CachedMethod> methods(String cache) {
 		return methods().getOrDefault(cache, List.of()).stream();
 	}

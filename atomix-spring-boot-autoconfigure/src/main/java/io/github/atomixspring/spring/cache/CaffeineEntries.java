@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.util.function.Consumer;
+
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import org.jspecify.annotations.Nullable;
 
@@ -41,14 +43,14 @@ class CaffeineEntries extends LocalEntries {
 	/**
 	 * Returns the entries of a cache.
 	 * @param target the cache, which need not be one of Caffeine
-	 * @param keys learns the classes of the keys that a loader adds
+	 * @param onLoad is told of each key that a loader adds
 	 */
-	static LocalEntries of(Cache target, EvictedKeys keys) {
+	static LocalEntries of(Cache target, Consumer<Object> onLoad) {
 		if (!(target instanceof CaffeineCache cache)) {
 			return new LocalEntries(target);
 		}
 		return (cache.getNativeCache() instanceof LoadingCache<Object, Object> loading)
-				? new LoadingEntries(target, loading, keys) : new CaffeineEntries(target, cache.getNativeCache());
+				? new LoadingEntries(target, loading, onLoad) : new CaffeineEntries(target, cache.getNativeCache());
 	}
 
 	@Override

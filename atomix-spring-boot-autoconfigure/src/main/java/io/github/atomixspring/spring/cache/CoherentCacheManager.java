@@ -18,8 +18,13 @@ package io.github.atomixspring.spring.cache;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import org.jspecify.annotations.Nullable;
@@ -80,8 +85,10 @@ import org.springframework.util.ClassUtils;
  *
  * <h2>Inside a transaction</h2>
  * <ul>
- * <li>If a {@code put} follows a cache miss for the same key, its value is stored after
- * the commit. Any other put stores nothing, and the next read loads the committed value.
+ * <li>A transaction keeps what it puts to itself, and also what it loads for a key that
+ * it has evicted. The commit stores the value of a put, unless somebody else has changed
+ * the key.
+ * <li>A rollback evicts what a writing transaction has loaded.
  * <li>A transaction sends one message for each cache, with all keys to evict. If that
  * message would exceed 256 KB, which is about 4,000 short keys, the whole cache is
  * cleared instead.
@@ -129,6 +136,14 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 			"org.springframework.cache.transaction.TransactionAwareCacheDecorator",
 			CoherentCacheManager.class.getClassLoader());
 
+	private final Atomix atomix;
+
+	private volatile Set<String> immediatePuts = Set.of();
+
+	private volatile Function<String, @Nullable Duration> loadTimeouts = (name) -> null;
+
+	private volatile Supplier<List<String>> annotated = List::of;
+
 	private final CacheManager target;
 
 	private final Map<String, CoherentCache> caches = new ConcurrentHashMap<>();
@@ -147,8 +162,32 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 		Assert.notNull(atomix, "'atomix' must not be null");
 		Assert.notNull(target, "'target' must not be null");
 		Assert.isTrue(timeout.toMillis() > 0, () -> "'timeout' must be positive, not " + timeout);
+		this.atomix = atomix;
 		this.target = target;
 		this.evictions = new Evictions(atomix, topic, timeout, this.caches);
+	}
+
+	/**
+	 * Names caches whose puts take effect at once inside a transaction, and survive its
+	 * rollback. Call this before the caches are used.
+	 * @param names the names of the caches
+	 */
+	public void setImmediatePuts(Collection<String> names) {
+		this.immediatePuts = Set.copyOf(names);
+	}
+
+	/**
+	 * Limits the wait for a value that another thread is loading. Call this before the
+	 * caches are used.
+	 * @param loadTimeouts returns the limit for the name of a cache, or null for none,
+	 * which is the default
+	 */
+	public void setLoadTimeouts(Function<String, @Nullable Duration> loadTimeouts) {
+		this.loadTimeouts = loadTimeouts;
+	}
+
+	void setAnnotated(Supplier<List<String>> names) {
+		this.annotated = names;
 	}
 
 	@Override
@@ -159,8 +198,9 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 
 	private @Nullable CoherentCache wrap(String name) {
 		Cache cache = this.target.getCache(name);
-		return (cache != null) ? this.caches.computeIfAbsent(name,
-				(absent) -> new CoherentCache(name, undecorated(cache), this.evictions)) : null;
+		return (cache != null) ? this.caches.computeIfAbsent(name, (absent) -> new CoherentCache(this.atomix, name,
+				undecorated(cache), this.evictions, this.immediatePuts.contains(name), this.loadTimeouts.apply(name)))
+				: null;
 	}
 
 	private static Cache undecorated(Cache cache) {
@@ -186,7 +226,25 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 
 	@Override
 	public Collection<String> getCacheNames() {
+		// Whoever clears all caches must also reach those that are not yet used here.
+		this.annotated.get().forEach(this.target::getCache);
 		return this.target.getCacheNames();
+	}
+
+	/**
+	 * Clears all caches on all instances, including those that this one has not used.
+	 */
+	@Override
+	public void resetCaches() {
+		Set<String> own = Set.copyOf(getCacheNames());
+		own.stream().map(this::getCache).filter(Objects::nonNull).forEach(Cache::clear);
+		CacheTransactions.afterCommit(() -> {
+			this.caches.values()
+				.stream()
+				.filter((cache) -> !own.contains(cache.getName()))
+				.forEach((cache) -> cache.store().received(null));
+			this.evictions.send(Evictions.ALL_CACHES, null, false);
+		});
 	}
 
 	/**

@@ -49,6 +49,10 @@ public class CoherentCacheResolver implements CacheResolver {
 		this.cacheManager = cacheManager;
 	}
 
+	CacheManager cacheManager() {
+		return this.cacheManager;
+	}
+
 	@Override
 	public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> context) {
 		BasicOperation operation = context.getOperation();

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
@@ -91,9 +92,14 @@ public final class CoherentCacheRouting {
 		CacheOperationSource source = aspect.getCacheOperationSource();
 		Assert.state(configured != null && source != null, "The cache aspect is not configured");
 		if (aspect.getErrorHandler().getClass() != SimpleCacheErrorHandler.class) {
-			this.managers.forEach((manager) -> manager.evictions().reportFailures());
+			this.managers.forEach((manager) -> manager.evictions().reportFailures(aspect.getErrorHandler()));
 		}
 		CacheResolver fallback = coherent(configured);
+		if (fallback instanceof CoherentCacheResolver resolver
+				&& resolver.cacheManager() instanceof CoherentCacheManager manager
+				&& this.beanFactory instanceof ConfigurableListableBeanFactory beans) {
+			manager.setAnnotated(new CachedReturnTypes(beans)::cacheNames);
+		}
 		aspect.setCacheResolver(
 				(context) -> this.routes.getOrDefault(context.getOperation(), fallback).resolveCaches(context));
 		aspect.setCacheOperationSource(new RoutingOperationSource(source));

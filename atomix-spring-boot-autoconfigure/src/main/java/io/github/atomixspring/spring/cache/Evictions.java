@@ -43,10 +43,15 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.cache.interceptor.CacheErrorHandler;
+
 /**
  * Sends the evictions of one cache manager to all others, and receives theirs.
  */
 final class Evictions {
+
+	/** Earlier releases ignore this name, as they do any cache that they lack. */
+	static final String ALL_CACHES = "*";
 
 	private static final Log logger = LogFactory.getLog(Evictions.class);
 
@@ -78,7 +83,7 @@ final class Evictions {
 
 	private final LongAdder failures = new LongAdder();
 
-	private volatile boolean reporting;
+	private volatile @Nullable CacheErrorHandler errorHandler;
 
 	private volatile @Nullable RetryingRegistration<Registration> registration;
 
@@ -207,12 +212,12 @@ final class Evictions {
 	 * Lets the annotations throw their failed evictions, for the error handler of the
 	 * application.
 	 */
-	void reportFailures() {
-		this.reporting = true;
+	void reportFailures(CacheErrorHandler handler) {
+		this.errorHandler = handler;
 	}
 
-	boolean isReporting() {
-		return this.reporting;
+	@Nullable CacheErrorHandler errorHandler() {
+		return this.errorHandler;
 	}
 
 	private void owe(String cache) {
@@ -287,8 +292,14 @@ final class Evictions {
 		@Override
 		public void onMessage(Eviction eviction) {
 			CoherentCache cache = Evictions.this.caches.get(eviction.cache());
-			if (cache != null && !Evictions.this.sender.equals(eviction.sender())) {
-				cache.writes().received(eviction.evictedKeys());
+			if (Evictions.this.sender.equals(eviction.sender())) {
+				return;
+			}
+			if (ALL_CACHES.equals(eviction.cache())) {
+				Evictions.this.caches.values().forEach((each) -> each.store().received(null));
+			}
+			else if (cache != null) {
+				cache.store().received(eviction.evictedKeys());
 			}
 		}
 
@@ -297,7 +308,7 @@ final class Evictions {
 			if (Evictions.this.subscription != null) {
 				logger.info("Local caches are cleared, since this node may have missed evictions");
 			}
-			Evictions.this.caches.values().forEach((cache) -> cache.writes().received(null));
+			Evictions.this.caches.values().forEach((cache) -> cache.store().received(null));
 		}
 
 	}

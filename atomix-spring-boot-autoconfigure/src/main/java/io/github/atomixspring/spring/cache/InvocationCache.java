@@ -18,63 +18,172 @@ package io.github.atomixspring.spring.cache;
 
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.codec.CodecException;
+import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.spring.cache.CacheLoads.LoaderException;
+import io.github.atomixspring.spring.cache.CacheRules.Refusals;
+import io.github.atomixspring.spring.cache.CacheStore.Caller;
+import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
+import org.springframework.cache.support.NoOpCache;
 
 /**
- * A {@link CoherentCache} as one call of an annotated method sees it.
+ * A cache as one call of an annotated method uses it. It connects the put of
+ * {@code @Cacheable} with its miss, and lets the method do without the cache where it
+ * can.
  *
- * @param stamp its stamp when the call began
- * @param loading whether the method only loads the value, and does not change it
+ * @param <K> the type of the keys of the store
+ * @param <E> the type of its entries
  */
-record InvocationCache(CoherentCache cache, long stamp, boolean loading) implements Cache {
+final class InvocationCache<K, E> implements Cache, BiConsumer<K, Claim<E>>, Refusals {
 
-	@Override
-	public void put(Object key, @Nullable Object value) {
-		if (this.loading) {
-			this.cache.fill(key, value, this.stamp);
-		}
-		else {
-			this.cache.writes().replace(key, value, this.stamp, this.cache.isReporting());
-		}
+	private final Context<K, E> context;
+
+	/** Who changes the cache, or null if a put only follows a miss. */
+	private final @Nullable Caller caller;
+
+	/** Without it, nothing would tell whether the key was evicted during the load. */
+	private volatile @Nullable Miss<K, E> miss;
+
+	InvocationCache(Context<K, E> context, @Nullable Caller caller) {
+		this.context = context;
+		this.caller = caller;
+	}
+
+	private CacheRules<K, E> rules() {
+		return this.context.rules();
+	}
+
+	private @Nullable K key(Object key) {
+		return (this.context.failFast()) ? rules().store().key(key) : rules().store().keyIfStorable(key);
 	}
 
 	@Override
 	public String getName() {
-		return this.cache.getName();
+		return this.context.cache().getName();
 	}
 
 	@Override
 	public Object getNativeCache() {
-		return this.cache.getNativeCache();
+		return this.context.cache().getNativeCache();
 	}
 
 	@Override
-	public @Nullable ValueWrapper get(Object key) {
-		return this.cache.findOrLoad(key);
+	public @Nullable ValueWrapper get(Object source) {
+		K key = key(source);
+		try {
+			return (key != null) ? rules().get(key, (this.caller != null) ? null : this) : null;
+		}
+		catch (AtomixException ex) {
+			if (!bypass(ex)) {
+				throw ex;
+			}
+			return null;
+		}
+	}
+
+	@Override
+	public void accept(K key, Claim<E> claim) {
+		this.miss = new Miss<>(key, claim);
+	}
+
+	private boolean bypass(Throwable failure) {
+		return !this.context.failFast() && rules().store().bypass(failure);
 	}
 
 	@Override
 	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
-		return this.cache.get(key, type);
+		return (key(key) != null) ? this.context.cache().get(key, type) : null;
 	}
 
 	@Override
-	public <T> @Nullable T get(Object key, Callable<T> valueLoader) {
-		return this.cache.get(key, valueLoader);
+	public <T> @Nullable T get(Object source, Callable<T> valueLoader) {
+		K key = key(source);
+		return (key != null) ? rules().getOrLoad(source, key, valueLoader, this)
+				: new NoOpCache(getName()).get(source, valueLoader);
+	}
+
+	// Spring calls the method on the thread that completes this future, or at once for
+	// null.
+	@Override
+	public @Nullable CompletableFuture<?> retrieve(Object source) {
+		if (this.context.blocking()) {
+			return nullIfMissed(CacheLoads.attempt(() -> CompletableFuture.completedFuture(get(source))));
+		}
+		K key = key(source);
+		if (key == null) {
+			return CompletableFuture.completedFuture(null);
+		}
+		CompletableFuture<@Nullable ValueWrapper> found = rules().retrieve(key, (this.caller != null) ? null : this);
+		return (rules().store().isShared()) ? found.exceptionallyCompose(
+				(ex) -> bypass(ex) ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(ex))
+				: nullIfMissed(found);
+	}
+
+	static @Nullable CompletableFuture<?> nullIfMissed(CompletableFuture<?> found) {
+		return (found.isDone() && !found.isCompletedExceptionally() && found.join() == null) ? null : found;
 	}
 
 	@Override
-	public @Nullable CompletableFuture<?> retrieve(Object key) {
-		return this.cache.retrieve(key);
+	public <T> CompletableFuture<T> retrieve(Object source, Supplier<CompletableFuture<T>> valueLoader) {
+		K key = key(source);
+		return (key != null) ? rules().retrieveOrLoad(source, key, valueLoader, this, this.context.blocking())
+				: valueLoader.get();
 	}
 
 	@Override
-	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> valueLoader) {
-		return this.cache.retrieve(key, valueLoader);
+	public void put(Object source, @Nullable Object value) {
+		K key = key(source);
+		Miss<K, E> missed = this.miss;
+		try {
+			if (key != null && this.caller != null) {
+				rules().put(key, value, this.caller);
+			}
+			else if (missed != null && missed.key().equals(key)) {
+				missed.claim().store(rules().store().encode(value));
+			}
+		}
+		catch (RuntimeException ex) {
+			if (this.caller == null && bypass(ex)) {
+				return;
+			}
+			// If the cluster has failed, the old value may still be there.
+			boolean refusal = ex instanceof CodecException || !(ex instanceof AtomixException);
+			if (!refusal || this.context.failFast() || this.context.handler() != null
+					|| CacheRules.isForbiddenNull(ex, value)) {
+				throw ex;
+			}
+			rules().refused(ex);
+		}
+	}
+
+	// Spring would take an exception for a failed lookup, and call the method again.
+	@Override
+	public void onRefusal(RuntimeException failure, Object key, @Nullable Object value) {
+		CacheErrorHandler handler = this.context.handler();
+		if (handler == null && !this.context.failFast()) {
+			rules().refused(failure);
+			return;
+		}
+		try {
+			((handler != null) ? handler : new SimpleCacheErrorHandler()).handleCachePutError(failure, this, key,
+					value);
+		}
+		catch (RuntimeException ex) {
+			throw new LoaderException(ex);
+		}
+	}
+
+	@Override
+	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+		return this.context.cache().putIfAbsent(key, value);
 	}
 
 	@Override
@@ -97,8 +206,31 @@ record InvocationCache(CoherentCache cache, long stamp, boolean loading) impleme
 		return evict(null, true);
 	}
 
-	private boolean evict(@Nullable Object key, boolean immediately) {
-		return this.cache.writes().evict(key, immediately, this.cache.isReporting());
+	private boolean evict(@Nullable Object source, boolean immediately) {
+		K key = (source != null) ? key(source) : null;
+		return (source == null || key != null)
+				&& rules().evict(key, immediately, (this.caller != null) ? this.caller : Caller.LENIENT);
+	}
+
+	@Override
+	public String toString() {
+		return this.context.cache().toString();
+	}
+
+	/**
+	 * What the resolver knows.
+	 *
+	 * @param <K> the type of the keys of the store
+	 * @param <E> the type of its entries
+	 * @param handler the application's own error handler, if it has one
+	 * @param failFast whether all failures are thrown
+	 * @param blocking whether {@code retrieve} waits, to keep the method on this thread
+	 */
+	record Context<K, E>(Cache cache, CacheRules<K, E> rules, @Nullable CacheErrorHandler handler, boolean failFast,
+			boolean blocking) {
+	}
+
+	private record Miss<K, E>(K key, Claim<E> claim) {
 	}
 
 }

@@ -19,6 +19,8 @@ package io.github.atomixspring.spring.cache;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.github.atomixspring.internal.runtime.Waits;
@@ -40,20 +42,25 @@ final class LoadingEntries extends CaffeineEntries {
 
 	private final LoadingCache<Object, Object> caffeine;
 
-	private final EvictedKeys keys;
+	private final Consumer<Object> onLoad;
 
 	private final Map<Object, Load> running = new ConcurrentHashMap<>();
 
-	LoadingEntries(Cache target, LoadingCache<Object, Object> caffeine, EvictedKeys keys) {
+	private final AtomicLong privateLoads = new AtomicLong();
+
+	LoadingEntries(Cache target, LoadingCache<Object, Object> caffeine, Consumer<Object> onLoad) {
 		super(target, caffeine);
 		this.target = target;
 		this.caffeine = caffeine;
-		this.keys = keys;
+		this.onLoad = onLoad;
 	}
 
 	@Override
 	@Nullable ValueWrapper find(Object key) {
-		return isLoading(key) ? null : wrap(this.caffeine.getIfPresent(key));
+		long before = this.privateLoads.get();
+		ValueWrapper found = isLoading(key) ? null : wrap(this.caffeine.getIfPresent(key));
+		// A private load may have begun between the check and the read.
+		return (this.privateLoads.get() != before) ? null : found;
 	}
 
 	@Override
@@ -67,9 +74,20 @@ final class LoadingEntries extends CaffeineEntries {
 	}
 
 	@Override
-	@Nullable ValueWrapper reload(Object key) {
-		evict(key);
-		return findOrLoad(key);
+	@Nullable ValueWrapper loadPrivately(Object key) {
+		Load load = begin(key);
+		while (load.thread() != Thread.currentThread()) {
+			Waits.join(load.ended());
+			load = begin(key);
+		}
+		try {
+			this.privateLoads.incrementAndGet();
+			this.target.evict(key);
+			return this.target.get(key);
+		}
+		finally {
+			end(key, load, false);
+		}
 	}
 
 	@Override
@@ -101,19 +119,18 @@ final class LoadingEntries extends CaffeineEntries {
 
 	private @Nullable ValueWrapper load(Object key, Load load) {
 		try {
-			// From now on, evictions can name its classes.
-			this.keys.encode(key);
+			this.onLoad.accept(key);
 			return this.target.get(key);
 		}
 		finally {
-			end(key, load);
+			end(key, load, true);
 		}
 	}
 
-	private void end(Object key, Load load) {
+	private void end(Object key, Load load, boolean keep) {
 		readLock().lock();
 		try {
-			if (!isUnchanged(key, load.stamp())) {
+			if (!keep || !isUnchanged(key, load.stamp())) {
 				this.target.evict(key);
 			}
 		}

@@ -16,11 +16,15 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +49,18 @@ class LocalEntries {
 	private final AtomicLongArray evicted = new AtomicLongArray(SLOTS);
 
 	private final AtomicReferenceArray<@Nullable LastPut> lastPuts = new AtomicReferenceArray<>(SLOTS);
+
+	/**
+	 * By key and not by slot, or the puts of a large transaction would cancel each other.
+	 */
+	private final Map<Object, Reserved> reserved = new HashMap<>();
+
+	/**
+	 * The transaction that has made all changes since {@link #lastOwnerSince}, if any.
+	 */
+	private @Nullable Object lastOwner;
+
+	private long lastOwnerSince;
 
 	private volatile long cleared;
 
@@ -71,10 +87,10 @@ class LocalEntries {
 	}
 
 	/**
-	 * Returns a value from the loader of the target, as its entries cannot be trusted.
+	 * Returns a new value from the loader of the target, which nobody else sees.
 	 * @return the value, or null if there is no loader
 	 */
-	@Nullable ValueWrapper reload(Object key) {
+	@Nullable ValueWrapper loadPrivately(Object key) {
 		return null;
 	}
 
@@ -143,35 +159,84 @@ class LocalEntries {
 	 * @return its new stamp, for which this eviction does not count
 	 */
 	final long makeWay(Object key, long since) {
-		this.lock.writeLock().lock();
-		try {
+		return exclusively(() -> {
 			boolean unchanged = isUnchanged(key, since);
 			evict(key);
 			return unchanged ? this.stamp : since;
-		}
-		finally {
-			this.lock.writeLock().unlock();
-		}
+		});
+	}
+
+	/**
+	 * Evicts a key, and holds its place for a transaction unless somebody else has
+	 * changed it.
+	 * @param since the stamp from before the value was made
+	 */
+	final void reserve(Object key, long since, @Nullable UUID fingerprint, Object owner) {
+		exclusively(() -> {
+			boolean unchanged = (this.lastOwner == owner && this.lastOwnerSince <= since)
+					|| isUnchanged(key, since, fingerprint);
+			if (fingerprint != null) {
+				evictUnlessEqual(key, fingerprint, owner);
+			}
+			else {
+				evict(key, owner);
+			}
+			// Another transaction can only still hold the place for the same value, and
+			// keeps it.
+			Reserved own = (unchanged) ? new Reserved(owner, fingerprint) : null;
+			return this.reserved.compute(key, (same, place) -> (place != null && place.owner() != owner) ? place : own);
+		});
+	}
+
+	final boolean storeReserved(Object key, @Nullable Object value, Object owner) {
+		return exclusively(() -> {
+			Reserved place = this.reserved.get(key);
+			boolean held = place != null && place.owner() == owner;
+			if (held) {
+				store(key, value, this.stamp, null);
+			}
+			return held;
+		});
+	}
+
+	final void release(Object owner) {
+		exclusively(() -> {
+			this.lastOwner = (this.lastOwner != owner) ? this.lastOwner : null;
+			return this.reserved.values().removeIf((place) -> place.owner() == owner);
+		});
+	}
+
+	final boolean evict(@Nullable Object key) {
+		return evict(key, null);
 	}
 
 	/**
 	 * Evicts a key.
 	 * @param key the key, or null for all
+	 * @param owner the transaction that evicts, which keeps its reservations
 	 * @return whether something was there
 	 */
-	final boolean evict(@Nullable Object key) {
-		this.lock.writeLock().lock();
-		try {
+	final boolean evict(@Nullable Object key, @Nullable Object owner) {
+		return exclusively(() -> {
 			if (key == null) {
-				this.cleared = ++this.stamp;
+				this.reserved.values().removeIf((place) -> place.owner() != owner);
+				this.cleared = nextStamp(owner);
 				return this.target.invalidate();
 			}
-			this.evicted.set(slot(key), ++this.stamp);
+			this.reserved.computeIfPresent(key, (same, place) -> (place.owner() != owner) ? null : place);
+			this.evicted.set(slot(key), nextStamp(owner));
 			return remove(key);
-		}
-		finally {
-			this.lock.writeLock().unlock();
-		}
+		});
+	}
+
+	final void evictAllExcept(Set<Object> keys, Object owner) {
+		exclusively(() -> {
+			Map<Object, ValueWrapper> kept = new HashMap<>();
+			keys.forEach((key) -> kept.computeIfAbsent(key, this::peek));
+			evict(null, owner);
+			kept.forEach((key, value) -> store(key, value.get(), this.stamp, null));
+			return kept;
+		});
 	}
 
 	/**
@@ -179,18 +244,34 @@ class LocalEntries {
 	 * @param fingerprint the fingerprint of that value
 	 * @return whether another value was there
 	 */
-	final boolean evictUnlessEqual(Object key, UUID fingerprint) {
-		this.lock.writeLock().lock();
-		try {
+	final boolean evictUnlessEqual(Object key, UUID fingerprint, @Nullable Object owner) {
+		return exclusively(() -> {
+			this.reserved.computeIfPresent(key, (same,
+					place) -> (place.owner() == owner || fingerprint.equals(place.fingerprint())) ? place : null);
 			LastPut previous = this.lastPuts.get(slot(key));
 			if (previous != null && !previous.fingerprint().equals(fingerprint)) {
 				// A slot remembers one fingerprint, so the previous put becomes an
 				// eviction.
 				this.evicted.accumulateAndGet(slot(key), previous.stamp(), Math::max);
 			}
-			this.lastPuts.set(slot(key), new LastPut(++this.stamp, fingerprint));
+			this.lastPuts.set(slot(key), new LastPut(nextStamp(owner), fingerprint));
 			ValueWrapper held = peek(key);
 			return (held == null || !fingerprint.equals(ValueFingerprint.of(held.get()))) && remove(key);
+		});
+	}
+
+	private long nextStamp(@Nullable Object owner) {
+		if (this.lastOwner != owner) {
+			this.lastOwner = owner;
+			this.lastOwnerSince = this.stamp;
+		}
+		return ++this.stamp;
+	}
+
+	private <T extends @Nullable Object> T exclusively(Supplier<T> action) {
+		this.lock.writeLock().lock();
+		try {
+			return action.get();
 		}
 		finally {
 			this.lock.writeLock().unlock();
@@ -199,6 +280,9 @@ class LocalEntries {
 
 	private static int slot(Object key) {
 		return Math.floorMod(key.hashCode(), SLOTS);
+	}
+
+	private record Reserved(Object owner, @Nullable UUID fingerprint) {
 	}
 
 	private record LastPut(long stamp, UUID fingerprint) {

@@ -16,92 +16,88 @@
 
 package io.github.atomixspring.spring.cache;
 
-import java.nio.ByteBuffer;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.spring.cache.CacheStore.Reservation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one transaction has changed in a shared cache. The transaction reads these keys
- * from here, since others may cache their old values again, and must not see its new
- * ones.
+ * What one transaction has done with a cache. It reads the keys that it has changed from
+ * here, since others may cache their old values again, and must not see its new ones.
+ *
+ * @param <K> the type of the keys
+ * @param <E> the type of the entries
  */
-final class PendingChanges {
+final class PendingChanges<K, E> {
+
+	final Map<K, Change<E>> changes = new LinkedHashMap<>();
+
+	/** The keys that it has loaded for everybody, which a rollback evicts. */
+	final Set<K> loaded = new HashSet<>();
+
+	/** The keys of immediate puts after a clear, which the repeated clear spares. */
+	final Set<K> spared = new HashSet<>();
+
+	/** The weight of the values that it has loaded for itself. */
+	final AtomicLong weight = new AtomicLong();
+
+	boolean cleared;
+
+	/** Whether it has loaded too many keys to remember them. */
+	boolean loadedMore;
+
+	boolean covers(K key) {
+		return (this.cleared) ? !this.spared.contains(key) : this.changes.containsKey(key);
+	}
 
 	/**
-	 * After a clear, a long transaction would otherwise keep all that it loads.
+	 * Returns the entry that the transaction sees, or null if there is none.
 	 */
-	private static final int MAX_LOADED = 1000;
-
-	private final Map<ByteBuffer, Change> changes = new LinkedHashMap<>();
-
-	private final Map<ByteBuffer, byte[]> loaded = new HashMap<>();
-
-	private boolean cleared;
-
-	void add(byte[] key, Change change) {
-		this.changes.put(ByteBuffer.wrap(key), change);
-		this.loaded.remove(ByteBuffer.wrap(key));
+	@Nullable E entry(K key) {
+		Change<E> change = this.changes.get(key);
+		return (change != null && change.current.getAsBoolean()) ? change.entry : null;
 	}
 
 	void clear() {
 		this.cleared = true;
 		this.changes.clear();
-		this.loaded.clear();
+		this.spared.clear();
+		this.weight.set(0);
 	}
 
 	/**
-	 * Keeps a value that the transaction has loaded for one of its keys, until it ends.
-	 */
-	void loaded(byte[] key, byte @Nullable [] value) {
-		if (value != null && this.loaded.size() < MAX_LOADED) {
-			this.loaded.put(ByteBuffer.wrap(key), value);
-		}
-	}
-
-	void discardValues() {
-		this.changes.replaceAll((key, change) -> Change.eviction(change.key()));
-		this.loaded.clear();
-	}
-
-	boolean covers(byte[] key) {
-		return this.cleared || this.changes.containsKey(ByteBuffer.wrap(key));
-	}
-
-	/**
-	 * Returns the value that the transaction sees, or null if there is none.
-	 */
-	byte @Nullable [] value(byte[] key) {
-		Change change = this.changes.get(ByteBuffer.wrap(key));
-		return (change != null && change.value() != null) ? change.value() : this.loaded.get(ByteBuffer.wrap(key));
-	}
-
-	boolean isStored(byte[] key) {
-		Change change = this.changes.get(ByteBuffer.wrap(key));
-		return change != null && change.value() != null && change.claim() == null;
-	}
-
-	boolean isCleared() {
-		return this.cleared;
-	}
-
-	Map<ByteBuffer, Change> changes() {
-		return this.changes;
-	}
-
-	/**
-	 * The last change of a key.
+	 * The last change of a key, which begins as an eviction.
 	 *
-	 * @param key the key of the application
-	 * @param value the value that the commit leaves, or null for none
-	 * @param claim what holds the place of that value, or null if it is stored already
+	 * @param <E> the type of the entry
 	 */
-	record Change(Object key, byte @Nullable [] value, byte @Nullable [] claim) {
+	static final class Change<E> {
 
-		static Change eviction(Object key) {
-			return new Change(key, null, null);
+		/** A future may bring it on another thread. */
+		volatile @Nullable E entry;
+
+		@Nullable Reservation<E> reservation;
+
+		BooleanSupplier current = () -> true;
+
+		/** Whether the application has put it without an annotation. */
+		boolean direct;
+
+		/**
+		 * Whether {@code putIfAbsent} has taken the key, so that others see it already.
+		 */
+		boolean visible;
+
+		/**
+		 * Stores the value, and returns whether that was possible.
+		 */
+		boolean commit() {
+			E value = this.entry;
+			return value != null && this.reservation != null && this.reservation.store(value);
 		}
 
 	}

@@ -32,7 +32,7 @@ final class SimpleTypeCodec implements Codec<Object> {
 		SimpleType type = SimpleType.of(value);
 		if (type == null) {
 			throw new CodecException("the type of its values must be declared, unless they are strings, numbers, "
-					+ "booleans, UUIDs, dates or times", null);
+					+ "booleans, UUIDs, or the dates and times of java.time", null);
 		}
 		byte[] text = type.encode(value);
 		byte[] bytes = new byte[text.length + 1];

@@ -148,8 +148,8 @@ final class StableKeyCodec implements Codec<Object> {
 		List<Object> parts = CacheCodecs.SPRING_DATA ? SpringDataTypes.keyParts(key) : null;
 		if (parts == null) {
 			throw new CodecException(key.getClass().getName() + " has no stable form that is the same on all "
-					+ "nodes. Supported key types are strings, numbers, booleans, UUIDs, dates, times, locales, "
-					+ "enum constants, and records and lists of them", null);
+					+ "nodes. Supported key types are strings, numbers, booleans, UUIDs, the dates and times of "
+					+ "java.time, locales, enum constants, and records and lists of them", null);
 		}
 		return parts;
 	}

@@ -134,7 +134,7 @@ class AtomixCacheLoadTests {
 		waiting.start();
 		Future<Object> otherNode = threads.submit(() -> caches.get(1).get("tea", () -> "green"));
 		awaitMiss(caches.get(0), 2);
-		await().atMost(TIMEOUT).until(() -> waiting.getState() == Thread.State.WAITING);
+		await().atMost(TIMEOUT).until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
 		awaitMiss(caches.get(1), 1);
 		assertThat(otherNode.isDone()).isFalse();
 		fail.countDown();
@@ -178,14 +178,9 @@ class AtomixCacheLoadTests {
 		loading.await();
 		cache.evict("tea");
 		CompletableFuture<String> async = cache.retrieve("tea", () -> CompletableFuture.completedFuture("new"));
-		FutureTask<Object> after = new FutureTask<>(() -> cache.get("tea", () -> "new"));
-		Thread waiting = new Thread(after);
-		waiting.start();
-		awaitMiss(cache, 3);
-		await().atMost(TIMEOUT).until(() -> waiting.getState() == Thread.State.WAITING);
+		assertThat(cache.<String>get("tea", () -> "new")).isEqualTo("new");
 		end.countDown();
 		assertThat(before.get()).isEqualTo("old");
-		assertThat(after.get()).isEqualTo("new");
 		assertThat(async.get()).isEqualTo("new");
 		assertValue(cache, "tea", "new");
 	}

@@ -190,12 +190,15 @@ class AtomixCacheManagerTests {
 			cache.put("milk", 5);
 			assertThat(cache.<Integer>get("tea", () -> 4)).isEqualTo(4);
 			assertThat(cache.retrieve("tea", () -> CompletableFuture.completedFuture(4)).get()).isEqualTo(4);
-			Cache optional = new OptionalCache(cache, true, true, false);
+			InvocationCache.Context<?, ?> context = new InvocationCache.Context<>(cache, cache.rules(), null, false,
+					false);
+			Cache optional = new InvocationCache<>(context, null);
+			Cache reporting = new InvocationCache<>(context, CacheStore.Caller.STRICT);
 			assertThat(optional.get("tea")).isNull();
 			assertThat(optional.get("tea", Integer.class)).isNull();
 			assertThat(optional.retrieve("tea").get()).isNull();
 			optional.put("tea", 4);
-			assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> optional.evict("milk"));
+			assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> reporting.evict("milk"));
 			cable.mend();
 			await().atMost(Duration.ofMinutes(1)).until(() -> !cache.isSilent());
 			// Nothing was changed behind the back of anybody.

@@ -107,6 +107,7 @@ public final class AtomixCacheAutoConfiguration {
 			if (aspect.getCacheResolver() instanceof AtomixCacheResolver resolver
 					&& aspect.getErrorHandler().getClass() != SimpleCacheErrorHandler.class) {
 				resolver.setReportFailures(true);
+				resolver.setErrorHandler(aspect.getErrorHandler());
 			}
 		});
 	}

@@ -18,6 +18,7 @@ package io.github.atomixspring.boot.autoconfigure.cache;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -76,7 +77,8 @@ public class AtomixCacheProperties {
 	private @Nullable Integer nearCacheEntries;
 
 	/**
-	 * Maximum time to wait for a value that another thread or instance is loading.
+	 * Maximum time to wait for a value that another thread or instance is loading. Local
+	 * caches only have this limit if you set it.
 	 */
 	private Duration loadTimeout = Duration.ofMinutes(1);
 
@@ -182,6 +184,14 @@ public class AtomixCacheProperties {
 		return this.caches;
 	}
 
+	List<String> cachesWithImmediatePuts() {
+		return this.caches.entrySet()
+			.stream()
+			.filter((cache) -> cache.getValue().isImmediatePuts())
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
 	public Local getLocal() {
 		return this.local;
 	}
@@ -281,6 +291,12 @@ public class AtomixCacheProperties {
 		private @Nullable Duration loadTimeout;
 
 		/**
+		 * Whether puts take effect at once inside a transaction, and survive its
+		 * rollback. This also applies to a local cache.
+		 */
+		private boolean immediatePuts;
+
+		/**
 		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
@@ -288,6 +304,14 @@ public class AtomixCacheProperties {
 		public static Cache valueOf(String text) {
 			Assert.isTrue(text.isEmpty(), () -> "'" + text + "' is not a group of properties");
 			return new Cache();
+		}
+
+		public boolean isImmediatePuts() {
+			return this.immediatePuts;
+		}
+
+		public void setImmediatePuts(boolean immediatePuts) {
+			this.immediatePuts = immediatePuts;
 		}
 
 		public @Nullable String getKeyType() {

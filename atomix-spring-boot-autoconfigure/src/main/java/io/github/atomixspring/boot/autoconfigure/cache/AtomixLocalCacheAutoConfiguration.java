@@ -16,11 +16,13 @@
 
 package io.github.atomixspring.boot.autoconfigure.cache;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
+import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.CoherentCacheManager;
 import io.github.atomixspring.spring.cache.CoherentCacheRouting;
@@ -34,12 +36,14 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a {@link CoherentCacheManager}
@@ -82,7 +86,8 @@ public final class AtomixLocalCacheAutoConfiguration {
 		@Primary
 		@ConditionalOnMissingBean
 		CoherentCacheManager atomixCoherentCacheManager(Atomix atomix, Map<String, CacheManager> managers,
-				AtomixCacheProperties properties, ConfigurableListableBeanFactory beanFactory) {
+				AtomixCacheProperties properties, Environment environment,
+				ConfigurableListableBeanFactory beanFactory) {
 			Map.Entry<String, CacheManager> target = managers.entrySet().iterator().next();
 			if (managers.size() > 1 || target.getValue() instanceof AtomixCacheManager
 					|| (beanFactory.containsBeanDefinition(target.getKey())
@@ -97,7 +102,18 @@ public final class AtomixLocalCacheAutoConfiguration {
 				throw new InvalidConfigurationPropertyValueException("atomix.cache.local.timeout", local.getTimeout(),
 						"It must be positive, and should be longer than 'atomix.session.timeout'.");
 			}
-			return new CoherentCacheManager(atomix, target.getValue(), local.getTopic(), local.getTimeout());
+			CoherentCacheManager manager = new CoherentCacheManager(atomix, target.getValue(), local.getTopic(),
+					local.getTimeout());
+			manager.setImmediatePuts(properties.cachesWithImmediatePuts());
+			// The default of shared caches would fail calls that have always worked.
+			Duration forAll = Binder.get(environment).bind("atomix.cache.load-timeout", Duration.class).orElse(null);
+			SettingNames configured = new SettingNames("atomix.cache.caches", properties.getCaches().keySet());
+			manager.setLoadTimeouts((name) -> {
+				configured.used(name);
+				AtomixCacheProperties.Cache cache = properties.getCaches().get(name);
+				return (cache != null && cache.getLoadTimeout() != null) ? cache.getLoadTimeout() : forAll;
+			});
+			return manager;
 		}
 
 	}

@@ -44,6 +44,7 @@ record CacheSettings(AtomixCacheProperties properties, @Nullable ClassLoader cla
 
 	void applyTo(AtomixCacheManager.Builder builder) {
 		builder.prefix(this.properties.getPrefix()).failFast(this.properties.isFailFast()).defaults(defaults());
+		builder.immediatePuts(this.properties.cachesWithImmediatePuts());
 		DataSize maxSize = this.properties.getMaxSize();
 		if (maxSize != null) {
 			if (maxSize.toKilobytes() < 1) {

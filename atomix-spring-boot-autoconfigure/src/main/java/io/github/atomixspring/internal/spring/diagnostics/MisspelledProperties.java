@@ -106,7 +106,8 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
 		// A native image has no reflection data for the groups that are switched off.
 		if (!NativeDetector.inNativeImage()) {
-			find((type) -> beanFactory.getBeanNamesForType(type, true, false).length > 0).forEach(logger::warn);
+			find((type) -> beanFactory.getBeanNamesForType(type, true, false).length > 0, beanFactory::containsBean)
+				.forEach(logger::warn);
 		}
 	}
 
@@ -116,7 +117,7 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 	 * @return the warnings, each with the right spelling
 	 * @throws RuntimeException if a property of such a class is unknown
 	 */
-	List<String> find(Predicate<Class<?>> isBound) {
+	List<String> find(Predicate<Class<?>> isBound, Predicate<String> hasBean) {
 		List<ConfigurationPropertySource> sources = new ArrayList<>();
 		ConfigurationPropertySources.from(this.environment.getPropertySources()).forEach(sources::add);
 		PropertyNames known = new PropertyNames(this.root, sources);
@@ -138,6 +139,14 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 				.findFirst()
 				.flatMap((property) -> checkValue(name.toString(), type, property))
 				.ifPresent(warnings::add));
+		List<String> set = known.types()
+			.keySet()
+			.stream()
+			.filter((name) -> sources.stream().anyMatch((source) -> source.getConfigurationProperty(name) != null))
+			.map(Object::toString)
+			.toList();
+		IneffectiveProperties ineffective = new IneffectiveProperties(this.environment, known, set);
+		Stream.concat(ineffective.ofCaches(hasBean), ineffective.ofShortenedNames()).forEach(warnings::add);
 		return warnings;
 	}
 

@@ -85,7 +85,7 @@ class MisspelledPropertiesTests {
 			.replace(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, new SystemEnvironmentPropertySource(
 					StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, Map.of(variable, value)));
 		return new MisspelledProperties(this.environment, AtomixProperties.class, InvalidConfigurationException::new)
-			.find((type) -> true);
+			.find((type) -> true, (bean) -> true);
 	}
 
 }
