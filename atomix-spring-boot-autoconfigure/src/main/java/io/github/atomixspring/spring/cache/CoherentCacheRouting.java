@@ -100,8 +100,9 @@ public final class CoherentCacheRouting {
 				&& this.beanFactory instanceof ConfigurableListableBeanFactory beans) {
 			manager.setAnnotated(new CachedReturnTypes(beans)::cacheNames);
 		}
-		aspect.setCacheResolver(
-				(context) -> this.routes.getOrDefault(context.getOperation(), fallback).resolveCaches(context));
+		aspect.setCacheResolver((context) -> (this.routes.isEmpty() ? fallback
+				: this.routes.getOrDefault(context.getOperation(), fallback))
+			.resolveCaches(context));
 		aspect.setCacheOperationSource(new RoutingOperationSource(source));
 	}
 
