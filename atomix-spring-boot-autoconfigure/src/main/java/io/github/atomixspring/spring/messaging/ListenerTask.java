@@ -108,15 +108,6 @@ final class ListenerTask<T> implements Task<T> {
 		return work != null && work.reason() == Reason.TIMEOUT;
 	}
 
-	/**
-	 * Returns the row of the fence table for which the attempt has waited in vain, or
-	 * null.
-	 */
-	@Nullable String lockedRow() {
-		WorkScope work = this.scope;
-		return (work != null && !isExpired()) ? work.lockedRow() : null;
-	}
-
 	private boolean hasRun() {
 		WorkScope work = this.scope;
 		return work != null && work.wasEntered();

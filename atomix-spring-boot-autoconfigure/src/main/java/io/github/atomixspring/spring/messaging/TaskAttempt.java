@@ -17,17 +17,15 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
-import java.util.Objects;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver.Outcome;
-import io.github.atomixspring.internal.spring.fencing.ExpiredRecordException;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Failed;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Rejected;
@@ -35,10 +33,11 @@ import io.github.atomixspring.internal.spring.guard.CallOutcome.Skipped;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Succeeded;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
 import io.github.atomixspring.internal.spring.work.Conclusion;
+import io.github.atomixspring.internal.spring.work.Conclusion.Kind;
 import io.github.atomixspring.internal.spring.work.Reason;
 import io.github.atomixspring.internal.spring.work.WorkScope;
-import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.election.NotLeaderException;
 import io.github.atomixspring.spring.messaging.ListenerTask.Settlement;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -61,7 +60,7 @@ final class TaskAttempt<T> {
 
 	private final ListenerTask<T> task;
 
-	private final Settler<T> settler;
+	private final TaskSettler<T> settler;
 
 	private final TaskFence fence;
 
@@ -75,7 +74,7 @@ final class TaskAttempt<T> {
 
 	private volatile @Nullable Throwable failure;
 
-	TaskAttempt(AttemptSetup setup, ListenerTask<T> task, Settler<T> settler) {
+	TaskAttempt(AttemptSetup setup, ListenerTask<T> task, TaskSettler<T> settler) {
 		this.setup = setup;
 		this.task = task;
 		this.settler = settler;
@@ -94,7 +93,7 @@ final class TaskAttempt<T> {
 		return this.scope.rollBack(Reason.STOP);
 	}
 
-	void execute(Function<WorkScope, CompletableFuture<CallOutcome>> method) {
+	void execute(TaskMethod<T> method) {
 		try {
 			this.setup.context().run(() -> {
 				this.begun = true;
@@ -103,7 +102,7 @@ final class TaskAttempt<T> {
 		}
 		catch (Throwable ex) {
 			if (!this.begun) {
-				this.settler.settle(this.task, new Skipped(ex), false);
+				settle(new Conclusion(Kind.SKIPPED, ex));
 			}
 			else {
 				logger.warn("The application's TaskDecorator has failed after " + TaskNames.of(this.task), ex);
@@ -111,23 +110,25 @@ final class TaskAttempt<T> {
 		}
 	}
 
-	private void call(Function<WorkScope, CompletableFuture<CallOutcome>> method) {
+	private void call(TaskMethod<T> method) {
 		observe(this::recordStart);
 		CompletableFuture<Void> ended = new CompletableFuture<>();
 		startTimeout(ended);
-		method.apply(this.scope).thenAccept((outcome) -> {
+		method.handle(this.task, this::patience, this.scope).thenAccept((outcome) -> {
 			ended.complete(null);
-			if (outcome instanceof Succeeded && !this.setup.automatic()) {
-				// The timeout goes on, since the acknowledgment must come in time too.
-				settle(outcome);
+			Conclusion conclusion = conclude(outcome);
+			settle(conclusion);
+			if (conclusion.kind() == Kind.DONE && !this.setup.automatic()) {
 				this.scope.givenUp().thenRun(() -> settle(timedOut(null)));
-			}
-			else {
-				this.scope.cancelTimeout();
-				settle(conclude(outcome));
 			}
 			this.task.settlement().thenAccept((settlement) -> observe(() -> recordEnd(settlement)));
 		});
+	}
+
+	// If advice settles tasks, a shorter wait for a lock could drop the task.
+	private Duration patience(String lock) {
+		return this.setup.context().adviceSettles() ? ChronoUnit.FOREVER.getDuration()
+				: this.settler.patience(this.task, lock);
 	}
 
 	// Unlike the run of a job, a method that goes on is never left behind, since the next
@@ -153,46 +154,53 @@ final class TaskAttempt<T> {
 		ended.thenRun(this.setup.context().showWarning(problem)::close);
 	}
 
-	private CallOutcome conclude(CallOutcome outcome) {
-		if (outcome instanceof Rejected) {
-			return outcome;
+	private Conclusion conclude(CallOutcome called) {
+		CallOutcome outcome = this.setup.context().adviceSettles() ? asResultOfTheMethod(called) : called;
+		// An explicit acknowledgment must come in time too.
+		if (this.setup.automatic() || !(outcome instanceof Succeeded)) {
+			this.scope.cancelTimeout();
 		}
-		if (outcome instanceof Skipped) {
-			return this.fence.hasRefused() ? lost() : outcome;
+		Conclusion work = this.scope.conclude((outcome instanceof Failed failed) ? failed.failure() : null);
+		if (work.kind() == Kind.LOCKED_OUT) {
+			return work;
 		}
-		Conclusion conclusion = this.scope.conclude((outcome instanceof Failed failed) ? failed.failure() : null);
-		Throwable thrown = conclusion.failure();
-		return switch (conclusion.kind()) {
-			case DONE -> this.setup.automatic() ? new Succeeded() : timedOut(null);
-			case FAILED -> new Failed(Objects.requireNonNull(thrown));
-			case GIVEN_UP -> timedOut(thrown);
-			case LOST -> lost();
-			case UNRECORDED -> (thrown instanceof ExpiredRecordException) ? new Failed(thrown) : new Skipped(thrown);
-		};
+		if (outcome instanceof Rejected rejected) {
+			return new Conclusion(Kind.REJECTED, rejected.reason(), rejected.obstacle());
+		}
+		if (outcome instanceof Skipped skipped) {
+			return new Conclusion(this.fence.hasRefused() ? Kind.LOST : Kind.SKIPPED, skipped.reason());
+		}
+		if (work.kind() == Kind.FAILED && this.fence.hasRefused() && !this.task.isSettled()) {
+			return new Conclusion(Kind.FENCED_OFF, work.failure());
+		}
+		return (work.kind() == Kind.GIVEN_UP) ? timedOut(work.failure()) : work;
 	}
 
-	private Rejected lost() {
-		return new Rejected(new AtomixException("This node may have lost the task"), "lost task", false);
+	private CallOutcome asResultOfTheMethod(CallOutcome outcome) {
+		if (outcome instanceof Skipped skipped) {
+			return (skipped.reason() != null) ? new Failed(skipped.reason()) : new Succeeded();
+		}
+		// @LeaderOnly skips by default, and its task is meant for the next leader.
+		boolean dropped = outcome instanceof Rejected rejected && rejected.returned() && this.setup.automatic()
+				&& !(rejected.reason() instanceof NotLeaderException);
+		return dropped ? new Succeeded() : outcome;
 	}
 
-	private Failed timedOut(@Nullable Throwable cause) {
+	private Conclusion timedOut(@Nullable Throwable cause) {
 		TimeoutException timeout = new TimeoutException("The attempt has exceeded the timeout of "
 				+ this.setup.limits().timeout().toMillis() + " ms of the listener '" + this.setup.listener() + "'");
 		timeout.initCause(cause);
-		return new Failed(timeout);
+		return new Conclusion(Kind.GIVEN_UP, timeout);
 	}
 
-	private void settle(CallOutcome outcome) {
-		boolean expired = this.task.isExpired();
-		ListenerTask<T> handle = expired ? this.task.reclaim() : this.task;
-		if (!(outcome instanceof Failed failed)) {
-			this.settler.settle(handle, outcome, false);
-			return;
-		}
-		this.failure = failed.failure();
+	private void settle(Conclusion conclusion) {
+		this.failure = switch (conclusion.kind()) {
+			case FAILED, GIVEN_UP, FENCED_OFF, LOCKED_OUT -> conclusion.failure();
+			default -> null;
+		};
 		// The error handler and the log line belong to the trace, but are not fenced.
-		try (Registration trace = openScope()) {
-			this.settler.settle(handle, outcome, this.fence.hasRefused() && !expired);
+		try (Registration trace = (this.failure != null) ? openScope() : null) {
+			this.settler.settle(this.task.isExpired() ? this.task.reclaim() : this.task, conclusion);
 		}
 	}
 
@@ -249,23 +257,6 @@ final class TaskAttempt<T> {
 		if (this.observation != null) {
 			this.observation.stop(outcome.tag(), error);
 		}
-	}
-
-	/**
-	 * Decides what becomes of a task after its method.
-	 *
-	 * @param <T> the type of the tasks
-	 */
-	@FunctionalInterface
-	interface Settler<T> {
-
-		/**
-		 * Settles a task, now or later.
-		 * @param fencedOff whether a transaction was rolled back because this node could
-		 * not be sure that it still had the task
-		 */
-		void settle(ListenerTask<T> task, CallOutcome outcome, boolean fencedOff);
-
 	}
 
 }

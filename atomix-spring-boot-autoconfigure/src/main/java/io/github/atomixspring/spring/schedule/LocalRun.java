@@ -25,11 +25,11 @@ import java.util.function.Consumer;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.StackTraceText;
 import io.github.atomixspring.internal.spring.DelayedTasks;
-import io.github.atomixspring.internal.spring.fencing.ExpiredRecordException;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
 import io.github.atomixspring.internal.spring.work.Conclusion;
 import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.Reason;
+import io.github.atomixspring.internal.spring.work.WorkInDoubtException;
 import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.Registration;
@@ -128,13 +128,13 @@ final class LocalRun implements JobRun {
 		return switch (conclusion.kind()) {
 			case DONE -> End.SUCCEEDED;
 			case LOST -> End.NOT_BEGUN;
-			case FAILED, UNRECORDED -> failed(Objects.requireNonNull(failure));
 			case GIVEN_UP -> {
 				if (failure != null) {
 					failed(failure);
 				}
 				yield interrupted();
 			}
+			default -> failed(Objects.requireNonNull(failure));
 		};
 	}
 
@@ -147,7 +147,7 @@ final class LocalRun implements JobRun {
 		try {
 			logger.error(this + " failed", failure);
 			return new End(outcome, failure.toString(), StackTraceText.of(failure, MAX_STACK_TRACE_LENGTH),
-					!(failure instanceof ExpiredRecordException));
+					!(failure instanceof WorkInDoubtException));
 		}
 		catch (Throwable ex) {
 			// The methods of an exception can throw too.

@@ -31,6 +31,7 @@ import java.util.function.LongSupplier;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
 import io.github.atomixspring.internal.spring.work.Invoker;
+import io.github.atomixspring.internal.spring.work.WorkInDoubtException;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -222,7 +223,8 @@ public final class ExactlyOnce {
 			boolean inserted = onConnectionOfTransaction("Recording " + this,
 					(connection) -> this.source.table.insert(connection, this.id, this.position));
 			if (inserted && this.position < Objects.requireNonNull(this.horizon)) {
-				throw new ExpiredRecordException(toString());
+				throw new WorkInDoubtException(this, "it may have been done already. "
+						+ "Completion records of its age have been deleted after atomix.fencing.retention");
 			}
 			if (!inserted) {
 				logger.info(ExactlyOnce.this.method + " is not called for " + this + ", which is already committed");

@@ -22,8 +22,14 @@ import org.jspecify.annotations.Nullable;
  * How work has ended, in agreement with its transaction.
  *
  * @param failure what the work has thrown, unless it is done
+ * @param obstacle names the lock, limit or row that the work has waited for, unless all
+ * other work would meet it too
  */
-public record Conclusion(Kind kind, @Nullable Throwable failure) {
+public record Conclusion(Kind kind, @Nullable Throwable failure, @Nullable String obstacle) {
+
+	public Conclusion(Kind kind, @Nullable Throwable failure) {
+		this(kind, failure, null);
+	}
 
 	/**
 	 * The ways in which work ends.
@@ -51,10 +57,27 @@ public record Conclusion(Kind kind, @Nullable Throwable failure) {
 		LOST,
 
 		/**
-		 * The method was not called, because its {@link CompletionRecord} could not be
-		 * written.
+		 * The method was not called, because the application's advice has not let the
+		 * call through, or its {@link CompletionRecord} could not be written.
 		 */
-		UNRECORDED
+		SKIPPED,
+
+		/**
+		 * The method was not called, because an annotation of this library has rejected
+		 * the call.
+		 */
+		REJECTED,
+
+		/**
+		 * A task has waited in vain for a row of the fence table.
+		 */
+		LOCKED_OUT,
+
+		/**
+		 * A transaction was rolled back, because this node could not be sure that it
+		 * still had the task.
+		 */
+		FENCED_OFF
 
 	}
 

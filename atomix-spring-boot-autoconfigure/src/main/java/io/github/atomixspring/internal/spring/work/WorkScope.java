@@ -345,10 +345,6 @@ public final class WorkScope {
 		this.lockedRow = row;
 	}
 
-	public @Nullable String lockedRow() {
-		return this.lockedRow;
-	}
-
 	public boolean wasEntered() {
 		return this.entered;
 	}
@@ -378,13 +374,17 @@ public final class WorkScope {
 			boolean returnedInTime = failure == null && List.of().equals(this.transactions);
 			return new Conclusion(returnedInTime ? Kind.DONE : Kind.GIVEN_UP, failure);
 		}
+		if (this.lockedRow != null && (failure != null || !this.entered || this.recording)) {
+			return new Conclusion(Kind.LOCKED_OUT, failure, this.lockedRow);
+		}
 		if (!this.entered && (this.refused || (failure != null && !this.grant.held().getAsBoolean()))) {
 			return new Conclusion(Kind.LOST, failure);
 		}
 		if (this.recording) {
 			// An advice may have swallowed the failure, or the method has asked for a
 			// rollback.
-			return new Conclusion(this.entered ? Kind.FAILED : Kind.UNRECORDED, (failure != null) ? failure
+			boolean attempted = this.entered || failure instanceof WorkInDoubtException;
+			return new Conclusion(attempted ? Kind.FAILED : Kind.SKIPPED, (failure != null) ? failure
 					: new IllegalStateException("The transaction of a method with exactlyOnce has not committed"));
 		}
 		if (this.hasWritten && failure instanceof Exception && !(failure instanceof RuntimeException)) {

@@ -26,7 +26,6 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
-import io.github.atomixspring.internal.spring.fencing.ExpiredRecordException;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
@@ -225,7 +224,7 @@ class ExactlyOnceTests {
 		this.application.jdbc().update("INSERT INTO ATOMIX_FENCE VALUES (?, ?, 0)", "horizon:task:" + digest, id + 1);
 		admin.resume("expired").join();
 		await().untilAsserted(() -> assertThat(admin.tasks("expired", TaskState.DEAD, 0, 1).join()).singleElement()
-			.satisfies((dead) -> assertThat(dead.failure().exception()).contains("ExpiredRecordException")));
+			.satisfies((dead) -> assertThat(dead.failure().exception()).contains("WorkInDoubtException")));
 		assertThat(this.calls).isEmpty();
 	}
 
@@ -248,8 +247,7 @@ class ExactlyOnceTests {
 		assertThat(jdbc.queryForList(remaining, Long.class)).containsExactly(2L, 4L, 5L);
 		CompletionRecord deleted = newRecord(3, 0);
 		deleted.prepare();
-		assertThatExceptionOfType(ExpiredRecordException.class)
-			.isThrownBy(() -> deleted.inTransaction(deleted::insert));
+		assertThatExceptionOfType(WorkInDoubtException.class).isThrownBy(() -> deleted.inTransaction(deleted::insert));
 	}
 
 	// The first record of an instance starts a cleanup, which runs at once here.

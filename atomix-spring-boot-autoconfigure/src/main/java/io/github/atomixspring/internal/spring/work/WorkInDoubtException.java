@@ -14,21 +14,20 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring.fencing;
+package io.github.atomixspring.internal.spring.work;
 
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * Thrown instead of calling a method with {@code exactlyOnce}, if the record that would
- * tell whether its work is done may have been deleted. A retry cannot help.
+ * Thrown instead of calling a method with {@code exactlyOnce}, if some or all of its work
+ * may be committed already. A retry cannot help.
  */
 @SuppressWarnings("serial")
-public final class ExpiredRecordException extends AtomixException {
+public final class WorkInDoubtException extends AtomixException {
 
-	ExpiredRecordException(String work) {
-		super("The method is not called for " + work + ", because it may have been done already. "
-				+ "Completion records of its age have been deleted after atomix.fencing.retention. "
-				+ "Check your data. If the work is missing, submit it as a new task, or use Run now for a job");
+	public WorkInDoubtException(CompletionRecord work, String reason) {
+		super("The method is not called for " + work + ", because " + reason
+				+ ". Check your data. If work is missing, submit it as a new task, or use Run now for a job");
 	}
 
 }
