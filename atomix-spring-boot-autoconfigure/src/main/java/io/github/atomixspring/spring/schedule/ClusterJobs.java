@@ -314,8 +314,8 @@ public class ClusterJobs
 		JobFeatureLevel.require(this.store, name, schedule.settings());
 	}
 
-	void checkArgument(String handler, String json) {
-		this.handlers.get().check(handler, json);
+	void checkArgument(String name, String handler, String json) {
+		this.handlers.get().check(name, handler, json);
 	}
 
 	void saved(String name, StoredSchedule schedule) {

@@ -74,7 +74,7 @@ record ScheduleLine(String name, StoredSchedule stored, boolean paused, @Nullabl
 		String argument = line.json("argument").orElseThrow(() -> JsonLine.missing("argument"));
 		JobSchedule schedule = readSchedule(line);
 		jobs.checkStored(name, schedule, handler);
-		jobs.checkArgument(handler, argument);
+		jobs.checkArgument(name, handler, argument);
 		Assert.isTrue(handler.length() <= MAX_HANDLER_LENGTH,
 				"'handler' is longer than " + MAX_HANDLER_LENGTH + " characters");
 		Instant next = line.time("next").orElse(null);

@@ -48,7 +48,8 @@ import io.github.atomixspring.messaging.TaskQueueSummary;
  * A line of the type {@code schedule} has these fields:
  * <ul>
  * <li>{@code name}, {@code handler}, and {@code argument} as JSON. All are required. If
- * this instance has the handler, that must be able to read the argument.</li>
+ * this instance has the handler, and that cannot read the argument, a warning is
+ * logged.</li>
  * <li>Either {@code cron} with {@code zone}, or {@code fixedRate}, or
  * {@code fixedDelay}.</li>
  * <li>The options of {@link JobSchedule}: {@code initialDelay}, {@code startAt},

@@ -52,12 +52,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.AdditionalAnswers;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.util.StopWatch;
 
@@ -217,15 +220,15 @@ class WorkTransferTests {
 	}
 
 	@Test
-	void argumentThatThePresentHandlerCannotReadIsRefused() throws IOException {
+	@ExtendWith(OutputCaptureExtension.class)
+	void argumentThatThePresentHandlerCannotReadIsImportedWithAWarning(CapturedOutput output) throws IOException {
 		try (GenericApplicationContext context = new GenericApplicationContext()) {
 			context.registerBean("report", MailHandler.class);
 			context.refresh();
 			this.jobs.setApplicationContext(context);
 			String file = DAILY + "'name':'a'}\n" + END;
-			assertThatIllegalArgumentException().isThrownBy(() -> load(file))
-				.withMessageContainingAll("Line 1 ", "'report'", Mail.class.getName());
-			assertThat(load(file.replace(":1,", ":{'to':'anna'},")).schedules()).isOne();
+			assertThat(load(file).schedules()).isOne();
+			assertThat(output).contains("'a'", "'report'", Mail.class.getName());
 		}
 	}
 
