@@ -93,6 +93,12 @@ public interface CallerTransaction {
 		ALL_OR_OVERTAKE,
 
 		/**
+		 * Like {@link #ALL_OR_OVERTAKE}, but fails if a row is found that would later
+		 * cancel or replace what the call adds.
+		 */
+		ALL_OR_OVERTAKE_OTHER_KEYS,
+
+		/**
 		 * Waits only for the rows that cancel or replace the task with the key, and
 		 * overtakes them if the database stays unreachable.
 		 */

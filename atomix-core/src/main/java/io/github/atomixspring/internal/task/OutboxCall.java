@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.task;
 
+import io.github.atomixspring.internal.task.CallerTransaction.WaitPolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,16 @@ public record OutboxCall(String destination, @Nullable String key, byte @Nullabl
 	 */
 	public boolean needsOrder() {
 		return this.orderingKey != null || this.ifAbsent;
+	}
+
+	/**
+	 * Returns how the call waits for earlier rows if it takes effect at once.
+	 */
+	public WaitPolicy waitPolicy() {
+		if (needsOrder()) {
+			return WaitPolicy.ALL_OR_FAIL;
+		}
+		return cancels() ? WaitPolicy.ALL_OR_OVERTAKE : WaitPolicy.ALL_OR_OVERTAKE_OTHER_KEYS;
 	}
 
 	public boolean cancels() {

@@ -29,13 +29,11 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.outbox.AfterCommitCalls;
-import io.github.atomixspring.internal.task.CallerTransaction.WaitPolicy;
 import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.transaction.Transaction;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
@@ -88,7 +86,7 @@ final class ScheduleCalls {
 	void save(String job, StoredSchedule schedule, boolean afterCommit) {
 		OutboxCall call = new OutboxCall(DESTINATION, job, codec.get().encode(schedule), 0, this.node.wallMillis());
 		if (!defer(call, afterCommit)) {
-			overtake(job);
+			overtake(call);
 			this.store.transact((cluster) -> apply(call, cluster)).run();
 		}
 	}
@@ -99,7 +97,7 @@ final class ScheduleCalls {
 			Assert.state(state == null || state.handler() != null, () -> JobStore.describeDeclared(job));
 			return state != null;
 		}
-		boolean dropped = overtake(job);
+		boolean dropped = overtake(OutboxCall.cancellation(DESTINATION, job));
 		return this.store.delete(job, true) || dropped;
 	}
 
@@ -118,7 +116,7 @@ final class ScheduleCalls {
 	}
 
 	private synchronized CompletableFuture<?> sendFromMemory(OutboxCall call) {
-		CompletableFuture<?> outcome = earlierCalls(call.key())
+		CompletableFuture<?> outcome = earlierCalls(call)
 			.thenCompose((ended) -> this.store.transactAsync((cluster) -> apply(call, cluster)))
 			.thenAccept(Runnable::run);
 		// The caller reports the failure.
@@ -126,19 +124,20 @@ final class ScheduleCalls {
 		return outcome;
 	}
 
-	private synchronized CompletableFuture<?> earlierCalls(@Nullable String job) {
+	private synchronized CompletableFuture<?> earlierCalls(OutboxCall call) {
 		return this.last
-			.thenCompose((ended) -> transaction().afterEarlierRows(DESTINATION, job, WaitPolicy.ALL_OR_OVERTAKE));
+			.thenCompose((ended) -> transaction().afterEarlierRows(DESTINATION, call.key(), call.waitPolicy()));
 	}
 
 	/**
 	 * Makes sure that no earlier call undoes one that takes effect at once.
 	 * @return whether one was dropped that would have saved the schedule
 	 */
-	private boolean overtake(String job) {
+	private boolean overtake(OutboxCall call) {
+		String job = Objects.requireNonNull(call.key());
 		boolean dropped = transaction().drop(DESTINATION, job);
 		try {
-			earlierCalls(job).join();
+			earlierCalls(call).join();
 			transaction().afterCallFromMemory(DESTINATION, job).join();
 		}
 		catch (CompletionException ex) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
@@ -71,7 +72,7 @@ final class EarlierRows {
 	CompletableFuture<Void> await(String destination, @Nullable String key, WaitPolicy policy) {
 		long timeout = switch (policy) {
 			case ALL_OR_FAIL -> operationTimeout();
-			case ALL_OR_OVERTAKE -> CALL_TIMEOUT;
+			case ALL_OR_OVERTAKE, ALL_OR_OVERTAKE_OTHER_KEYS -> CALL_TIMEOUT;
 			case WITHDRAWALS_OR_OVERTAKE -> TASK_TIMEOUT;
 		};
 		return attempt(new Wait(destination, key, policy, this.clock.nanoTime() + timeout, false));
@@ -101,27 +102,52 @@ final class EarlierRows {
 		if (wait.retriesAfter(failure) && wait.deadline() - this.clock.nanoTime() > PAUSE) {
 			return this.clock.delay(PAUSE).thenCompose((elapsed) -> attempt(wait));
 		}
-		if (Failures.isLackOfRoom(failure) && wait.policy() != WaitPolicy.ALL_OR_OVERTAKE) {
+		if (Failures.isLackOfRoom(failure) && !wait.isBrief()) {
 			return CompletableFuture.failedFuture(failure);
 		}
 		if (wait.policy() == WaitPolicy.ALL_OR_FAIL || Failures.isOutageOfCluster(failure)) {
 			return wait.fail(Failures.reason(failure), failure);
 		}
 		logger.debug("Rows of the outbox may be overtaken", failure);
-		return CompletableFuture.completedFuture(null);
+		if (Failures.isStallOfDatabase(failure)) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return overtake(wait, () -> Failures.isLackOfRoom(failure) ? CompletableFuture.failedFuture(failure)
+				: wait.fail(Failures.reason(failure), failure));
 	}
 
 	private CompletableFuture<Void> timedOut(Wait wait) {
 		// Without the cluster the call would wait anyway, and then overtake the rows.
-		if (wait.policy() == WaitPolicy.ALL_OR_OVERTAKE && this.session.state() != SessionState.CONNECTED) {
+		if (wait.isBrief() && this.session.state() != SessionState.CONNECTED) {
 			return wait.extended() ? wait.fail("the cluster is unavailable", null)
 					: attempt(wait.extendBy(operationTimeout() - CALL_TIMEOUT));
 		}
-		return (wait.policy() == WaitPolicy.ALL_OR_FAIL) ? wait.fail("they could not be forwarded in time", null)
-				: CompletableFuture.completedFuture(null);
+		Supplier<CompletableFuture<Void>> refusal = () -> wait.fail("they could not be forwarded in time", null);
+		return (wait.policy() == WaitPolicy.ALL_OR_FAIL) ? refusal.get() : overtake(wait, refusal);
+	}
+
+	// A database that cannot tell does not stop calls that only need the cluster.
+	private CompletableFuture<Void> overtake(Wait wait, Supplier<CompletableFuture<Void>> refusal) {
+		if (wait.policy() != WaitPolicy.ALL_OR_OVERTAKE_OTHER_KEYS) {
+			return CompletableFuture.completedFuture(null);
+		}
+		CompletableFuture<Boolean> kept = this.forwarders.apply(wait.destination())
+			.thenCompose((forwarder) -> forwarder
+				.map((open) -> open.keepsRowOf(wait.destination(), Objects.requireNonNull(wait.key())))
+				.orElse(CompletableFuture.completedFuture(false)))
+			.exceptionally((failure) -> {
+				logger.debug("The rows of a key cannot be looked up, and may be overtaken", failure);
+				return false;
+			});
+		return this.clock.completeOnTimeout(kept, false, CALL_TIMEOUT)
+			.thenCompose((found) -> found ? refusal.get() : CompletableFuture.completedFuture(null));
 	}
 
 	private record Wait(String destination, @Nullable String key, WaitPolicy policy, long deadline, boolean extended) {
+
+		boolean isBrief() {
+			return this.policy == WaitPolicy.ALL_OR_OVERTAKE || this.policy == WaitPolicy.ALL_OR_OVERTAKE_OTHER_KEYS;
+		}
 
 		Wait extendBy(long nanos) {
 			return new Wait(this.destination, this.key, this.policy, this.deadline + nanos, true);
@@ -131,6 +157,7 @@ final class EarlierRows {
 			return switch (this.policy) {
 				case ALL_OR_FAIL -> forwarder.forwardAll(this.destination);
 				case ALL_OR_OVERTAKE -> forwarder.forwardUnlessBlocked(this.destination, this.key);
+				case ALL_OR_OVERTAKE_OTHER_KEYS -> forwarder.forwardUnlessBlocked(this.destination, null);
 				case WITHDRAWALS_OR_OVERTAKE -> forwarder.withdraw(this.destination, Objects.requireNonNull(this.key));
 			};
 		}
@@ -138,7 +165,7 @@ final class EarlierRows {
 		boolean retriesAfter(Throwable failure) {
 			return switch (this.policy) {
 				case ALL_OR_FAIL -> Failures.isStallOfDatabase(failure);
-				case ALL_OR_OVERTAKE -> false;
+				case ALL_OR_OVERTAKE, ALL_OR_OVERTAKE_OTHER_KEYS -> false;
 				case WITHDRAWALS_OR_OVERTAKE -> failure instanceof DataAccessException;
 			};
 		}

@@ -145,6 +145,18 @@ final class Forwarder {
 				: this.withdrawals.apply(destination, key);
 	}
 
+	/**
+	 * Applies the withdrawals of a key if it can, and tells whether a row is left that
+	 * cancels or replaces it.
+	 */
+	synchronized CompletableFuture<Boolean> keepsRowOf(String destination, String key) {
+		if (this.stopped) {
+			return CompletableFuture.failedFuture(Failures.stopping());
+		}
+		return withdraw(destination, key).handleAsync((applied, failure) -> this.table.hasWithdrawal(destination, key),
+				(lookup) -> this.loop.execute(BackgroundWork.of(lookup)));
+	}
+
 	private Backlog backlog(String destination) {
 		return this.backlogs.computeIfAbsent(destination, (name) -> {
 			Backlog backlog = new Backlog(name);
