@@ -61,7 +61,9 @@ import javax.sql.DataSource;
  * An asynchronous standby can lack the last rows of the archive when it is promoted.
  * <ul>
  * <li>If the instances reach the new primary, the Raft leader notices the failover within
- * seconds, logs a warning, and writes the missing data again. Nothing is lost.</li>
+ * seconds, logs a warning, and writes the missing data again. The cluster loses nothing,
+ * but the application's tables are not repaired. Tasks and ticks stay done even if their
+ * writes are lost, also with {@code exactlyOnce}.</li>
  * <li>If the instances are stopped gracefully, the last one checks and repairs the
  * archive before it exits. If the archive fails meanwhile, the instance writes an
  * automatic backup. If it cannot reach the database at all, it exits with a warning.</li>

@@ -55,6 +55,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -271,6 +272,7 @@ class JobsSnippetsTests {
 		}
 
 		// tag::exact[]
+		@Transactional
 		@ClusterScheduled(name = "settlement", fixedRate = "1h", missed = MissedTicks.RUN_ALL, exactlyOnce = true)
 		void settle(JobRun run) {
 			book(run);

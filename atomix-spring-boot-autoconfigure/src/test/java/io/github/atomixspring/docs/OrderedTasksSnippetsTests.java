@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -88,6 +89,7 @@ class OrderedTasksSnippetsTests {
 		private JdbcTemplate jdbc;
 
 		// tag::once[]
+		@Transactional
 		@TaskListener(queue = "deposits", exactlyOnce = true, maxAttempts = "10")
 		void deposit(Integer cents) {
 			this.jdbc.update("update account set balance = balance + ?", cents);

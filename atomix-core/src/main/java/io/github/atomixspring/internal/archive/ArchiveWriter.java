@@ -232,7 +232,9 @@ final class ArchiveWriter {
 		if (chain.end() < this.progress.stored()) {
 			logger.warn(
 					"The archive ({}) had the log up to entry {}, and now {}. The leader writes the missing data"
-							+ " again. Either the database has lost writes in a failover, or rows were deleted",
+							+ " again. Either the database has lost writes in a failover, or rows were deleted."
+							+ " After a failover, check your own tables: the writes of recent tasks and jobs may be"
+							+ " missing or doubled, even with exactlyOnce",
 					this.archive, this.progress.stored(),
 					(chain.end() < 0) ? "has no snapshot" : "ends at entry " + chain.end());
 		}

@@ -56,6 +56,11 @@ record TransactionFencing(FenceTable table, @Nullable LazyRouting routing,
 		LockedEntities.refreshAfterFencing();
 	}
 
+	@Override
+	public void probe() {
+		this.table.probe();
+	}
+
 	private record JdbcRows(FenceTable table, @Nullable LazyRouting routing, @Nullable ForeignTokens foreignTokens,
 			DefaultTransactionStatus status, @Nullable Object resource) implements FencedTransaction.Rows {
 

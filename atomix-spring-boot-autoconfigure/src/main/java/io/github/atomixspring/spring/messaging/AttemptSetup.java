@@ -22,5 +22,6 @@ package io.github.atomixspring.spring.messaging;
  * @param listener the id of the listener
  * @param automatic whether a task is done when its method is
  */
-record AttemptSetup(String listener, String queue, boolean automatic, TaskLimits limits, TaskContext context) {
+record AttemptSetup(String listener, String queue, boolean automatic, TaskLimits limits, TaskContext context,
+		RowProbe rowProbe) {
 }

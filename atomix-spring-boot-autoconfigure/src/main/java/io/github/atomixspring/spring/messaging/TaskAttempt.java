@@ -20,12 +20,12 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.function.LongFunction;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver.Outcome;
+import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Failed;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Rejected;
@@ -79,10 +79,14 @@ final class TaskAttempt<T> {
 		this.task = task;
 		this.settler = settler;
 		this.fence = new TaskFence(task);
-		LongFunction<CompletionRecord> records = setup.limits().records();
-		CompletionRecord record = (records != null) ? records.apply(task.id()) : null;
+		ExactlyOnce.Source records = setup.limits().records();
+		CompletionRecord record = (records != null) ? records.record(task.id(), task.fencingToken()) : null;
 		this.scope = new WorkScope(this.fence.grant(setup), this::openScope, record);
 		task.runIn(this.scope, record != null);
+		// A lost instance may still lock the rows of a task that was delivered before.
+		if (task.deliveryCount() > 1 || settler.isLastAttempt(task)) {
+			this.scope.probeRowsWith(setup.rowProbe(), settler.isLastAttempt(task));
+		}
 	}
 
 	/**
@@ -117,6 +121,7 @@ final class TaskAttempt<T> {
 		method.handle(this.task, this::patience, this.scope).thenAccept((outcome) -> {
 			ended.complete(null);
 			Conclusion conclusion = conclude(outcome);
+			this.setup.rowProbe().learnFrom(this.scope, conclusion);
 			settle(conclusion);
 			if (conclusion.kind() == Kind.DONE && !this.setup.automatic()) {
 				this.scope.givenUp().thenRun(() -> settle(timedOut(null)));

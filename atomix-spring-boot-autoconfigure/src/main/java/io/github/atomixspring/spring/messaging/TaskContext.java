@@ -24,6 +24,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver;
+import io.github.atomixspring.internal.spring.work.WorkTransactionsRegistrar;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.ForeignTokens;
 import org.jspecify.annotations.Nullable;
@@ -44,9 +45,9 @@ import org.springframework.util.ClassUtils;
  */
 record TaskContext(Scheduler scheduler, TaskObservation.@Nullable Factory observations,
 		@Nullable TaskDecorator decorator, @Nullable TaskAttemptObserver observer, @Nullable ProblemRegister problems,
-		boolean fenced, boolean adviceSettles) {
+		boolean fenced, boolean adviceSettles, @Nullable WorkTransactionsRegistrar managers) {
 
-	static final TaskContext NONE = new TaskContext(Schedulers.fallback(), null, null, null, null, false, false);
+	static final TaskContext NONE = new TaskContext(Schedulers.fallback(), null, null, null, null, false, false, null);
 
 	private static final boolean OBSERVATIONS_PRESENT = ClassUtils
 		.isPresent("io.micrometer.observation.ObservationRegistry", TaskContext.class.getClassLoader());
@@ -60,13 +61,14 @@ record TaskContext(Scheduler scheduler, TaskObservation.@Nullable Factory observ
 			.orderedStream()
 			.<TaskDecorator>map((decorator) -> new LenientDecorator(decorator, problems))
 			.toList();
+		boolean fenced = beans.getBeanProvider(ForeignTokens.class).stream().findAny().isPresent()
+				&& environment.getProperty("atomix.fencing.task-listeners", Boolean.class, true);
 		return new TaskContext((node != null) ? Schedulers.of(node) : Schedulers.fallback(),
 				OBSERVATIONS_PRESENT ? TaskObservation.factory(beans) : null,
 				decorators.isEmpty() ? null : new CompositeTaskDecorator(decorators),
-				beans.getBeanProvider(TaskAttemptObserver.class).getIfUnique(), problems,
-				beans.getBeanProvider(ForeignTokens.class).stream().findAny().isPresent()
-						&& environment.getProperty("atomix.fencing.task-listeners", Boolean.class, true),
-				environment.getProperty("atomix.listeners.advice-settles-tasks", Boolean.class, false));
+				beans.getBeanProvider(TaskAttemptObserver.class).getIfUnique(), problems, fenced,
+				environment.getProperty("atomix.listeners.advice-settles-tasks", Boolean.class, false),
+				fenced ? beans.getBeanProvider(WorkTransactionsRegistrar.class).getIfUnique() : null);
 	}
 
 	/**

@@ -17,9 +17,8 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
-import java.util.function.LongFunction;
 
-import io.github.atomixspring.internal.spring.work.CompletionRecord;
+import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +28,10 @@ import org.jspecify.annotations.Nullable;
  * number
  * @param prefetch how many tasks the listener takes ahead of its workers
  * @param timeout how long an attempt may take, or zero for any time
- * @param records gives the completion record of a task ID, or is null without
+ * @param records gives the completion record of a task, or is null without
  * {@code exactlyOnce}
  */
-record TaskLimits(int clusterConcurrency, int prefetch, Duration timeout,
-		@Nullable LongFunction<CompletionRecord> records) {
+record TaskLimits(int clusterConcurrency, int prefetch, Duration timeout, ExactlyOnce.@Nullable Source records) {
 
 	static final TaskLimits NONE = new TaskLimits(0, 0, Duration.ZERO, null);
 

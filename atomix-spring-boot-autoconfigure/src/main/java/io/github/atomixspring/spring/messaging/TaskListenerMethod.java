@@ -20,15 +20,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
+import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Waits;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.internal.spring.guard.LeaderGuard;
-import io.github.atomixspring.internal.spring.work.CompletionRecord;
 import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.internal.task.TaskTransfer;
+import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -176,10 +178,20 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 				this.annotation.exactlyOnce() ? records(factory, queue) : null);
 	}
 
-	private LongFunction<CompletionRecord> records(ListenerFactory factory, String queue) {
-		ExactlyOnce once = this.method.exactlyOnce(factory.beanFactory());
-		return (id) -> once.record(Fence.TASK, queue, Long.toString(id), id,
-				() -> ((TaskTransfer) factory.atomix().taskQueueAdmin()).oldestId(queue));
+	private ExactlyOnce.Source records(ListenerFactory factory, String queue) {
+		Atomix atomix = factory.atomix();
+		return this.method.exactlyOnce(factory.beanFactory())
+			.source(Fence.TASK, queue, () -> unfinished(atomix, queue));
+	}
+
+	// Tokens and IDs come from one counter, so a new token is below all future IDs.
+	private static ExactlyOnce.Unfinished unfinished(Atomix atomix, String queue) {
+		try (LockHandle probe = Waits
+			.join(atomix.lock("atomix:fencing:" + Schedulers.of(atomix).randomUuid()).async().tryLock())
+			.orElseThrow()) {
+			long oldest = ((TaskTransfer) atomix.taskQueueAdmin()).oldestId(queue);
+			return new ExactlyOnce.Unfinished(Math.min(oldest, probe.fencingToken()), probe.fencingToken());
+		}
 	}
 
 	private boolean hasRetries() {

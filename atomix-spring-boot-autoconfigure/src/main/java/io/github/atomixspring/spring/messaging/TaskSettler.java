@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -30,7 +29,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.StackTraceText;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.spring.work.CompletionRecord;
+import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.internal.spring.work.Conclusion;
 import io.github.atomixspring.internal.spring.work.WorkInDoubtException;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -127,9 +126,9 @@ final class TaskSettler<T> {
 		String reason = "was already delivered " + (task.deliveryCount() - 1) + " times";
 		Exception failure = new IllegalStateException("The task " + reason
 				+ ", and its last consumer has stopped without an answer. The task may have crashed it");
-		LongFunction<CompletionRecord> records = this.limits.records();
+		ExactlyOnce.Source records = this.limits.records();
 		try {
-			if (records != null && records.apply(task.id()).exists()) {
+			if (records != null && records.record(task.id(), task.fencingToken()).exists()) {
 				task.acknowledge();
 				return;
 			}

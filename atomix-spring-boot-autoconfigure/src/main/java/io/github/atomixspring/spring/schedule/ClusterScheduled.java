@@ -248,15 +248,17 @@ public @interface ClusterScheduled {
 	 * calls and other effects outside that transaction can still repeat.</b>
 	 * <p>
 	 * The method runs in one transaction, which any exception rolls back, even a checked
-	 * one. That is the transaction of its {@code @Transactional} if it has one. A
-	 * completion record in the table {@code ATOMIX_FENCE} commits with it. A later
-	 * attempt finds the record, and succeeds without a call of the method. Fencing need
-	 * not be on. Unless you set {@link #reruns()} or {@link #maxAttempts()}, an abandoned
-	 * run is repeated up to three times.
+	 * one. Give the method its own {@code @Transactional}, which also decides the
+	 * isolation of the services that it calls. A completion record in the table
+	 * {@code ATOMIX_FENCE} commits with it. A later attempt finds the record, and
+	 * succeeds without a call of the method. Fencing need not be on. Unless you set
+	 * {@link #reruns()} or {@link #maxAttempts()}, an abandoned run is repeated up to
+	 * three times.
 	 * <p>
 	 * The method must be blocking and return {@code void}, with a {@code DataSource} that
 	 * does not route. Otherwise the application does not start. Transactions with
-	 * {@code REQUIRES_NEW} or on another database are not covered.
+	 * {@code REQUIRES_NEW} or on another database are not covered, and callbacks after
+	 * the commit run at most once.
 	 * @return whether to commit exactly once
 	 */
 	boolean exactlyOnce() default false;

@@ -331,11 +331,12 @@ final class JobRunner {
 		if (once == null) {
 			return null;
 		}
-		JobExecution run = claim.run().execution();
-		return once.record("job", this.name, run.planned().toString(), run.planned().toEpochMilli(), () -> {
+		return once.source("job", this.name, () -> {
+			Instant now = this.clock.now();
 			JobState state = this.store.states().get(this.name);
-			return (state != null) ? state.oldestUnfinished(this.clock.now()).toEpochMilli() : 0;
-		});
+			return new ExactlyOnce.Unfinished((state != null) ? state.oldestUnfinished(now).toEpochMilli() : 0,
+					now.toEpochMilli());
+		}).record(claim.run().execution().planned());
 	}
 
 	private void finish(Claim claim, LocalRun.End end, LockHandle lock) {

@@ -19,17 +19,35 @@ package io.github.atomixspring.internal.spring.fencing;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+import io.github.atomixspring.internal.spring.fencing.ExactlyOnce.Unfinished;
 
 /**
  * The completion records of one task queue or job, in the fence table. The token of a
  * record is the <em>position</em> of its work: the ID of a task, or the time of a tick.
+ * Until the last write of its transaction, it is {@link #BEGUN}.
  * <p>
  * A record is only deleted when it is older than the retention, and the cluster has no
  * work left at or before its position. An older backup can bring such work back. So a
  * further row holds the <em>horizon</em>, the position below which a missing record
  * proves nothing. It is raised well before records are deleted, so that it can be cached.
+ * <p>
+ * Clusters with the same name share these rows, and a younger one has greater IDs. Each
+ * cleanup therefore leaves a <em>reservation</em> for the oldest work of its cluster,
+ * which no cleanup passes. A cluster that finds the horizon beyond all its IDs anyway
+ * uses a further horizon.
  */
 final class CompletionTable {
+
+	/**
+	 * Greater than any position, so that no release deletes the record of partial work.
+	 */
+	private static final long BEGUN = Long.MAX_VALUE;
+
+	private static final long MAX_RESERVATION_SECONDS = Duration.ofDays(1).toSeconds();
 
 	/** Much longer than any instance caches the horizon. */
 	private static final int HORIZON_NOTICE_SECONDS = 600;
@@ -40,68 +58,132 @@ final class CompletionTable {
 
 	private final String horizon;
 
+	private final String reservations;
+
 	CompletionTable(FenceDatabase database, String kind, String name) {
 		String source = kind + ":" + database.digest(kind + ":" + name);
 		this.database = database;
 		this.prefix = "done:" + source + ":";
 		this.horizon = "horizon:" + source;
+		this.reservations = "oldest:" + source + ":";
 	}
 
 	/**
-	 * Writes a record in the transaction of a connection.
+	 * Writes a record as begun, in the transaction of a connection.
 	 * @return false if it is committed already
 	 */
-	boolean insert(Connection connection, String id, long position) throws SQLException {
+	boolean begin(Connection connection, String table, String id) throws SQLException {
 		String row = this.prefix + id;
-		return this.database.awaitRow(row, FenceDatabase.MAX_WAIT_SECONDS,
-				(timeout) -> this.database.insert(connection, timeout, row, position));
+		return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS,
+				(timeout) -> this.database.insert(connection, table, timeout, row, BEGUN));
 	}
 
 	/**
-	 * Returns whether a transaction still has its record. If the method has swallowed a
-	 * failure, the database may have rolled back, and would accept the commit anyway.
+	 * Marks a begun record as done.
+	 * @return false if the database has rolled it back
 	 */
-	boolean isStillWritten(Connection connection, String id) throws SQLException {
-		// PostgreSQL refuses any statement then, and this one takes no predicate lock.
-		return (this.database.dialect() == FenceDialect.POSTGRESQL)
-				? this.database.execute(connection, 0, "SELECT 1") > 0 : exists(connection, id);
+	boolean complete(Connection connection, String table, String id, long position) throws SQLException {
+		if (this.database.dialect() != FenceDialect.POSTGRESQL) {
+			return this.database.execute(connection, 0,
+					"UPDATE " + table + " SET TOKEN = ? WHERE NAME = ? AND TOKEN = " + BEGUN, position,
+					this.prefix + id) > 0;
+		}
+		// At SERIALIZABLE, the predicate lock of an UPDATE would fail unrelated tasks.
+		String sql = "INSERT INTO " + table + " AS F (NAME, TOKEN, WRITTEN_AT) VALUES (?, " + BEGUN
+				+ ", 0) ON CONFLICT (NAME) DO UPDATE SET TOKEN = ? WHERE F.TOKEN = " + BEGUN
+				+ " RETURNING F.WRITTEN_AT";
+		return this.database.execute(connection, 0, sql, this.prefix + id, position) > 0;
 	}
 
-	boolean exists(Connection connection, String id) throws SQLException {
-		return query(connection, "COUNT(*)", "NAME = ?", this.prefix + id) > 0;
+	boolean isDone(Connection connection, String id) throws SQLException {
+		return query(connection, "COUNT(*)", "NAME = ? AND TOKEN <> " + BEGUN, this.prefix + id) > 0;
 	}
 
-	long horizon(Connection connection) throws SQLException {
-		return query(connection, "TOKEN", "NAME = ?", this.horizon);
+	/**
+	 * Returns whether the record that an insert has met is only begun.
+	 */
+	boolean isPartial(Connection connection, String id) throws SQLException {
+		// On MySQL, a plain read could see a snapshot from before that record.
+		String lock = (this.database.dialect() == FenceDialect.MYSQL) ? " LOCK IN SHARE MODE" : "";
+		return query(connection, "TOKEN", "NAME = ?" + lock, this.prefix + id) == BEGUN;
+	}
+
+	Horizons horizons(Connection connection) throws SQLException {
+		List<Long> positions = new ArrayList<>();
+		do {
+			positions.add(query(connection, "TOKEN", "NAME = ?", horizonRow(positions.size())));
+		}
+		while (!positions.contains(0L));
+		return new Horizons(positions);
+	}
+
+	private String horizonRow(int index) {
+		return (index > 0) ? this.horizon + ":" + index : this.horizon;
 	}
 
 	/**
 	 * Deletes the records that an earlier call has put behind the horizon, and raises it.
-	 * @param oldest the smallest position of the work that the cluster still has
+	 * @return the position of the work that keeps expired records, if there are any
 	 */
-	void cleanUp(Connection connection, long oldest, Duration retention) throws SQLException {
-		String now = this.database.dialect().epochSeconds();
-		long current = horizon(connection);
-		if (current != query(connection, "TOKEN", "NAME = ? AND WRITTEN_AT < " + now + " - " + HORIZON_NOTICE_SECONDS,
-				this.horizon)) {
+	OptionalLong cleanUp(Connection connection, Unfinished work, Duration retention) throws SQLException {
+		long lifetime = Math.min(2 * retention.toSeconds(), MAX_RESERVATION_SECONDS);
+		long oldest = reserve(connection, work, lifetime);
+		advance(connection, new Unfinished(oldest, work.latest()), olderThan(retention.toSeconds()));
+		long kept = query(connection, "COUNT(*)", olderThan(Math.max(retention.toSeconds(), 2 * lifetime))
+				+ " AND NAME LIKE ? AND TOKEN > ? AND TOKEN < ?", this.prefix + "%", oldest, work.latest());
+		return (kept > 0) ? OptionalLong.of(oldest) : OptionalLong.empty();
+	}
+
+	private long reserve(Connection connection, Unfinished work, long lifetime) throws SQLException {
+		this.database.delete(connection, this.reservations, olderThan(lifetime));
+		this.database.insert(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, this.reservations + work.latest(),
+				work.oldest());
+		FenceDatabase.commit(connection);
+		return Math.min(work.oldest(), query(connection, "MIN(TOKEN)", "NAME > ? AND NAME LIKE ?", this.reservations,
+				this.reservations + "%"));
+	}
+
+	private void advance(Connection connection, Unfinished work, String expired) throws SQLException {
+		Horizons horizons = horizons(connection);
+		long current = horizons.of(work.latest());
+		String row = horizonRow(horizons.positions().indexOf(current));
+		if (current != query(connection, "TOKEN", "NAME = ? AND " + olderThan(HORIZON_NOTICE_SECONDS), row)) {
 			return;
 		}
-		String expired = "WRITTEN_AT < " + now + " - " + retention.toSeconds();
 		if (current > 0) {
-			this.database.delete(connection, this.prefix, expired + " AND TOKEN < " + Math.min(current, oldest));
+			this.database.delete(connection, this.prefix, expired + " AND TOKEN < " + Math.min(current, work.oldest()));
 		}
-		long newest = query(connection, "MAX(TOKEN)", expired + " AND NAME LIKE ? AND TOKEN < ?", this.prefix + "%",
-				oldest);
-		if (newest > 0 && newest >= current && (current > 0 || !this.database.insert(connection,
-				FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, this.horizon, newest + 1))) {
+		// The cluster of the first horizon may have deleted any record of this one.
+		long newest = (current == 0 && !row.equals(this.horizon)) ? work.oldest() - 1 : query(connection, "MAX(TOKEN)",
+				expired + " AND NAME LIKE ? AND TOKEN < ?", this.prefix + "%", work.oldest());
+		if (newest > 0 && newest >= current && (current > 0
+				|| !this.database.insert(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, row, newest + 1))) {
 			this.database.execute(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS,
-					this.database.dialect().raise(this.database.nameFor(connection)), this.horizon, newest + 1);
+					this.database.dialect().raise(this.database.nameFor(connection)), row, newest + 1);
 		}
+	}
+
+	private String olderThan(long seconds) {
+		return "WRITTEN_AT < " + this.database.dialect().epochSeconds() + " - " + seconds;
 	}
 
 	private long query(Connection connection, String column, String condition, Object... values) throws SQLException {
 		return this.database.execute(connection, FenceDatabase.MAX_WAIT_SECONDS,
 				"SELECT " + column + " FROM " + this.database.nameFor(connection) + " WHERE " + condition, values);
+	}
+
+	/**
+	 * The horizons of all clusters, with that of the youngest first and zero last.
+	 */
+	record Horizons(List<Long> positions) {
+
+		/**
+		 * Returns the horizon of the cluster that has come to a position.
+		 */
+		long of(long latest) {
+			return this.positions.stream().filter((position) -> position <= latest).findFirst().orElse(0L);
+		}
+
 	}
 
 }

@@ -19,17 +19,20 @@ package io.github.atomixspring.internal.spring.fencing;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.fencing.CompletionTable.Horizons;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
+import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.Invoker;
 import io.github.atomixspring.internal.spring.work.WorkInDoubtException;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
@@ -43,7 +46,7 @@ import org.springframework.util.Assert;
 
 /**
  * Gives out the completion records of one method with {@code exactlyOnce}, and has old
- * ones deleted while the method is in use.
+ * ones deleted.
  */
 public final class ExactlyOnce {
 
@@ -51,7 +54,7 @@ public final class ExactlyOnce {
 
 	private static final long HORIZON_CACHE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-	private static final long CLEANUP_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
+	private static final long WARNING_INTERVAL_NANOS = TimeUnit.DAYS.toNanos(1);
 
 	private final Map<List<String>, Source> sources = new ConcurrentHashMap<>();
 
@@ -65,31 +68,35 @@ public final class ExactlyOnce {
 
 	private final Duration retention;
 
-	private final Executor cleaner;
+	/** Runs a cleanup again and again. */
+	private final Consumer<Runnable> cleaner;
+
+	private final LogThrottle warnings;
 
 	public ExactlyOnce(String method, WorkTransactions transactions, FenceDatabase database, Scheduler scheduler,
-			Duration retention, Executor cleaner) {
+			Duration retention, Consumer<Runnable> cleaner) {
 		this.method = method;
 		this.transactions = transactions;
 		this.database = database;
 		this.scheduler = scheduler;
 		this.retention = retention;
 		this.cleaner = cleaner;
+		this.warnings = new LogThrottle(WARNING_INTERVAL_NANOS, scheduler::nanoTime);
 	}
 
 	/**
-	 * Returns the record of a task or a tick.
+	 * Returns the records of a queue or a job, which are cleaned up from now on.
 	 * @param kind {@code task} or {@code job}
-	 * @param name the name of the queue or the job
-	 * @param id the same for each attempt at this work, and for no other work of that
-	 * name
-	 * @param position greater for newer work
-	 * @param oldest asks the cluster for the smallest position of its unfinished work
+	 * @param unfinished asks the cluster for its work
 	 */
-	public CompletionRecord record(String kind, String name, String id, long position, LongSupplier oldest) {
-		Source source = this.sources.computeIfAbsent(List.of(kind, name), (key) -> new Source(kind, name));
-		source.cleanUpIfDue(() -> Math.min(position, oldest.getAsLong()));
-		return new Row(source, id, position);
+	public Source source(String kind, String name, Supplier<Unfinished> unfinished) {
+		return this.sources.computeIfAbsent(List.of(kind, name), (key) -> {
+			Source source = new Source(kind, name);
+			if (!this.retention.isZero()) {
+				this.cleaner.accept(() -> source.cleanUp(unfinished));
+			}
+			return source;
+		});
 	}
 
 	private <T> T onOwnConnection(String purpose, Statements<T> statements) {
@@ -125,58 +132,85 @@ public final class ExactlyOnce {
 
 	}
 
-	private record Horizon(long position, long readAt) {
+	private record Reading(Horizons horizons, long readAt) {
+	}
+
+	/**
+	 * The positions between which a cluster has work.
+	 *
+	 * @param oldest no present or future work is before it, or zero if that is unknown
+	 * @param latest the position that new work would get
+	 */
+	public record Unfinished(long oldest, long latest) {
 	}
 
 	/**
 	 * A task queue or a job.
 	 */
-	private final class Source {
+	public final class Source {
 
 		private final CompletionTable table;
 
 		private final String name;
 
-		private final AtomicLong nextCleanup = new AtomicLong(ExactlyOnce.this.scheduler.nanoTime());
+		private final boolean tasks;
 
-		private volatile @Nullable Horizon horizon;
+		private volatile @Nullable Reading reading;
 
-		Source(String kind, String name) {
+		private Source(String kind, String name) {
 			this.table = new CompletionTable(ExactlyOnce.this.database, kind, name);
 			this.name = name;
+			this.tasks = Grant.TASK.equals(kind);
 		}
 
-		long horizon() {
+		/**
+		 * Returns the record of a task.
+		 * @param token that of its delivery, which comes from the same counter as the IDs
+		 */
+		public CompletionRecord record(long task, long token) {
+			return new Row(this, Long.toString(task), task, token);
+		}
+
+		public CompletionRecord record(Instant tick) {
+			return new Row(this, tick.toString(), tick.toEpochMilli(), Long.MAX_VALUE);
+		}
+
+		private Horizons horizons() {
 			long now = ExactlyOnce.this.scheduler.nanoTime();
-			Horizon known = this.horizon;
+			Reading known = this.reading;
 			if (known == null || now - known.readAt() > HORIZON_CACHE_NANOS) {
-				known = new Horizon(onOwnConnection("Reading the horizon of '" + this.name + "'", this.table::horizon),
+				known = new Reading(onOwnConnection("Reading the horizon of '" + this.name + "'", this.table::horizons),
 						now);
-				this.horizon = known;
+				this.reading = known;
 			}
-			return known.position();
+			return known.horizons();
 		}
 
-		void cleanUpIfDue(LongSupplier oldest) {
-			long now = ExactlyOnce.this.scheduler.nanoTime();
-			long due = this.nextCleanup.get();
-			if (!ExactlyOnce.this.retention.isZero() && now - due >= 0
-					&& this.nextCleanup.compareAndSet(due, now + CLEANUP_INTERVAL_NANOS)) {
-				ExactlyOnce.this.cleaner.execute(() -> cleanUp(oldest));
-			}
-		}
-
-		private void cleanUp(LongSupplier oldest) {
+		private void cleanUp(Supplier<Unfinished> unfinished) {
 			try {
-				long position = oldest.getAsLong();
-				onOwnConnection("Deleting completion records", (connection) -> {
-					this.table.cleanUp(connection, position, ExactlyOnce.this.retention);
-					return position;
-				});
+				Unfinished work = unfinished.get();
+				if (work.oldest() > 0) {
+					onOwnConnection("Deleting completion records",
+							(connection) -> this.table.cleanUp(connection, work, ExactlyOnce.this.retention))
+						.ifPresent(this::warnOfOldWork);
+				}
 			}
 			catch (RuntimeException ex) {
 				logger.warn("Old completion records of '" + this.name
 						+ "' could not be deleted; this will be retried in an hour: " + ex);
+			}
+		}
+
+		private void warnOfOldWork(long position) {
+			if (ExactlyOnce.this.warnings.isDue(this.name)) {
+				logger.warn("The table " + ExactlyOnce.this.database.table() + " grows, because the "
+						+ (this.tasks ? "task " + position : "tick " + Instant.ofEpochMilli(position)) + " of '"
+						+ this.name
+						+ "' keeps all later completion records of exactlyOnce beyond atomix.fencing.retention. "
+						+ (this.tasks ? "Retry it if it is dead, and give tasks with long delays their own queue"
+								: "Let that tick run")
+						+ ". If it is gone, the cleanup resumes within a day, unless it belongs to another cluster named '"
+						+ ExactlyOnce.this.database.cluster() + "'");
 			}
 		}
 
@@ -190,52 +224,76 @@ public final class ExactlyOnce {
 
 		private final long position;
 
+		private final long latest;
+
 		private volatile @Nullable Long horizon;
 
-		Row(Source source, String id, long position) {
+		Row(Source source, String id, long position, long latest) {
 			this.source = source;
 			this.id = id;
 			this.position = position;
+			this.latest = latest;
 		}
 
 		@Override
 		public void prepare() {
 			if (this.horizon == null) {
-				this.horizon = this.source.horizon();
+				this.horizon = this.source.horizons().of(this.latest);
 			}
 		}
 
 		@Override
 		public @Nullable Object inTransaction(Invoker work) throws Throwable {
-			return ExactlyOnce.this.transactions.runInOne(ExactlyOnce.this.method, () -> {
-				Object result = work.invoke();
-				Assert.state(
-						onConnectionOfTransaction("Confirming " + this,
-								(connection) -> this.source.table.isStillWritten(connection, this.id)),
-						() -> "The database has rolled back the transaction of " + ExactlyOnce.this.method
-								+ ", and the method has swallowed that failure");
-				return result;
-			});
+			return ExactlyOnce.this.transactions.runInOne(ExactlyOnce.this.method, work);
 		}
 
 		@Override
 		public boolean insert() {
-			boolean inserted = onConnectionOfTransaction("Recording " + this,
-					(connection) -> this.source.table.insert(connection, this.id, this.position));
-			if (inserted && this.position < Objects.requireNonNull(this.horizon)) {
+			// An advice that retries inside the transaction would meet its own record.
+			return !ExactlyOnce.this.transactions.hasLastWrite()
+					&& onConnectionOfTransaction("Recording " + this, this::begin);
+		}
+
+		private boolean begin(Connection connection) throws SQLException {
+			String table = ExactlyOnce.this.database.qualifiedNameFor(connection);
+			if (!this.source.table.begin(connection, table, this.id)) {
+				if (this.source.table.isPartial(connection, this.id)) {
+					throw new WorkInDoubtException(this, "an earlier attempt has committed only a part of it. "
+							+ "A statement has ended its transaction early, as TRUNCATE does on MySQL and MariaDB");
+				}
+				logger.info(ExactlyOnce.this.method + " is not called for " + this + ", which is already committed");
+				return false;
+			}
+			ExactlyOnce.this.transactions.endWith(() -> complete(table));
+			if (this.position < Objects.requireNonNull(this.horizon)) {
 				throw new WorkInDoubtException(this, "it may have been done already. "
 						+ "Completion records of its age have been deleted after atomix.fencing.retention");
 			}
-			if (!inserted) {
-				logger.info(ExactlyOnce.this.method + " is not called for " + this + ", which is already committed");
+			return true;
+		}
+
+		private void complete(String table) {
+			Assert.state(
+					onConnectionOfTransaction("Completing " + this,
+							(connection) -> this.source.table.complete(connection, table, this.id, this.position)),
+					() -> "The database has rolled back the transaction of " + ExactlyOnce.this.method
+							+ ", and the application has swallowed that failure");
+		}
+
+		@Override
+		public void warnOfOtherCommit() {
+			if (ExactlyOnce.this.warnings.isDue()) {
+				logger.warn(ExactlyOnce.this.method + " has failed on " + this
+						+ ", but another transaction of that attempt has committed, and a retry adds to that. "
+						+ "exactlyOnce covers neither REQUIRES_NEW nor a second transaction manager, so make those "
+						+ "writes idempotent. This is logged at most once a day");
 			}
-			return inserted;
 		}
 
 		@Override
 		public boolean exists() {
 			return onOwnConnection("Looking for " + this,
-					(connection) -> this.source.table.exists(connection, this.id));
+					(connection) -> this.source.table.isDone(connection, this.id));
 		}
 
 		@Override

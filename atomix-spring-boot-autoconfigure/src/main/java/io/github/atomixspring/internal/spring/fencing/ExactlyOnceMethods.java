@@ -20,6 +20,8 @@ import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -29,6 +31,8 @@ import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -53,10 +57,16 @@ import org.springframework.util.StringUtils;
  */
 public final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableBean {
 
+	private static final Log logger = LogFactory.getLog(ExactlyOnceMethods.class);
+
 	private static final String REMOVE = ", or remove exactlyOnce";
 
 	/** Keeps the first cleanup out of the start of the application. */
 	private static final Duration CLEANUP_DELAY = Duration.ofMinutes(1);
+
+	private static final Duration CLEANUP_INTERVAL = Duration.ofHours(1);
+
+	private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
 	private final ListableBeanFactory beans;
 
@@ -104,8 +114,19 @@ public final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableB
 		if (!TrainingRun.isActive()) {
 			check(database, refusal);
 		}
-		return new ExactlyOnce(ClassUtils.getQualifiedMethodName(method, type), WorkTransactions.of(manager), database,
-				this.scheduler, this.retention, (cleanup) -> this.cleaner.schedule(CLEANUP_DELAY.toNanos(), cleanup));
+		String name = ClassUtils.getQualifiedMethodName(method, type);
+		boolean beginsNone = attribute == null
+				|| attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_SUPPORTS;
+		if (beginsNone && this.warned.add(name)) {
+			logger.warn(name
+					+ " has exactlyOnce, but no @Transactional that begins a transaction, so Atomix begins one "
+					+ "before the method. Called services join it and lose their own isolation level and timeout, and a "
+					+ "tenant that the method sets comes too late. Add @Transactional with the isolation that the work "
+					+ "needs, and set any tenant in an aspect that runs before the transaction");
+		}
+		return new ExactlyOnce(name, WorkTransactions.of(manager), database, this.scheduler, this.retention,
+				(cleanup) -> this.cleaner.schedule(CLEANUP_DELAY.toNanos(),
+						() -> this.cleaner.repeat(CLEANUP_INTERVAL.toNanos(), cleanup)));
 	}
 
 	private @Nullable AbstractPlatformTransactionManager findManager(@Nullable String qualifier) {

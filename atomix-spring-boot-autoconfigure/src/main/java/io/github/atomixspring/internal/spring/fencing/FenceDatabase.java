@@ -67,10 +67,11 @@ public final class FenceDatabase {
 	private static final int TASK_WAIT_SECONDS = 1;
 
 	/**
-	 * A method that has begun would have to run again, which a slow moment must not
-	 * cause.
+	 * The wait for the row of a lock that the method itself acquires, which no probe can
+	 * foresee. A slow table does not count, since the row of the task has waited for
+	 * that.
 	 */
-	private static final int BEGUN_TASK_WAIT_SECONDS = 5;
+	private static final int INNER_LOCK_WAIT_SECONDS = 5;
 
 	private static final int PAGE = 500;
 
@@ -214,6 +215,21 @@ public final class FenceDatabase {
 		return (schema != null && schema.isNeededBy(connection)) ? schema.qualifiedTable() : this.table;
 	}
 
+	/**
+	 * Returns a name that still leads to the same table if the connection changes its
+	 * schema.
+	 */
+	String qualifiedNameFor(Connection connection) throws SQLException {
+		DefaultSchema schema = this.defaultSchema;
+		if (schema == null) {
+			return this.table;
+		}
+		// On PostgreSQL, the search itself tells whether the connection sees a table.
+		DefaultSchema own = (dialect() == FenceDialect.POSTGRESQL || !schema.isNeededBy(connection))
+				? DefaultSchema.find(connection, dialect(), this.table) : null;
+		return Objects.requireNonNullElse(own, schema).qualifiedTable();
+	}
+
 	public String locate(Connection connection) {
 		FenceDialect sql = this.dialect.obtain();
 		try {
@@ -227,17 +243,20 @@ public final class FenceDatabase {
 	}
 
 	/**
-	 * Runs statements that wait for a row, which a lost instance can lock for hours. A
-	 * task only waits briefly, since it can come again, and its listener has other work.
+	 * Runs statements that wait for a row, which a lost instance can lock for hours.
+	 * Before its method, a task only waits briefly, since it can come again, and its
+	 * listener has other work.
+	 * @param ofLock whether it is the row of a lock
 	 * @param timeout the seconds that other work waits
 	 */
-	public <T> T awaitRow(String row, int timeout, RowStatements<T> statements) throws SQLException {
+	public <T> T awaitRow(String row, boolean ofLock, int timeout, RowStatements<T> statements) throws SQLException {
 		WorkScope task = WorkScope.current(Grant.TASK);
-		if (task == null) {
+		if (task == null || !task.canBePostponed()) {
 			return statements.run(timeout);
 		}
+		int onceBegun = ofLock ? INNER_LOCK_WAIT_SECONDS : timeout;
 		try {
-			return statements.run(Math.min(timeout, task.wasEntered() ? BEGUN_TASK_WAIT_SECONDS : TASK_WAIT_SECONDS));
+			return statements.run(Math.min(timeout, task.wasEntered() ? onceBegun : TASK_WAIT_SECONDS));
 		}
 		catch (SQLException ex) {
 			if (dialect().isTimeout(ex)) {
@@ -252,10 +271,14 @@ public final class FenceDatabase {
 	 * @return false if the row exists
 	 */
 	public boolean insert(Connection connection, int timeout, String row, long token) throws SQLException {
+		return insert(connection, nameFor(connection), timeout, row, token);
+	}
+
+	boolean insert(Connection connection, String name, int timeout, String row, long token) throws SQLException {
 		// On PostgreSQL, a statement that fails would abort the transaction.
 		boolean postgres = dialect() == FenceDialect.POSTGRESQL;
-		String sql = "INSERT INTO " + nameFor(connection) + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, "
-				+ dialect().epochSeconds() + ")" + (postgres ? " ON CONFLICT (NAME) DO NOTHING" : "");
+		String sql = "INSERT INTO " + name + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, " + dialect().epochSeconds()
+				+ ")" + (postgres ? " ON CONFLICT (NAME) DO NOTHING" : "");
 		try {
 			return execute(connection, timeout, sql, row, token) > 0;
 		}

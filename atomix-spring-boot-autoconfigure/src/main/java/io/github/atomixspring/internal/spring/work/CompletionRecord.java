@@ -35,15 +35,21 @@ public interface CompletionRecord {
 	@Nullable Object inTransaction(Invoker work) throws Throwable;
 
 	/**
-	 * Writes the row in that transaction. If another transaction is writing it, this
-	 * waits for its end.
-	 * @return false if the row is committed already
+	 * Writes the row as begun in that transaction, whose last write will mark it as done.
+	 * If another transaction is writing it, this waits for its end.
+	 * @return false if the work is done already
+	 * @throws WorkInDoubtException if it may be done in part or in whole
 	 */
 	boolean insert();
 
 	/**
-	 * Returns whether the row is committed, outside of a transaction.
+	 * Returns whether the row is committed as done, outside of a transaction.
 	 */
 	boolean exists();
+
+	/**
+	 * Reports that an attempt has failed after another of its transactions has committed.
+	 */
+	void warnOfOtherCommit();
 
 }

@@ -62,6 +62,8 @@ final class OpenTransaction {
 
 	private @Nullable Reason pendingInterrupt;
 
+	private @Nullable Runnable lastWrite;
+
 	/**
 	 * Creates a transaction.
 	 * @param cancellations cancel the running statement of each of its connections
@@ -91,6 +93,14 @@ final class OpenTransaction {
 
 	boolean isCommitted() {
 		return this.state == State.COMMITTED;
+	}
+
+	@Nullable Runnable lastWrite() {
+		return this.lastWrite;
+	}
+
+	void endWith(Runnable write) {
+		this.lastWrite = write;
 	}
 
 	void rollBackFor(Reason reason) {

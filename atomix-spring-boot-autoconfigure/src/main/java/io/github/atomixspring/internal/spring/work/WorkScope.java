@@ -92,6 +92,10 @@ public final class WorkScope {
 
 	private volatile @Nullable String lockedRow;
 
+	private volatile @Nullable Runnable rowProbe;
+
+	private volatile boolean lastAttempt;
+
 	public WorkScope(Grant grant) {
 		this(grant, () -> null, null);
 	}
@@ -187,6 +191,10 @@ public final class WorkScope {
 	}
 
 	private @Nullable Object enter(Invoker method) throws Throwable {
+		Runnable probe = this.rowProbe;
+		if (probe != null && !this.entered && !WorkThread.isInTransaction()) {
+			probe.run();
+		}
 		ensureNotGivenUp();
 		if (!this.grant.held().getAsBoolean()) {
 			this.refused = true;
@@ -339,10 +347,32 @@ public final class WorkScope {
 	}
 
 	/**
+	 * Has the rows of the fence table tried before the method, unless a transaction has
+	 * already taken them.
+	 * @param last whether the method must not be called again
+	 */
+	public void probeRowsWith(Runnable probe, boolean last) {
+		this.rowProbe = probe;
+		this.lastAttempt = last;
+	}
+
+	public boolean canBePostponed() {
+		return !(this.entered && this.lastAttempt);
+	}
+
+	public boolean hasWritten() {
+		return this.hasWritten;
+	}
+
+	/**
 	 * Notes that the work has waited in vain for a row of the fence table.
 	 */
 	public void lockedOutOf(String row) {
 		this.lockedRow = row;
+	}
+
+	public boolean isLockedOut() {
+		return this.lockedRow != null;
 	}
 
 	public boolean wasEntered() {
@@ -369,6 +399,9 @@ public final class WorkScope {
 						failure);
 			}
 			return new Conclusion(Kind.DONE, null);
+		}
+		if (this.record != null && this.entered && this.hasWritten) {
+			this.record.warnOfOtherCommit();
 		}
 		if (interrupted) {
 			boolean returnedInTime = failure == null && List.of().equals(this.transactions);

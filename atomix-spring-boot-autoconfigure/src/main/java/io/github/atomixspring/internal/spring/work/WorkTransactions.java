@@ -18,12 +18,15 @@ package io.github.atomixspring.internal.spring.work;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.internal.spring.jpa.CurrentRows;
+import io.github.atomixspring.internal.spring.jpa.PendingChanges;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionStatus;
@@ -84,6 +87,10 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		this.fencing.add(step);
 	}
 
+	void probeRows() {
+		this.fencing.forEach(Fencing::probe);
+	}
+
 	@Override
 	public void beforeBegin(TransactionExecution execution) {
 		this.fencing.forEach(Fencing::beforeBegin);
@@ -132,7 +139,45 @@ public final class WorkTransactions implements TransactionExecutionListener {
 
 	@Override
 	public void beforeCommit(TransactionExecution execution) {
-		find(execution).ifPresent((transaction) -> WorkThread.current().beforeCommit(transaction));
+		find(execution).ifPresent((transaction) -> {
+			WorkThread.current().beforeCommit(transaction);
+			Runnable lastWrite = transaction.lastWrite();
+			if (lastWrite != null) {
+				finish((TransactionStatus) execution, lastWrite);
+			}
+		});
+	}
+
+	private void finish(TransactionStatus status, Runnable lastWrite) {
+		try {
+			// The callbacks of entities are the application's code too.
+			if (PendingChanges.areFlushedBy(this.manager)) {
+				status.flush();
+			}
+			Assert.state(!status.isRollbackOnly(),
+					"The transaction was marked as rollback-only just before its commit");
+			lastWrite.run();
+		}
+		catch (TransactionException ex) {
+			// The manager would take it for a failed commit, and not roll back.
+			throw new IllegalStateException("The transaction has failed just before its commit", ex);
+		}
+	}
+
+	/**
+	 * Ends the innermost transaction with a write, after the application's callbacks and
+	 * the flush.
+	 */
+	public void endWith(Runnable write) {
+		innermost().endWith(write);
+	}
+
+	public boolean hasLastWrite() {
+		return innermost().lastWrite() != null;
+	}
+
+	private static OpenTransaction innermost() {
+		return Objects.requireNonNull(CollectionUtils.lastElement(WorkThread.transactions()));
 	}
 
 	@Override
@@ -197,6 +242,11 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		void beforeBegin();
 
 		void afterBegin(DefaultTransactionStatus status);
+
+		/**
+		 * Takes the rows that a transaction would need now, and frees them again.
+		 */
+		void probe();
 
 	}
 

@@ -16,7 +16,11 @@
 
 package io.github.atomixspring.internal.spring.work;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
 
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -28,13 +32,24 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
  */
 public final class WorkTransactionsRegistrar implements BeanPostProcessor {
 
+	private final Set<WorkTransactions> listeners = Collections
+		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean),
 				bean) instanceof AbstractPlatformTransactionManager manager) {
-			WorkTransactions.of(manager);
+			this.listeners.add(WorkTransactions.of(manager));
 		}
 		return bean;
+	}
+
+	/**
+	 * Fails if a fenced transaction of the calling thread would find one of its rows
+	 * locked.
+	 */
+	public void probeRows() {
+		List.copyOf(this.listeners).forEach(WorkTransactions::probeRows);
 	}
 
 }

@@ -32,12 +32,15 @@ import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -100,6 +103,26 @@ class ExactlyOnceStartTests {
 		routing.setDefaultTargetDataSource(this.database);
 		routing.afterPropertiesSet();
 		assertRefused(withManager(routing).withBean(Plain.class), "routes");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void onlyAMethodWithoutItsOwnTransactionGetsAWarning(CapturedOutput output) {
+		withManager(this.database).withBean(Plain.class)
+			.withBean(Annotated.class)
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output.getAll().lines().filter((line) -> line.contains("isolation"))).singleElement()
+			.asString()
+			.contains("Plain.handle", "tenant");
+	}
+
+	static class Annotated {
+
+		@Transactional
+		@TaskListener(queue = "q", exactlyOnce = true)
+		void handle(String task) {
+		}
+
 	}
 
 	static class Plain {

@@ -39,6 +39,8 @@ import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobExecution;
 import io.github.atomixspring.spring.schedule.JobOutcome;
 import io.github.atomixspring.spring.schedule.JobRun;
+import org.hibernate.FlushMode;
+import org.hibernate.Session;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,16 +48,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -80,7 +86,7 @@ class ExactlyOnceTests {
 
 	@BeforeAll
 	void start() throws Exception {
-		this.application = new WorkApplication(url(), true).start(List.of(Ledger.class));
+		this.application = new WorkApplication(url(), true).start(List.of(Ledger.class), "atomix.fencing.retention=0");
 	}
 
 	@AfterAll
@@ -229,34 +235,124 @@ class ExactlyOnceTests {
 	}
 
 	@Test
-	void recordsAreDeletedOnlyBehindAnAnnouncedHorizonAndTheOldestWork() throws Throwable {
-		JdbcTemplate jdbc = this.application.jdbc();
-		for (long position = 1; position <= 5; position++) {
-			CompletionRecord record = newRecord(position, 0);
-			record.prepare();
-			record.inTransaction(record::insert);
-		}
-		jdbc.update("UPDATE ATOMIX_FENCE SET WRITTEN_AT = WRITTEN_AT - 7200 WHERE TOKEN <> 2");
-		String remaining = "SELECT TOKEN FROM ATOMIX_FENCE WHERE NAME LIKE 'done:%' ORDER BY TOKEN";
-		newRecord(100, 5);
-		newRecord(100, 5);
-		assertThat(jdbc.queryForList(remaining, Long.class)).containsExactly(1L, 2L, 3L, 4L, 5L);
-		jdbc.update("UPDATE ATOMIX_FENCE SET WRITTEN_AT = WRITTEN_AT - 700 WHERE NAME LIKE 'horizon:%'");
-		// A restore has brought the work at 4 back meanwhile.
-		newRecord(100, 4);
-		assertThat(jdbc.queryForList(remaining, Long.class)).containsExactly(2L, 4L, 5L);
-		CompletionRecord deleted = newRecord(3, 0);
-		deleted.prepare();
-		assertThatExceptionOfType(WorkInDoubtException.class).isThrownBy(() -> deleted.inTransaction(deleted::insert));
+	void rollbackDuringTheFlushIsNotDone() {
+		firstCall((task) -> this.application.inTheLastCallback(() -> this.application.jdbc().execute("ROLLBACK")));
+		submitAndAwait("transactional");
+		assertThat(this.application.entries()).containsExactly("call 2");
 	}
 
-	// The first record of an instance starts a cleanup, which runs at once here.
-	private CompletionRecord newRecord(long position, long oldest) {
+	@Test
+	void methodThatReturnsAfterAnEarlyCommitIsDone() {
+		firstCall((task) -> this.application.jdbc().execute("COMMIT"));
+		submitAndAwait("transactional");
+		assertThat(this.application.entries()).containsExactly("call 1");
+	}
+
+	@Test
+	void manualFlushModeIsRespected() {
+		firstCall((task) -> this.application.entities().unwrap(Session.class).setHibernateFlushMode(FlushMode.MANUAL));
+		submitAndAwait("transactional");
+		assertThat(this.application.entries()).isEmpty();
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void failureAfterAnotherTransactionHasCommittedIsReported(CapturedOutput output) {
+		TransactionTemplate other = new TransactionTemplate(this.application.manager());
+		other.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		firstCall((task) -> {
+			other.executeWithoutResult((status) -> this.application.write("other"));
+			throw new IllegalStateException("The credit has failed");
+		});
+		submitAndAwait("transactional");
+		assertThat(output).contains("REQUIRES_NEW");
+	}
+
+	@Test
+	void recordsAreDeletedOnlyBehindAnAnnouncedHorizonAndTheOldestWork() throws Throwable {
+		for (long id = 1; id <= 5; id++) {
+			commit(id);
+		}
+		age(7200, "TOKEN <> 2");
+		cleanUp(5, 100);
+		cleanUp(5, 101);
+		assertThat(records()).containsExactly(1L, 2L, 3L, 4L, 5L);
+		age(700, "NAME LIKE 'horizon:%'");
+		// A restore has brought the work at 4 back meanwhile.
+		cleanUp(4, 102);
+		assertThat(records()).containsExactly(2L, 4L, 5L);
+		assertThatExceptionOfType(WorkInDoubtException.class).isThrownBy(() -> commit(3));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void taskThatHoldsUpTheCleanupIsNamed(CapturedOutput output) throws Throwable {
+		commit(18);
+		cleanUp(17, 100);
+		assertThat(output).doesNotContain("task 17 ");
+		age(86400, "1 = 1");
+		cleanUp(17, 101);
+		assertThat(output).contains("task 17 of 'queue'");
+	}
+
+	@Test
+	void youngerClusterKeepsItsHorizonBehindTheTasksOfAnother() throws Throwable {
+		commit(18);
+		commit(9000);
+		age(86400, "1 = 1");
+		cleanUp(17, 100);
+		cleanUp(9100, 9100);
+		age(700, "1 = 1");
+		cleanUp(9101, 9101);
+		commit(17);
+		assertThat(records()).containsExactly(17L, 18L, 9000L);
+	}
+
+	@Test
+	void clusterBehindTheHorizonOfAnotherRunsItsTasksAndGetsItsOwn() throws Throwable {
+		commit(16);
+		commit(9000);
+		for (int pass = 0; pass < 2; pass++) {
+			age(86400, "1 = 1");
+			cleanUp(9100, 9100);
+		}
+		commit(17);
+		assertThat(records()).containsExactly(17L);
+		cleanUp(100, 100);
+		assertThatExceptionOfType(WorkInDoubtException.class).isThrownBy(() -> commit(16));
+		assertThatExceptionOfType(WorkInDoubtException.class).isThrownBy(() -> commit(9000));
+	}
+
+	private void age(int seconds, String condition) {
+		this.application.jdbc()
+			.update("UPDATE ATOMIX_FENCE SET WRITTEN_AT = WRITTEN_AT - " + seconds + " WHERE " + condition);
+	}
+
+	private List<Long> records() {
+		return this.application.jdbc()
+			.queryForList("SELECT TOKEN FROM ATOMIX_FENCE WHERE NAME LIKE 'done:%' ORDER BY TOKEN", Long.class);
+	}
+
+	private void commit(long id) throws Throwable {
+		CompletionRecord record = newRecord(id);
+		record.inTransaction(record::insert);
+	}
+
+	CompletionRecord newRecord(long id) {
+		CompletionRecord record = newInstance(Duration.ZERO).source("task", "queue", null).record(id, id + 200);
+		record.prepare();
+		return record;
+	}
+
+	private void cleanUp(long oldest, long latest) {
+		newInstance(Duration.ofHours(1)).source("task", "queue", () -> new ExactlyOnce.Unfinished(oldest, latest));
+	}
+
+	private ExactlyOnce newInstance(Duration retention) {
 		FenceDatabase database = new FenceDatabase(this.application.jdbc().getDataSource(), "ATOMIX_FENCE", "other",
 				() -> false);
 		return new ExactlyOnce("method", WorkTransactions.of(this.application.manager()), database,
-				Schedulers.fallback(), Duration.ofHours(1), Runnable::run)
-			.record("task", "queue", Long.toString(position), position, () -> oldest);
+				Schedulers.fallback(), retention, Runnable::run);
 	}
 
 	@Test

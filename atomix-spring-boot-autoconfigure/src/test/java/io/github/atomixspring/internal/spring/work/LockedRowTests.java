@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.spring.work;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
@@ -55,6 +56,8 @@ import static org.awaitility.Awaitility.await;
 @TestInstance(Lifecycle.PER_CLASS)
 class LockedRowTests {
 
+	private static final List<String> calls = new CopyOnWriteArrayList<>();
+
 	@AutoClose
 	final DatabaseServer server = new DatabaseServer();
 
@@ -90,9 +93,22 @@ class LockedRowTests {
 	}
 
 	@Test
-	@Tag("long")
-	void methodThatMeetsTheLockedRowItselfUsesNoAttempt() {
+	void methodThatWouldMeetTheLockedRowItselfIsNotBegun() {
 		taskWhoseFenceRowIsLockedLetsOthersPass("nested");
+		assertThat(calls).containsExactly("second", "first");
+	}
+
+	@Test
+	@Tag("long")
+	void methodThatHasBegunWaitsForASlowRow() {
+		try (Registration slow = new Fence(Fence.TASK, "begun/" + submitTwo("begun"), 1, () -> true).bind()) {
+			new TransactionTemplate(this.application.manager()).executeWithoutResult((status) -> {
+				admin().resume("begun").join();
+				await().during(Duration.ofSeconds(7)).atMost(Duration.ofSeconds(40)).until(() -> !calls.isEmpty());
+			});
+		}
+		awaitDone("begun", 2);
+		assertThat(calls).containsExactly("first", "second");
 	}
 
 	@Test
@@ -102,7 +118,8 @@ class LockedRowTests {
 				() -> false);
 		CompletionRecord record = new ExactlyOnce("lost", WorkTransactions.of(this.application.manager()), database,
 				Schedulers.fallback(), Duration.ZERO, Runnable::run)
-			.record(Fence.TASK, "once", Long.toString(id), id, () -> 0);
+			.source(Fence.TASK, "once", null)
+			.record(id, id);
 		record.prepare();
 		record.inTransaction(() -> {
 			record.insert();
@@ -117,6 +134,7 @@ class LockedRowTests {
 	}
 
 	private long submitTwo(String queue) {
+		calls.clear();
 		admin().pause(queue).join();
 		List.of("first", "second").forEach(this.application.node().taskQueue(queue, String.class)::submit);
 		return admin().tasks(queue, TaskState.PENDING, 0, 1).join().get(0).id();
@@ -146,7 +164,13 @@ class LockedRowTests {
 
 		@TaskListener(queue = "nested", maxAttempts = "1")
 		void nested(String task) {
+			calls.add(task);
 			new TransactionTemplate(this.manager).execute((status) -> task);
+		}
+
+		@TaskListener("begun")
+		void begun(String task) {
+			nested(task);
 		}
 
 		@TaskListener(queue = "once", maxAttempts = "1", exactlyOnce = true)

@@ -16,9 +16,14 @@
 
 package io.github.atomixspring.internal.spring.work;
 
+import java.sql.Connection;
+
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests {@code exactlyOnce} with a PostgreSQL server of this machine.
@@ -32,6 +37,35 @@ class PostgresExactlyOnceTests extends ExactlyOnceTests {
 	@Override
 	String url() throws Exception {
 		return this.server.postgres();
+	}
+
+	@Test
+	void methodMayChangeItsSchema() throws Throwable {
+		CompletionRecord record = newRecord(1);
+		record.inTransaction(() -> {
+			record.insert();
+			return this.application.jdbc().update("SET LOCAL search_path = tenant");
+		});
+		assertThat(record.exists()).isTrue();
+	}
+
+	@Test
+	void recordTakesNoPredicateLock() throws Throwable {
+		CompletionRecord record = newRecord(1);
+		// The locks of a committed transaction stay while an overlapping one is open.
+		try (Connection other = this.application.jdbc().getDataSource().getConnection()) {
+			other.setAutoCommit(false);
+			other.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+			other.createStatement().execute("SELECT 1");
+			record.inTransaction(() -> {
+				this.application.jdbc().execute("SET TRANSACTION ISOLATION LEVEL SERIALIZABLE");
+				this.application.entries();
+				return record.insert();
+			});
+			assertThat(this.application.jdbc()
+				.queryForList("SELECT relation::regclass::text FROM pg_locks WHERE mode = 'SIReadLock'", String.class))
+				.containsOnly("entry");
+		}
 	}
 
 }

@@ -36,6 +36,7 @@ import jakarta.persistence.Cacheable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
+import jakarta.persistence.PostPersist;
 import org.hibernate.annotations.Cache;
 import org.hibernate.annotations.CacheConcurrencyStrategy;
 
@@ -51,6 +52,8 @@ import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.FileSystemUtils;
 
 import static org.awaitility.Awaitility.await;
@@ -133,6 +136,34 @@ final class WorkApplication implements AutoCloseable {
 		}
 	}
 
+	static void beforeCommit(Runnable action) {
+		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+			@Override
+			public void beforeCommit(boolean readOnly) {
+				action.run();
+			}
+		});
+	}
+
+	/**
+	 * Runs an action as late as an application can, which with JPA is during the flush.
+	 */
+	void inTheLastCallback(Runnable action) {
+		if (this.unit != null) {
+			Entry entry = new Entry();
+			entry.label = "flushed";
+			entry.afterInsert = action;
+			entities().persist(entry);
+			return;
+		}
+		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+			@Override
+			public void beforeCompletion() {
+				action.run();
+			}
+		});
+	}
+
 	List<String> entries() {
 		return this.jdbc.queryForList("SELECT label FROM entry", String.class);
 	}
@@ -168,6 +199,15 @@ final class WorkApplication implements AutoCloseable {
 
 		@Id
 		String label;
+
+		transient Runnable afterInsert;
+
+		@PostPersist
+		void inserted() {
+			if (this.afterInsert != null) {
+				this.afterInsert.run();
+			}
+		}
 
 	}
 

@@ -18,11 +18,13 @@ package io.github.atomixspring.internal.spring.work;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.AtomixReplica;
@@ -37,6 +39,8 @@ import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.messaging.MessageListeners;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
+import io.github.atomixspring.spring.schedule.JobOutcome;
+import io.github.atomixspring.spring.schedule.NoSuchJobException;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -63,6 +67,7 @@ import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.CollectionUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -97,8 +102,9 @@ class WorkScopeTests {
 
 	@BeforeParameterizedClassInvocation
 	static void start(boolean jpa, boolean fencing) throws IOException {
-		application = new WorkApplication(WorkApplication.h2(), jpa)
-			.start(List.of(Own.class, Calling.class, Service.class, Hooks.class), "atomix.fencing.enabled=" + fencing);
+		application = new WorkApplication(WorkApplication.h2(), jpa).start(
+				List.of(Own.class, Calling.class, Once.class, Service.class, Hooks.class),
+				"atomix.fencing.enabled=" + fencing);
 		application.jdbc().update("INSERT INTO price VALUES (1, 0)");
 		application.manager().addListener(new TransactionExecutionListener() {
 
@@ -139,6 +145,71 @@ class WorkScopeTests {
 		assertThat(current.sawStalePrice).isFalse();
 	}
 
+	static Stream<Arguments> exactlyOnceCases() {
+		return Stream.of(Work.JOB, Work.TASK)
+			.flatMap((work) -> Stream.of(EarlyEnd.values())
+				.flatMap((end) -> Stream.of("once-own", "once-called").map((name) -> Arguments.of(work, end, name))));
+	}
+
+	@ParameterizedTest(name = "{0}, {1}, {2}")
+	@MethodSource("exactlyOnceCases")
+	void transactionThatEndsEarlyIsNotDone(Work work, EarlyEnd end, String name) {
+		application.jdbc().update("DELETE FROM entry");
+		AtomicInteger calls = new AtomicInteger();
+		Once.booking = () -> {
+			application.jdbc().update("INSERT INTO entry VALUES (?)", "call " + calls.incrementAndGet());
+			if (calls.get() == 1) {
+				endEarly(end);
+			}
+		};
+		boolean done = (work == Work.JOB) ? succeedsWhenRepeated(name, end) : isCompleted(name);
+		boolean partial = end.name().startsWith("COMMIT");
+		assertThat(application.entries()).containsExactly(partial ? "call 1" : "call 2");
+		assertThat(done).isEqualTo(!partial);
+	}
+
+	private void endEarly(EarlyEnd end) {
+		Runnable rollBack = () -> application.jdbc().execute("ROLLBACK");
+		Runnable commitAndFail = () -> {
+			application.jdbc().execute("COMMIT");
+			throw new IllegalStateException("The credit has failed");
+		};
+		switch (end) {
+			case COMMIT_IN_THE_METHOD -> commitAndFail.run();
+			case COMMIT_IN_A_CALLBACK -> WorkApplication.beforeCommit(commitAndFail);
+			case ROLLBACK_IN_A_CALLBACK -> WorkApplication.beforeCommit(rollBack);
+			case ROLLBACK_IN_THE_LAST_CALLBACK -> application.inTheLastCallback(rollBack);
+			case ROLLBACK_ONLY_IN_A_CALLBACK ->
+				WorkApplication.beforeCommit(() -> new TransactionTemplate(application.manager())
+					.executeWithoutResult(TransactionExecution::setRollbackOnly));
+		}
+	}
+
+	private static boolean succeedsWhenRepeated(String job, EarlyEnd end) {
+		ClusterJobs jobs = application.bean(ClusterJobs.class);
+		await().ignoreException(NoSuchJobException.class).until(() -> jobs.job(job) != null);
+		Instant tick = Instant.parse("2020-01-03T02:00:00Z").plusSeconds(end.ordinal());
+		for (int runs : List.of(1, 2)) {
+			jobs.runFor(job, tick);
+			Transfer.awaitThat(() -> jobs.history(job)
+				.stream()
+				.filter((run) -> run.planned().equals(tick) && run.outcome() != JobOutcome.RUNNING)
+				.count() == runs);
+		}
+		assertThat(jobs.history(job).get(1).outcome()).isEqualTo(JobOutcome.FAILED);
+		return jobs.history(job).get(0).outcome() == JobOutcome.SUCCEEDED;
+	}
+
+	private static boolean isCompleted(String name) {
+		DistributedTaskQueue<String> queue = application.node().taskQueue(name, String.class);
+		long completed = queue.statistics().completed();
+		LongSupplier dead = () -> application.node().taskQueueAdmin().queue(name).join().dead();
+		long deadBefore = dead.getAsLong();
+		queue.submit("transfer");
+		Transfer.awaitThat(() -> queue.statistics().completed() > completed || dead.getAsLong() > deadBefore);
+		return queue.statistics().completed() > completed;
+	}
+
 	private List<String> expectedRows(Work work, Ending ending) {
 		return switch (ending) {
 			case RETURN, TIMEOUT_IN_THE_COMMIT, STOP_IN_THE_COMMIT -> WHOLE;
@@ -170,6 +241,13 @@ class WorkScopeTests {
 	enum Work {
 
 		LOCK, LEADER, JOB, TASK
+
+	}
+
+	enum EarlyEnd {
+
+		COMMIT_IN_THE_METHOD, COMMIT_IN_A_CALLBACK, ROLLBACK_IN_A_CALLBACK, ROLLBACK_IN_THE_LAST_CALLBACK,
+		ROLLBACK_ONLY_IN_A_CALLBACK
 
 	}
 
@@ -465,6 +543,34 @@ class WorkScopeTests {
 		void task(Task<String> task) throws Exception {
 			transfer.lastDelivery = task.deliveryCount();
 			this.service.book();
+		}
+
+	}
+
+	static class Once {
+
+		private static volatile Runnable booking;
+
+		@Transactional
+		@ClusterScheduled(name = "once-own", fixedDelay = "1h", initialDelay = NEVER, exactlyOnce = true)
+		void ownJob() {
+			booking.run();
+		}
+
+		@Transactional
+		@TaskListener(queue = "once-own", backoff = "1ms", exactlyOnce = true)
+		void ownTask(String task) {
+			booking.run();
+		}
+
+		@ClusterScheduled(name = "once-called", fixedDelay = "1h", initialDelay = NEVER, exactlyOnce = true)
+		void calledJob() {
+			booking.run();
+		}
+
+		@TaskListener(queue = "once-called", backoff = "1ms", exactlyOnce = true)
+		void calledTask(String task) {
+			booking.run();
 		}
 
 	}
