@@ -60,7 +60,8 @@ package io.github.atomixspring.primitive;
  * the heap is garbage. By default, it does so when the heap is 85% full, including
  * garbage. That is the limit plus a quarter of the rest. It repeats this while memory is
  * short, for at most 5% of the time. It also does so when a backlog of tasks approaches
- * the limit, and once a minute while tasks have no room.
+ * the limit, and while tasks have no room: once a minute if they fill the heap
+ * themselves, and as in a shortage if other objects do.
  * <p>
  * With G1 and a large heap, {@code -XX:+ExplicitGCInvokesConcurrent} avoids a long pause.
  * With {@code -XX:+DisableExplicitGC}, Atomix has to wait for the collector, so it starts

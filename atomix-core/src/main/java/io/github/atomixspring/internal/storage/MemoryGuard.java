@@ -60,7 +60,7 @@ class MemoryGuard {
 	private static final int PAUSE_FACTOR = 20;
 
 	/**
-	 * How often the other objects are measured again while tasks have no room.
+	 * How often the other objects are measured again while tasks fill the heap.
 	 */
 	private static final long BACKLOG_PAUSE = TimeUnit.MINUTES.toNanos(1);
 
@@ -94,7 +94,7 @@ class MemoryGuard {
 
 	private boolean requested;
 
-	private long nextBacklogCollection;
+	private long lastRequest;
 
 	private long lastCollected;
 
@@ -108,7 +108,7 @@ class MemoryGuard {
 		this.probe = probe;
 		this.nanoClock = nanoClock;
 		this.nextCollection = nanoClock.getAsLong();
-		this.nextBacklogCollection = this.nextCollection;
+		this.lastRequest = this.nextCollection - BACKLOG_PAUSE;
 	}
 
 	/**
@@ -190,7 +190,13 @@ class MemoryGuard {
 	private boolean isBudgetInDoubt(HeapUse use, long now) {
 		boolean grown = this.tasks - this.fewestTasks > margin(use) / 2;
 		boolean nearLimit = Math.max(use.used(), this.otherObjects + this.tasks) > limit(use) - margin(use) / 2;
-		return (grown && nearLimit) || (this.tasks >= taskBudget(use) && now - this.nextBacklogCollection >= 0);
+		return (grown && nearLimit) || (this.tasks >= taskBudget(use) && now - this.lastRequest >= backlogPause(use));
+	}
+
+	private long backlogPause(HeapUse use) {
+		// Objects that have taken the room of the tasks may be gone a moment later.
+		boolean displaced = this.otherObjects > this.tasks || this.tasks > taskBudget(use) + margin(use) / 2;
+		return displaced ? this.pause : Math.max(BACKLOG_PAUSE, this.pause);
 	}
 
 	private void collect() {
@@ -202,7 +208,7 @@ class MemoryGuard {
 		// If the JVM ignores the request, this is the best figure until it collects.
 		this.otherObjects = this.lastCollected - this.tasksAtCollection;
 		this.fewestTasks = this.tasks;
-		this.nextBacklogCollection = end + Math.max(BACKLOG_PAUSE, this.pause);
+		this.lastRequest = end;
 		this.nextCollection = end + this.pause;
 		logger.debug("Node '{}' has asked for a collection of garbage, which took {} ms", this.node,
 				TimeUnit.NANOSECONDS.toMillis(end - start));

@@ -26,6 +26,8 @@ import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.peer.Admission;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -133,6 +135,42 @@ class MemoryGuardTests {
 		this.now += 60 * SECOND;
 		level();
 		assertThat(this.guard.budget().tasks()).isEqualTo(700);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "60, 820", "300, 500", "500, 380" })
+	void tasksHaveRoomSoonAfterOtherObjectsAreGone(long waiting, long others) {
+		this.tasks = waiting;
+		this.heap.live = waiting + others;
+		level();
+		assertThat(this.guard.budget().tasks()).isLessThanOrEqualTo(waiting);
+		this.heap.live = waiting + 100;
+		this.heap.garbage = others - 100;
+		level();
+		assertThat(this.heap.collections).isOne();
+		this.now += SECOND;
+		level();
+		assertThat(this.guard.budget().tasks()).isEqualTo(700);
+	}
+
+	@Test
+	void backlogThatFillsTheHeapItselfCausesOneCollectionAMinute() {
+		this.heap.live = 200;
+		fillWithTasks();
+		for (int i = 0; i < 60; i++) {
+			this.now += SECOND;
+			level();
+		}
+		assertThat(this.heap.collections).isEqualTo(2);
+	}
+
+	@Test
+	void fullBudgetNamesTheSharesOfTasksAndOtherObjects() {
+		this.heap.max = 1000 << 20;
+		this.heap.live = 800 << 20;
+		this.tasks = 100 << 20;
+		level();
+		assertThat(this.guard.budget().describe()).contains("100 MB", "700 MB");
 	}
 
 	@Test
