@@ -75,9 +75,13 @@ final class ExactTypes {
 		return new ExactTypes().isExact(type);
 	}
 
+	static boolean isPlain(Class<?> type) {
+		return type.isPrimitive() || PLAIN.contains(type);
+	}
+
 	private boolean isExact(JavaType type) {
 		Class<?> raw = type.getRawClass();
-		if (raw.isPrimitive() || PLAIN.contains(raw)) {
+		if (isPlain(raw)) {
 			return raw != char.class;
 		}
 		if (raw == List.class) {

@@ -57,17 +57,17 @@ final class HiddenContent {
 	 * Returns the hidden fields of a value that have content, except for the kept ones.
 	 */
 	List<Hidden> find(Object value, Set<String> kept) {
-		if (this.exact) {
-			return List.of();
-		}
-		StateComparison search = new StateComparison(this.mappers.keeping(kept), JsonCodec.Use.VALUES, Set.of());
+		StateComparison search = null;
 		try {
-			search.findIgnored(value);
+			if (!this.exact && this.mappers.discreet().hiddenProperties().mayHaveContent(value)) {
+				search = new StateComparison(this.mappers.keeping(kept), JsonCodec.Use.VALUES, Set.of());
+				search.findIgnored(value);
+			}
 		}
 		catch (RuntimeException | StackOverflowError ex) {
 			logger.debug("A value of {} cannot be searched completely for hidden properties", this.type, ex);
 		}
-		return search.hidden();
+		return (search != null) ? search.hidden() : List.of();
 	}
 
 	/**

@@ -18,6 +18,7 @@ package io.github.atomixspring.codec;
 
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Difference.Kind;
+import io.github.atomixspring.internal.runtime.HibernateProxies;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +56,23 @@ final class HiddenProperties {
 
 	private static final Logger logger = LoggerFactory.getLogger(HiddenProperties.class);
 
+	/** A value that is nested more deeply may have a cycle. */
+	private static final int MAX_DEPTH = 32;
+
 	private final JsonMappers mappers;
+
+	private final ClassValue<Suspect[]> suspects = new ClassValue<>() {
+
+		@Override
+		protected Suspect[] computeValue(Class<?> type) {
+			return StateFields.of(type)
+				.stream()
+				.map((field) -> new Suspect(field, hides(type, field)))
+				.filter(Suspect::matters)
+				.toArray(Suspect[]::new);
+		}
+
+	};
 
 	private final ClassValue<Map<String, Intent>> intents = new ClassValue<>() {
 
@@ -90,6 +108,47 @@ final class HiddenProperties {
 			return null;
 		}
 		return (intent.getter == null || isMasking(intent.getter, owner, field)) ? intent.kind : null;
+	}
+
+	/**
+	 * Returns whether a value is worth a search for hidden or masked content. Each read
+	 * asks this, so it only looks at the fields that can lead to such content. The
+	 * declared type cannot tell, since a deserializer may create a subclass.
+	 */
+	boolean mayHaveContent(Object value) {
+		return mayHaveContent(value, 0);
+	}
+
+	private boolean mayHaveContent(@Nullable Object value, int depth) {
+		if (value == null || value instanceof String) {
+			return false;
+		}
+		if (depth > MAX_DEPTH || HibernateProxies.mayLoad(value)
+				|| (value instanceof Map<?, ?> map && mayHaveContent(map.keySet(), depth + 1))) {
+			return true;
+		}
+		Collection<?> elements = StateComparison.elements(value);
+		if (elements != null) {
+			for (Object element : elements) {
+				if (mayHaveContent(element, depth + 1)) {
+					return true;
+				}
+			}
+			return false;
+		}
+		for (Suspect suspect : this.suspects.get(value.getClass())) {
+			Object content = suspect.field.get(value);
+			if (content != null && (suspect.hides
+					|| (StateComparison.isData(suspect.field, content) && mayHaveContent(content, depth + 1)))) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private boolean hides(Class<?> type, StateFields.StateField field) {
+		Intent intent = this.intents.get(type).get(field.name());
+		return field.listedWithin() != null || (intent != null && intent.kind != Kind.CONVERTED);
 	}
 
 	/**
@@ -192,6 +251,17 @@ final class HiddenProperties {
 			}
 		}
 		return members;
+	}
+
+	/**
+	 * A field that may hide its content, or lead to one that does.
+	 */
+	private record Suspect(StateFields.StateField field, boolean hides) {
+
+		boolean matters() {
+			return this.hides || !(this.field.leftOut() || ExactTypes.isPlain(this.field.field().getType()));
+		}
+
 	}
 
 	/**
