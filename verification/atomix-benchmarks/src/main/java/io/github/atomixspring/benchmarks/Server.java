@@ -84,6 +84,10 @@ abstract class Server implements AutoCloseable {
 	final void run(List<String> command, Path log, String readyText) throws IOException {
 		Process started = launch(command, log);
 		this.processes.add(started);
+		awaitText(started, log, readyText);
+	}
+
+	static void awaitText(Process started, Path log, String readyText) throws IOException {
 		Polling.await("'" + readyText + "' in " + log, () -> {
 			if (!started.isAlive()) {
 				throw new IOException("The server has ended: see " + log);

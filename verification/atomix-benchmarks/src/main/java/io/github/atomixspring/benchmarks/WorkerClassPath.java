@@ -42,6 +42,10 @@ final class WorkerClassPath {
 
 	private static final List<String> INTEGRATION = List.of("spring-integration", "spring-messaging");
 
+	private static final List<String> WEB_AND_JPA = List.of("spring-web", "spring-orm", "spring-boot-web",
+			"spring-boot-http", "spring-boot-servlet", "spring-boot-tomcat", "spring-boot-jackson", "spring-boot-jpa",
+			"spring-boot-hibernate", "tomcat-", "hibernate-", "antlr", "jaxb-", "jboss-logging");
+
 	private WorkerClassPath() {
 	}
 
@@ -65,7 +69,25 @@ final class WorkerClassPath {
 		return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
 	}
 
+	/**
+	 * Returns the class path of the {@link OverheadApplication}.
+	 */
+	static String ofWebApplication(boolean starter, String own, Path directory) throws IOException {
+		return expand(own, directory).stream().filter((entry) -> {
+			String jar = entry.getFileName().toString();
+			if (Stream.of("atomix-core", "atomix-spring", "ratis-").anyMatch(jar::startsWith)) {
+				return starter;
+			}
+			return needs(SystemType.ANNOTATIONS, jar)
+					|| Stream.concat(WEB_AND_JPA.stream(), Stream.of("jakarta.", "byte-buddy"))
+						.anyMatch(jar::startsWith);
+		}).map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+	}
+
 	private static boolean needs(SystemType type, String jar) {
+		if (WEB_AND_JPA.stream().anyMatch(jar::startsWith)) {
+			return false;
+		}
 		if (ACTUATOR_AND_CACHES.stream().anyMatch(jar::startsWith)) {
 			return type == SystemType.ANNOTATIONS;
 		}
