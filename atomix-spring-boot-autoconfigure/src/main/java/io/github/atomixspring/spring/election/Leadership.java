@@ -142,7 +142,7 @@ public final class Leadership {
 	 * Makes this the {@linkplain #current() current} leadership of the calling thread,
 	 * for example of a worker thread to which the work was handed. It also becomes the
 	 * {@link Fence} of the transactions that the thread begins afterwards, and those
-	 * bypass the second-level cache of JPA.
+	 * bypass the second-level cache of JPA for mutable entities.
 	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	public Registration bind() {

@@ -71,12 +71,12 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 	/**
 	 * Lets later refreshes recognize the changes to read-only entities.
 	 */
-	static void keepSnapshots(ConfigurableListableBeanFactory beans) {
+	static void keepSnapshots(ConfigurableListableBeanFactory beans, boolean deep) {
 		for (String name : beans.getBeanNamesForType(EntityManagerFactory.class, false, false)) {
 			if (HIBERNATE && beans.containsSingleton(name) && !beans.isCurrentlyInCreation(name)
 					&& beans.getBean(name) instanceof EntityManagerFactoryInfo unit) {
 				try {
-					ReadOnlySnapshot.register(unit.getNativeEntityManagerFactory());
+					ReadOnlySnapshot.register(unit.getNativeEntityManagerFactory(), deep);
 				}
 				catch (LinkageError ex) {
 					logger.debug("The refresh warns of this version of Hibernate", ex);
@@ -149,6 +149,14 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 
 	// A cache that is local to this process knows nothing of other holders.
 	void bypassSecondLevelCache() {
+		try {
+			if (isHibernate() && SecondLevelCache.limitToImmutable(this.manager)) {
+				return;
+			}
+		}
+		catch (LinkageError ex) {
+			logger.debug("With this version of Hibernate, immutable entities bypass the cache too", ex);
+		}
 		this.manager.setProperty("jakarta.persistence.cache.retrieveMode", CacheRetrieveMode.BYPASS);
 	}
 

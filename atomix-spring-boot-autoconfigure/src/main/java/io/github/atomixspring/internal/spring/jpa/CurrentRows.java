@@ -17,9 +17,9 @@
 package io.github.atomixspring.internal.spring.jpa;
 
 /**
- * Lets exclusive work read from the database instead of the second-level cache, which may
- * not know what other instances have written. Loads without JPA on the class path, and
- * does nothing then.
+ * Lets exclusive work read mutable entities from the database instead of the second-level
+ * cache, which may not know what other instances have written. Loads without JPA on the
+ * class path, and does nothing then.
  */
 public final class CurrentRows {
 

@@ -30,8 +30,10 @@ import org.apache.commons.logging.LogFactory;
 import org.hibernate.CacheMode;
 import org.hibernate.Filter;
 import org.hibernate.FlushMode;
+import org.hibernate.InstantiationException;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.resource.jdbc.spi.LogicalConnectionImplementor;
+import org.hibernate.type.EntityType;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -137,16 +139,53 @@ final class DatabaseReader implements AutoCloseable {
 		Object copy = this.copies.getPersistenceContextInternal()
 			.getEntity(this.copies.generateEntityKey(entity.id(), entity.persister()));
 		return (copy != null && copy.getClass() == entity.entity().getClass())
-				? Optional.of(new EntityUpdate(entity, this.copies, copy)) : Optional.empty();
+				? Optional.of(new EntityUpdate(entity, this, this.copies, copy)) : Optional.empty();
+	}
+
+	boolean finds(EntityType association, Object target) {
+		Object id = this.session.getFactory().getPersistenceUnitUtil().getIdentifier(target);
+		return this.copies.find(association.getAssociatedEntityName(), id) != null;
+	}
+
+	/**
+	 * Returns whether an association has a foreign key, even if that leads to a hidden
+	 * row. {@link #readRow} cannot tell, since it lacks the content of embedded objects.
+	 */
+	boolean hasForeignKey(LoadedEntity entity, String path) {
+		// These filters have not hidden the copy, but would apply to a query.
+		List<String> filters = this.copies.getLoadQueryInfluencers()
+			.getEnabledFilterNames()
+			.stream()
+			.filter((name) -> !this.copies.getEnabledFilter(name).isAppliedToLoadByKey())
+			.toList();
+		filters.forEach(this.copies::disableFilter);
+		try {
+			String query = "select 1 from %s e where e = :entity and fk(e.%s) is not null"
+				.formatted(entity.persister().getEntityName(), path);
+			return !this.copies.createSelectionQuery(query, Integer.class)
+				.setParameter("entity", entity.entity())
+				.list()
+				.isEmpty();
+		}
+		finally {
+			filters.forEach((name) -> copyFilter(name, this.copies));
+		}
 	}
 
 	/**
 	 * Reads the columns of an entity, without its associations and callbacks, and even if
 	 * a filter or {@code @SQLRestriction} hides it.
-	 * @return a value for each attribute, or null if there is no such row
+	 * @return a value for each attribute, or null if there is no such row or Hibernate
+	 * cannot represent it
 	 */
 	Object @Nullable [] readRow(LoadedEntity entity) {
-		return entity.persister().getDatabaseSnapshot(entity.id(), this.copies);
+		try {
+			return entity.persister().getDatabaseSnapshot(entity.id(), this.copies);
+		}
+		catch (InstantiationException ex) {
+			logger.debug("A row counts as changed, since Hibernate cannot create its embedded record", ex);
+			return null;
+		}
 	}
 
 	/**

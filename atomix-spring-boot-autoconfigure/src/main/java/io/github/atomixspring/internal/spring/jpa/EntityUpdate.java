@@ -19,8 +19,10 @@ package io.github.atomixspring.internal.spring.jpa;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 import org.hibernate.Hibernate;
 import org.hibernate.LockMode;
@@ -35,6 +37,8 @@ import org.hibernate.engine.spi.SelfDirtinessTracker;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.engine.spi.Status;
 import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.ComponentType;
+import org.hibernate.type.ManyToOneType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +77,7 @@ final class EntityUpdate {
 	 * Compares an entity with its copy.
 	 * @param copies the session that has just loaded the copy
 	 */
-	EntityUpdate(LoadedEntity loaded, SessionImplementor copies, Object copy) {
+	EntityUpdate(LoadedEntity loaded, DatabaseReader reader, SessionImplementor copies, Object copy) {
 		this.loaded = loaded;
 		this.persister = loaded.persister();
 		this.current = this.persister.getValues(loaded.entity());
@@ -83,7 +87,8 @@ final class EntityUpdate {
 		Object[] stored = storedState(known, copies, copy);
 		this.pending = loaded.pendingAttributes();
 		this.outdated = loaded.attributes((i) -> !values.isStoredAs(types[i], known[i], stored[i]));
-		this.dangling = findDangling(stored, copies);
+		this.dangling = loaded.attributes((i) -> this.outdated.get(i) && isWritten(i)
+				&& lacksOnlyHiddenTargets(this.persister.getPropertyNames()[i], types[i], known[i], stored[i], reader));
 		this.outdated.andNot(this.dangling);
 		BitSet overwritten = loaded.attributes((i) -> this.outdated.get(i) && isWritten(i) && !loaded.holdsRowLock()
 				&& !values.mayBeStoredAs(types[i], known[i], stored[i]));
@@ -127,13 +132,19 @@ final class EntityUpdate {
 
 	// Hibernate loads a reference to a soft-deleted row as null, and would then save
 	// that.
-	private BitSet findDangling(Object[] stored, SessionImplementor copies) {
-		Type[] types = this.loaded.types();
-		BitSet suspects = this.loaded
-			.attributes((i) -> this.outdated.get(i) && isWritten(i) && ((types[i].isEntityType()) ? stored[i] == null
-					: Values.flatten(types[i]).anyMatch(Type::isEntityType)));
-		Object[] row = (suspects.isEmpty()) ? null : this.persister.getDatabaseSnapshot(this.loaded.id(), copies);
-		return this.loaded.attributes((i) -> row != null && suspects.get(i) && !this.loaded.differsFromRow(i, row));
+	private boolean lacksOnlyHiddenTargets(String path, Type type, @Nullable Object known, @Nullable Object stored,
+			DatabaseReader reader) {
+		if (type instanceof ComponentType embedded) {
+			Object[] before = embedded.getPropertyValues(known);
+			Object[] after = embedded.getPropertyValues(stored);
+			Type[] types = embedded.getSubtypes();
+			return IntStream.range(0, before.length)
+				.allMatch(
+						(i) -> this.loaded.values().isStoredAs(types[i], before[i], after[i]) || lacksOnlyHiddenTargets(
+								path + "." + embedded.getPropertyNames()[i], types[i], before[i], after[i], reader));
+		}
+		return type instanceof ManyToOneType association && known != null && stored == null
+				&& !reader.finds(association, known) && reader.hasForeignKey(this.loaded, path);
 	}
 
 	// Returns whether a collection of the attribute has pending changes.
@@ -192,6 +203,20 @@ final class EntityUpdate {
 
 	boolean isOutdated() {
 		return !this.outdated.isEmpty() || this.collections.stream().anyMatch(CollectionUpdate::isOutdated);
+	}
+
+	/**
+	 * Returns an attribute that is going to be replaced, although the application may
+	 * have changed its content.
+	 */
+	Optional<String> findUncertainAttribute() {
+		if (this.conflict || !ReadOnlySnapshot.isShallow(this.loaded.entry())) {
+			return Optional.empty();
+		}
+		return this.outdated.stream()
+			.filter((i) -> this.loaded.types()[i].isMutable() && this.current[i] != null)
+			.mapToObj((i) -> this.persister.getEntityName() + "." + this.persister.getPropertyNames()[i])
+			.findFirst();
 	}
 
 	List<CollectionUpdate> collections() {
@@ -268,7 +293,7 @@ final class EntityUpdate {
 		}
 		if (this.persister.isMutable()) {
 			this.loaded.session().setReadOnly(entity, readOnly);
-			ReadOnlySnapshot.take(this.loaded.session(), entity);
+			ReadOnlySnapshot.take(this.loaded.session(), entity, true);
 		}
 		// With bytecode enhancement, the lazy attributes that were fetched are lazy
 		// again.

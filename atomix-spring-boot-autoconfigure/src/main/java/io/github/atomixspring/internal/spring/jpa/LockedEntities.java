@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -35,6 +37,8 @@ import org.springframework.util.ClassUtils;
  * path, and does nothing then.
  */
 public final class LockedEntities {
+
+	static final String DEEP_SNAPSHOTS = "atomix.jpa.deep-snapshots";
 
 	static final boolean JPA = Stream
 		.of("jakarta.persistence.EntityManager", "org.springframework.orm.jpa.EntityManagerHolder")
@@ -67,7 +71,9 @@ public final class LockedEntities {
 	 */
 	public void prepare(BeanFactory beans) {
 		if (this.enabled && beans instanceof ConfigurableListableBeanFactory listable) {
-			BoundEntityManager.keepSnapshots(listable);
+			Object bean = listable.getSingleton(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME);
+			BoundEntityManager.keepSnapshots(listable, bean instanceof Environment environment
+					&& environment.getProperty(DEEP_SNAPSHOTS, Boolean.class, false));
 		}
 	}
 

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The attributes with which a read-only entity was loaded. Hibernate keeps none, so a
  * change of the application would look like a write of another holder.
+ * <p>
+ * Every read-only query pays for this, so mutable values are only copied on request.
  */
 final class ReadOnlySnapshot implements EntityEntryExtraState {
 
@@ -44,38 +46,47 @@ final class ReadOnlySnapshot implements EntityEntryExtraState {
 
 	private final @Nullable Object[] state;
 
+	private final boolean deep;
+
 	private @Nullable EntityEntryExtraState next;
 
-	private ReadOnlySnapshot(@Nullable Object[] state) {
+	private ReadOnlySnapshot(@Nullable Object[] state, boolean deep) {
 		this.state = state;
+		this.deep = deep;
 	}
 
-	static synchronized void register(EntityManagerFactory unit) {
+	static synchronized void register(EntityManagerFactory unit, boolean deep) {
 		if (unit instanceof SessionFactoryImplementor factory && factories.add(factory)) {
 			factory.getEventListenerRegistry()
 				.getEventListenerGroup(EventType.POST_LOAD)
-				.appendListener((event) -> take(event.getSession(), event.getEntity()));
+				.appendListener((event) -> take(event.getSession(), event.getEntity(), deep));
 		}
 	}
 
-	static void take(@Nullable SessionImplementor session, Object entity) {
+	static void take(@Nullable SessionImplementor session, Object entity, boolean deep) {
 		try {
 			EntityEntry entry = (session != null) ? session.getPersistenceContextInternal().getEntry(entity) : null;
-			if (entry != null && entry.getLoadedState() == null && entry.getPersister().isMutable()) {
+			if (entry != null && entry.getLoadedState() == null && entry.getPersister().isMutable()
+					&& entry.getExtraState(ReadOnlySnapshot.class) == null) {
 				Type[] types = entry.getPersister().getPropertyTypes();
 				Object[] state = entry.getPersister().getValues(entity);
-				for (int i = 0; i < state.length; i++) {
+				for (int i = 0; deep && i < state.length; i++) {
 					if (state[i] != LazyPropertyInitializer.UNFETCHED_PROPERTY) {
 						state[i] = types[i].deepCopy(state[i], entry.getPersister().getFactory());
 					}
 				}
-				entry.addExtraState(new ReadOnlySnapshot(state));
+				entry.addExtraState(new ReadOnlySnapshot(state, deep));
 			}
 		}
 		catch (LinkageError | RuntimeException ex) {
 			// The application's query must not fail for a lock that it may never take.
 			logger.debug("A read-only entity gets no snapshot", ex);
 		}
+	}
+
+	static boolean isShallow(EntityEntry entry) {
+		ReadOnlySnapshot snapshot = entry.getExtraState(ReadOnlySnapshot.class);
+		return entry.getLoadedState() == null && snapshot != null && !snapshot.deep;
 	}
 
 	/**

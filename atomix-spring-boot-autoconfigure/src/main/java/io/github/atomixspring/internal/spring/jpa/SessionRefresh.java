@@ -127,12 +127,14 @@ final class SessionRefresh {
 	private void plan(LoadedEntity entity, @Nullable EntityUpdate update) {
 		if (update == null || update.isOutdated()) {
 			entity.forgetUniqueKeys();
+			SecondLevelCache.evictIfImmutable(entity);
 		}
 		if (update == null) {
 			mark(entity, Reason.MISSING);
 			return;
 		}
 		this.updates.add(update);
+		update.findUncertainAttribute().ifPresent(this.warnings::shallowSnapshot);
 		if (update.isConflict()) {
 			mark(entity, Reason.CONFLICT);
 		}

@@ -79,6 +79,12 @@ final class StaleEntityWarnings {
 				+ "Load only IDs or projections before the lock, or call EntityManager.clear()");
 	}
 
+	void shallowSnapshot(String attribute) {
+		warn(Kind.SHALLOW, "replaces " + attribute + " of a read-only JPA entity, since it differs from the database. "
+				+ "If your code has changed the content of that object before the lock, the change is undone. To keep "
+				+ "such changes, assign a new object, or set " + LockedEntities.DEEP_SNAPSHOTS + "=true");
+	}
+
 	void oldSnapshot() {
 		warn(Kind.SNAPSHOT, "may read from a snapshot that is older than its lock, and overwrite the work of the "
 				+ "previous holder. Its connection to MySQL or MariaDB was already in use, at REPEATABLE_READ and "
@@ -98,7 +104,7 @@ final class StaleEntityWarnings {
 	 */
 	enum Kind {
 
-		UNREADABLE, DATABASE, CALLBACK, DETACHED, UNSUPPORTED, MANY, SNAPSHOT
+		UNREADABLE, DATABASE, CALLBACK, DETACHED, UNSUPPORTED, MANY, SNAPSHOT, SHALLOW
 
 	}
 

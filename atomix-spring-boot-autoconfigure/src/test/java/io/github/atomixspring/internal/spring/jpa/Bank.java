@@ -56,11 +56,16 @@ import org.hibernate.cache.spi.support.RegionFactoryTemplate;
 import org.hibernate.cache.spi.support.StorageAccess;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.hibernate.type.descriptor.WrapperOptions;
+import org.hibernate.type.descriptor.java.JavaType;
+import org.hibernate.type.format.FormatMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
 
 /**
  * A persistence unit with the usual kinds of mappings.
@@ -88,6 +93,9 @@ public final class Bank {
 			.toArray(String[]::new)));
 		unit.setJpaPropertyMap(Map.of("hibernate.hbm2ddl.auto", schemaAction, "hibernate.generate_statistics", true,
 				"hibernate.session.events.log", false, "hibernate.cache.region.factory_class", new LocalRegions()));
+		if (!ClassUtils.isPresent("org.hibernate.type.format.jackson.Jackson3JsonFormatMapper", null)) {
+			unit.getJpaPropertyMap().put("hibernate.type.json_format_mapper", new JsonFormat());
+		}
 		unit.afterPropertiesSet();
 		return unit;
 	}
@@ -232,6 +240,24 @@ public final class Bank {
 			Note note = new Note();
 			note.text = text;
 			return note;
+		}
+
+	}
+
+	/**
+	 * Maps JSON for the Hibernate of Spring Boot 4.0, which does not know Jackson 3.
+	 */
+	static class JsonFormat implements FormatMapper {
+
+		@Override
+		public <T> T fromString(CharSequence json, JavaType<T> type, WrapperOptions options) {
+			return JsonMapper.shared()
+				.readValue(json.toString(), JsonMapper.shared().constructType(type.getJavaType()));
+		}
+
+		@Override
+		public <T> String toString(T value, JavaType<T> type, WrapperOptions options) {
+			return JsonMapper.shared().writeValueAsString(value);
 		}
 
 	}
