@@ -1,0 +1,32 @@
+#!/usr/bin/env bash
+# Runs the compiled tests of the JPA refresh under the oldest and the newest supported Spring Boot.
+# The refresh uses Hibernate's SPI, whose behavior changes even in patch releases. TESTS names other
+# test classes than those that run on H2.
+# Usage: scripts/jpa-tests.sh [VERSION_OF_SPRING_BOOT...], after 'mvn test-compile'
+set -euo pipefail
+cd "$(dirname "$0")/.."
+source scripts/boot-versions.sh
+module=atomix-spring-boot-autoconfigure
+tests=${TESTS:-HiddenRowsTests,LockedEntitiesTests,RareMappingsTests,ReadOnlySnapshotTests,SecondLevelCacheTests}
+reports=$module/target/surefire-reports
+
+# The core has none of the tests, so Maven cannot be told to insist on them.
+all_have_run() {
+	local test
+	for test in ${tests//,/ }; do
+		grep -qs "/spring-boot-$1.jar" "$reports"/TEST-*."$test-boot-$1.xml" || { echo "$test has not run" >&2; return 1; }
+	done
+}
+
+status=0
+for boot in "${versions[@]}"; do
+	rm -f "$reports"/*"-boot-$boot"[.-]*
+	if maven_under "$boot" "$module" surefire:test -Dtest="$tests" -Dsurefire.failIfNoSpecifiedTests=false \
+		-Dsurefire.forkCount=1 -Dsurefire.reportNameSuffix="boot-$boot" && all_have_run "$boot"; then
+		echo "The JPA tests pass under Spring Boot $boot"
+	else
+		echo "The JPA tests fail under Spring Boot $boot" >&2
+		status=1
+	fi
+done
+exit "$status"
