@@ -56,8 +56,11 @@ final class HiddenProperties {
 
 	private static final Logger logger = LoggerFactory.getLogger(HiddenProperties.class);
 
-	/** A value that is nested more deeply may have a cycle. */
+	/** A value that is nested more deeply is left to the full search. */
 	private static final int MAX_DEPTH = 32;
+
+	/** Most values end at this depth, and are spared a record of their objects. */
+	private static final int SHALLOW_DEPTH = 5;
 
 	private final JsonMappers mappers;
 
@@ -116,21 +119,21 @@ final class HiddenProperties {
 	 * declared type cannot tell, since a deserializer may create a subclass.
 	 */
 	boolean mayHaveContent(Object value) {
-		return mayHaveContent(value, 0);
+		return mayHaveContent(value, 0, new Visits());
 	}
 
-	private boolean mayHaveContent(@Nullable Object value, int depth) {
-		if (value == null || value instanceof String) {
+	private boolean mayHaveContent(@Nullable Object value, int depth, Visits visits) {
+		if (value == null || value instanceof String || (depth > SHALLOW_DEPTH && !visits.isFirst(value))) {
 			return false;
 		}
 		if (depth > MAX_DEPTH || HibernateProxies.mayLoad(value)
-				|| (value instanceof Map<?, ?> map && mayHaveContent(map.keySet(), depth + 1))) {
+				|| (value instanceof Map<?, ?> map && mayHaveContent(map.keySet(), depth + 1, visits))) {
 			return true;
 		}
 		Collection<?> elements = StateComparison.elements(value);
 		if (elements != null) {
 			for (Object element : elements) {
-				if (mayHaveContent(element, depth + 1)) {
+				if (mayHaveContent(element, depth + 1, visits)) {
 					return true;
 				}
 			}
@@ -138,8 +141,8 @@ final class HiddenProperties {
 		}
 		for (Suspect suspect : this.suspects.get(value.getClass())) {
 			Object content = suspect.field.get(value);
-			if (content != null && (suspect.hides
-					|| (StateComparison.isData(suspect.field, content) && mayHaveContent(content, depth + 1)))) {
+			if (content != null && (suspect.hides || (StateComparison.isData(suspect.field, content)
+					&& mayHaveContent(content, depth + 1, visits)))) {
 				return true;
 			}
 		}
@@ -251,6 +254,23 @@ final class HiddenProperties {
 			}
 		}
 		return members;
+	}
+
+	/**
+	 * The objects that a search has met. If objects share references, the number of paths
+	 * to each grows exponentially with its depth.
+	 */
+	private static final class Visits {
+
+		private @Nullable Map<Object, Object> met;
+
+		boolean isFirst(Object value) {
+			if (this.met == null) {
+				this.met = new IdentityHashMap<>();
+			}
+			return this.met.put(value, value) == null;
+		}
+
 	}
 
 	/**

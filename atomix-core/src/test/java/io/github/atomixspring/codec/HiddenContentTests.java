@@ -17,10 +17,12 @@
 package io.github.atomixspring.codec;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -60,6 +62,26 @@ class HiddenContentTests {
 		Bean bean = new Bean(parts);
 		parts.addAll(List.of(bean, bean, new Secret("secret")));
 		assertThat(find(bean)).containsExactly("secret");
+	}
+
+	@Test
+	@SuppressWarnings("serial")
+	void sharedObjectIsNotVisitedOnceForEachPath() {
+		AtomicInteger visits = new AtomicInteger();
+		Bean bean = new Bean(new ArrayList<>() {
+
+			@Override
+			public Iterator<Object> iterator() {
+				visits.incrementAndGet();
+				return super.iterator();
+			}
+
+		});
+		for (int i = 0; i < 12; i++) {
+			bean = new Bean(List.of(bean, bean));
+		}
+		assertThat(find(bean)).isEmpty();
+		assertThat(visits).hasValue(1);
 	}
 
 	private List<Object> find(Bean value) {
