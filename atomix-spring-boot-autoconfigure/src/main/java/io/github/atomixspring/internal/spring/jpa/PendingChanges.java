@@ -16,11 +16,12 @@
 
 package io.github.atomixspring.internal.spring.jpa;
 
-import org.hibernate.FlushMode;
+import jakarta.transaction.Synchronization;
 import org.hibernate.Session;
 
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -38,14 +39,41 @@ public final class PendingChanges {
 	}
 
 	/**
-	 * Returns whether the commit of a manager's current transaction will flush.
+	 * Runs a write between the flush and the commit of a transaction that is about to
+	 * commit. If the write throws, the transaction rolls back.
 	 */
-	public static boolean areFlushedBy(PlatformTransactionManager manager) {
-		return LockedEntities.JPA && manager instanceof ResourceTransactionManager resources
+	public static void followWith(PlatformTransactionManager manager, TransactionStatus status, Runnable write) {
+		if (LockedEntities.JPA && manager instanceof ResourceTransactionManager resources
 				&& TransactionSynchronizationManager
-					.getResource(resources.getResourceFactory()) instanceof EntityManagerHolder holder
-				&& !(HIBERNATE && holder.getEntityManager().getDelegate() instanceof Session session
-						&& session.getHibernateFlushMode() == FlushMode.MANUAL);
+					.getResource(resources.getResourceFactory()) instanceof EntityManagerHolder holder) {
+			if (HIBERNATE && holder.getEntityManager().getDelegate() instanceof Session session) {
+				new AfterFlush(write).registerWith(session);
+				return;
+			}
+			status.flush();
+		}
+		write.run();
+	}
+
+	/**
+	 * Waits for the flush of the commit itself. With an additional one, Hibernate would
+	 * update some entities twice, and store what their callbacks change after a write.
+	 */
+	private record AfterFlush(Runnable write) implements Synchronization {
+
+		void registerWith(Session session) {
+			session.getTransaction().registerSynchronization(this);
+		}
+
+		@Override
+		public void beforeCompletion() {
+			this.write.run();
+		}
+
+		@Override
+		public void afterCompletion(int status) {
+		}
+
 	}
 
 }

@@ -150,18 +150,21 @@ public final class WorkTransactions implements TransactionExecutionListener {
 
 	private void finish(TransactionStatus status, Runnable lastWrite) {
 		try {
+			requireNoRollback(status);
 			// The callbacks of entities are the application's code too.
-			if (PendingChanges.areFlushedBy(this.manager)) {
-				status.flush();
-			}
-			Assert.state(!status.isRollbackOnly(),
-					"The transaction was marked as rollback-only just before its commit");
-			lastWrite.run();
+			PendingChanges.followWith(this.manager, status, () -> {
+				requireNoRollback(status);
+				lastWrite.run();
+			});
 		}
 		catch (TransactionException ex) {
 			// The manager would take it for a failed commit, and not roll back.
 			throw new IllegalStateException("The transaction has failed just before its commit", ex);
 		}
+	}
+
+	private static void requireNoRollback(TransactionStatus status) {
+		Assert.state(!status.isRollbackOnly(), "The transaction was marked as rollback-only just before its commit");
 	}
 
 	/**

@@ -177,6 +177,19 @@ class ExactlyOnceTests {
 	}
 
 	@Test
+	void entitiesAreFlushedOnlyOnce() {
+		firstCall((task) -> {
+			WorkApplication.Price price = new WorkApplication.Price();
+			price.id = 77;
+			price.amount = -5;
+			this.application.entities().persist(price);
+		});
+		submitAndAwait("transactional");
+		assertThat(this.application.jdbc().queryForObject("SELECT amount FROM price WHERE id = 77", Long.class))
+			.isEqualTo(-5);
+	}
+
+	@Test
 	void failureAfterTheCommitDoesNotRepeatTheTask() {
 		firstCall((task) -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
 

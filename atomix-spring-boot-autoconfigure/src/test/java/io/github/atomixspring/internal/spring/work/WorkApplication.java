@@ -221,6 +221,12 @@ final class WorkApplication implements AutoCloseable {
 
 		long amount;
 
+		@PostPersist
+		void inserted() {
+			// As a callback does that decodes an attribute again after the write.
+			this.amount = Math.abs(this.amount);
+		}
+
 	}
 
 }
