@@ -124,9 +124,9 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 	 * <p>
 	 * A call with a key that takes effect at once first waits for the rows of its queue,
 	 * so that it comes after them. It overtakes those rows if the queue is full, if the
-	 * database is unreachable, or after three seconds. A submit fails instead if the
-	 * database shows a row of its own key, which would later replace or cancel the task.
-	 * If the order of your calls matters in those cases, make all of them in
+	 * database is unreachable, or after three to six seconds. A submit fails instead if
+	 * the database shows a row of its own key, which would later replace or cancel the
+	 * task. If the order of your calls matters in those cases, make all of them in
 	 * transactions.
 	 * <p>
 	 * The future of {@code async().submit(task, options.afterCommit())} completes after

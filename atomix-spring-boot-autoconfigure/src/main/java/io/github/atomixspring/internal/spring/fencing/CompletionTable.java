@@ -17,6 +17,8 @@
 package io.github.atomixspring.internal.spring.fencing;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +49,16 @@ final class CompletionTable {
 	 */
 	private static final long BEGUN = Long.MAX_VALUE;
 
+	/**
+	 * On PostgreSQL, exchanges the current role with the one that has begun the record,
+	 * if the method has changed it. Its role may have no right to the table.
+	 */
+	private static final String SWAP_ROLES = "SELECT SET_CONFIG('atomix.role', CURRENT_SETTING('role'), TRUE),"
+			+ " SET_CONFIG('role', R, TRUE) FROM CURRENT_SETTING('atomix.role', TRUE) AS R"
+			+ " WHERE R NOT IN ('', CURRENT_SETTING('role'))";
+
+	private static final String REMEMBER_ROLE = " RETURNING LENGTH(SET_CONFIG('atomix.role', CURRENT_SETTING('role'), TRUE))";
+
 	private static final long MAX_RESERVATION_SECONDS = Duration.ofDays(1).toSeconds();
 
 	/** Much longer than any instance caches the horizon. */
@@ -75,7 +87,7 @@ final class CompletionTable {
 	boolean begin(Connection connection, String table, String id) throws SQLException {
 		String row = this.prefix + id;
 		return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS,
-				(timeout) -> this.database.insert(connection, table, timeout, row, BEGUN));
+				(timeout) -> this.database.insert(connection, table, timeout, row, BEGUN, REMEMBER_ROLE));
 	}
 
 	/**
@@ -92,7 +104,16 @@ final class CompletionTable {
 		String sql = "INSERT INTO " + table + " AS F (NAME, TOKEN, WRITTEN_AT) VALUES (?, " + BEGUN
 				+ ", 0) ON CONFLICT (NAME) DO UPDATE SET TOKEN = ? WHERE F.TOKEN = " + BEGUN
 				+ " RETURNING F.WRITTEN_AT";
-		return this.database.execute(connection, 0, sql, this.prefix + id, position) > 0;
+		try (PreparedStatement statements = connection
+			.prepareStatement(String.join("; ", SWAP_ROLES, sql, SWAP_ROLES))) {
+			statements.setString(1, this.prefix + id);
+			statements.setLong(2, position);
+			statements.execute();
+			statements.getMoreResults();
+			try (ResultSet row = statements.getResultSet()) {
+				return row.next() && row.getLong(1) > 0;
+			}
+		}
 	}
 
 	boolean isDone(Connection connection, String id) throws SQLException {

@@ -271,14 +271,19 @@ public final class FenceDatabase {
 	 * @return false if the row exists
 	 */
 	public boolean insert(Connection connection, int timeout, String row, long token) throws SQLException {
-		return insert(connection, nameFor(connection), timeout, row, token);
+		return insert(connection, nameFor(connection), timeout, row, token, "");
 	}
 
-	boolean insert(Connection connection, String name, int timeout, String row, long token) throws SQLException {
+	/**
+	 * Inserts a row into a named table.
+	 * @param returning a clause for PostgreSQL that returns a positive number, or empty
+	 */
+	boolean insert(Connection connection, String name, int timeout, String row, long token, String returning)
+			throws SQLException {
 		// On PostgreSQL, a statement that fails would abort the transaction.
 		boolean postgres = dialect() == FenceDialect.POSTGRESQL;
 		String sql = "INSERT INTO " + name + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, " + dialect().epochSeconds()
-				+ ")" + (postgres ? " ON CONFLICT (NAME) DO NOTHING" : "");
+				+ ")" + (postgres ? " ON CONFLICT (NAME) DO NOTHING" + returning : "");
 		try {
 			return execute(connection, timeout, sql, row, token) > 0;
 		}

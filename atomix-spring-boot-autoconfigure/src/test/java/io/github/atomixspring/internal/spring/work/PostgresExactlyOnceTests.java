@@ -50,6 +50,26 @@ class PostgresExactlyOnceTests extends ExactlyOnceTests {
 	}
 
 	@Test
+	void methodMayChangeItsRoleWhichDeferredTriggersStillSee() throws Throwable {
+		this.application.jdbc().execute("""
+				CREATE ROLE clerk;
+				CREATE TABLE signed (who TEXT);
+				GRANT ALL ON signed TO clerk;
+				CREATE FUNCTION sign_all() RETURNS trigger LANGUAGE plpgsql
+				AS 'BEGIN UPDATE signed SET who = CURRENT_USER; RETURN NULL; END';
+				CREATE CONSTRAINT TRIGGER signing AFTER INSERT ON signed INITIALLY DEFERRED
+				FOR EACH ROW EXECUTE FUNCTION sign_all()""");
+		CompletionRecord record = newRecord(1);
+		record.inTransaction(() -> {
+			record.insert();
+			this.application.jdbc().update("SET LOCAL ROLE clerk");
+			return this.application.jdbc().update("INSERT INTO signed VALUES (NULL)");
+		});
+		assertThat(record.exists()).isTrue();
+		assertThat(this.application.jdbc().queryForObject("SELECT who FROM signed", String.class)).isEqualTo("clerk");
+	}
+
+	@Test
 	void recordTakesNoPredicateLock() throws Throwable {
 		CompletionRecord record = newRecord(1);
 		// The locks of a committed transaction stay while an overlapping one is open.
