@@ -113,6 +113,14 @@ final class CacheRules<K, E> {
 	}
 
 	/**
+	 * Returns whether the transaction of this thread has changed any key.
+	 */
+	boolean hasChanges() {
+		PendingChanges<K, E> pending = this.transactions.find();
+		return pending != null && pending.hasChanges();
+	}
+
+	/**
 	 * Looks a key up.
 	 * @param onMiss takes the claim, if the caller is going to load a missing value
 	 */
@@ -183,13 +191,20 @@ final class CacheRules<K, E> {
 			else if (claim != null) {
 				// With futures, either end of the load may be outside the transaction.
 				loading(key);
-				onMiss.accept(key, (entry) -> {
-					loading(key);
-					return claim.store((covering(key) != null) ? null : entry);
-				});
+				onMiss.accept(key, revocable(key, claim));
 			}
 			return null;
 		});
+	}
+
+	/**
+	 * Subjects a claim to the transaction of the thread that stores the value.
+	 */
+	Claim<E> revocable(K key, Claim<E> claim) {
+		return (entry) -> {
+			loading(key);
+			return claim.store((covering(key) != null) ? null : entry);
+		};
 	}
 
 	/**
@@ -438,7 +453,7 @@ final class CacheRules<K, E> {
 		if (!committed) {
 			undo(pending);
 		}
-		if (pending.cleared || !pending.changes.isEmpty()) {
+		if (pending.hasChanges()) {
 			this.store.complete(pending, rolledBack);
 		}
 	}

@@ -19,14 +19,17 @@ package io.github.atomixspring.spring.cache;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.spring.cache.CacheRules.Refusals;
 import io.github.atomixspring.spring.cache.CacheRules.Settings;
 import io.github.atomixspring.spring.cache.CacheStore.Caller;
+import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import io.github.atomixspring.spring.cache.InvocationCache.Context;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +54,7 @@ final class CoherentCache implements Cache, Refusals {
 
 	private final CacheRules<Object, ValueWrapper> rules;
 
-	private volatile Context<Object, ValueWrapper> context;
+	private volatile Resolved resolved = new Resolved(-1, null, List.of());
 
 	CoherentCache(Atomix atomix, String name, Cache target, Evictions evictions, boolean immediatePuts,
 			@Nullable Duration loadTimeout) {
@@ -62,7 +65,6 @@ final class CoherentCache implements Cache, Refusals {
 				(ex) -> rules().refused(ex));
 		this.rules = new CacheRules<>(atomix, name, this.store,
 				new Settings(immediatePuts, () -> false, false, loadTimeout, null));
-		this.context = new Context<>(this, this.rules, null, false, false);
 		// No one has listened for what is in it.
 		target.invalidate();
 	}
@@ -90,18 +92,34 @@ final class CoherentCache implements Cache, Refusals {
 	}
 
 	/**
-	 * Returns this cache for a call of an annotated method.
+	 * Returns this cache for a call of an annotated method. The calls of
+	 * {@code @Cacheable} methods between two evictions share it, so that a hit allocates
+	 * nothing here.
 	 * @param operation what the annotation says
 	 * @return the one cache, as a resolver returns it
 	 */
 	Collection<Cache> forOperation(BasicOperation operation) {
 		CacheErrorHandler handler = this.evictions.errorHandler();
-		if (this.context.handler() != handler) {
-			this.context = new Context<>(this, this.rules, handler, false, false);
+		long stamp = this.store.stamp();
+		if (!(operation instanceof CacheableOperation)) {
+			return invocation(handler, new Caller(false, handler != null, stamp), null);
 		}
-		Caller caller = (operation instanceof CacheableOperation) ? null
-				: new Caller(false, handler != null, this.store.stamp());
-		return Collections.singletonList(new InvocationCache<>(this.context, caller));
+		// What such a transaction loads may be private, which only its miss can tell.
+		if (this.rules.hasChanges()) {
+			return invocation(handler, null, null);
+		}
+		Resolved last = this.resolved;
+		if (last.stamp() != stamp || last.handler() != handler) {
+			last = new Resolved(stamp, handler, invocation(handler, null, (key) -> this.store.claimSince(key, stamp)));
+			this.resolved = last;
+		}
+		return last.caches();
+	}
+
+	private Collection<Cache> invocation(@Nullable CacheErrorHandler handler, @Nullable Caller caller,
+			@Nullable Function<Object, Claim<ValueWrapper>> claims) {
+		return Collections.singletonList(
+				new InvocationCache<>(new Context<>(this, this.rules, handler, false, false), caller, claims));
 	}
 
 	@Override
@@ -169,6 +187,9 @@ final class CoherentCache implements Cache, Refusals {
 	@Override
 	public boolean invalidate() {
 		return this.rules.evict(null, true, Caller.STRICT);
+	}
+
+	private record Resolved(long stamp, @Nullable CacheErrorHandler handler, Collection<Cache> caches) {
 	}
 
 }

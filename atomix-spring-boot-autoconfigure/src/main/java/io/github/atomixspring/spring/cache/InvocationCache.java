@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.cache;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.CodecException;
@@ -52,9 +53,13 @@ final class InvocationCache<K, E> implements Cache, BiConsumer<K, Claim<E>>, Ref
 	/** Without it, nothing would tell whether the key was evicted during the load. */
 	private volatile @Nullable Miss<K, E> miss;
 
-	InvocationCache(Context<K, E> context, @Nullable Caller caller) {
+	/** Stands in for the miss if many calls share this object. */
+	private final @Nullable Function<K, Claim<E>> claims;
+
+	InvocationCache(Context<K, E> context, @Nullable Caller caller, @Nullable Function<K, Claim<E>> claims) {
 		this.context = context;
 		this.caller = caller;
+		this.claims = claims;
 	}
 
 	private CacheRules<K, E> rules() {
@@ -91,7 +96,9 @@ final class InvocationCache<K, E> implements Cache, BiConsumer<K, Claim<E>>, Ref
 
 	@Override
 	public void accept(K key, Claim<E> claim) {
-		this.miss = new Miss<>(key, claim);
+		if (this.claims == null) {
+			this.miss = new Miss<>(key, claim);
+		}
 	}
 
 	private boolean bypass(Throwable failure) {
@@ -121,14 +128,22 @@ final class InvocationCache<K, E> implements Cache, BiConsumer<K, Claim<E>>, Ref
 		if (key == null) {
 			return CompletableFuture.completedFuture(null);
 		}
+		if (this.claims != null) {
+			CompletableFuture<?> local = nullIfMissed(this.context.cache().retrieve(source));
+			if (local == null) {
+				rules().loading(key);
+			}
+			return local;
+		}
 		CompletableFuture<@Nullable ValueWrapper> found = rules().retrieve(key, (this.caller != null) ? null : this);
 		return (rules().store().isShared()) ? found.exceptionallyCompose(
 				(ex) -> bypass(ex) ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(ex))
 				: nullIfMissed(found);
 	}
 
-	static @Nullable CompletableFuture<?> nullIfMissed(CompletableFuture<?> found) {
-		return (found.isDone() && !found.isCompletedExceptionally() && found.join() == null) ? null : found;
+	static @Nullable CompletableFuture<?> nullIfMissed(@Nullable CompletableFuture<?> found) {
+		return (found != null && found.isDone() && !found.isCompletedExceptionally() && found.join() == null) ? null
+				: found;
 	}
 
 	@Override
@@ -145,6 +160,9 @@ final class InvocationCache<K, E> implements Cache, BiConsumer<K, Claim<E>>, Ref
 		try {
 			if (key != null && this.caller != null) {
 				rules().put(key, value, this.caller);
+			}
+			else if (key != null && this.claims != null) {
+				rules().revocable(key, this.claims.apply(key)).store(rules().store().encode(value));
 			}
 			else if (missed != null && missed.key().equals(key)) {
 				missed.claim().store(rules().store().encode(value));

@@ -165,7 +165,11 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	@Override
 	public CompletableFuture<@Nullable Claim<ValueWrapper>> claim(Object key, @Nullable ValueWrapper seen) {
-		return CompletableFuture.completedFuture(new LocalClaim(this, key, stamp(), null));
+		return CompletableFuture.completedFuture(claimSince(key, stamp()));
+	}
+
+	Claim<ValueWrapper> claimSince(Object key, long since) {
+		return new LocalClaim(this, key, since, null);
 	}
 
 	@Override

@@ -51,6 +51,10 @@ final class PendingChanges<K, E> {
 	/** Whether it has loaded too many keys to remember them. */
 	boolean loadedMore;
 
+	boolean hasChanges() {
+		return this.cleared || !this.changes.isEmpty();
+	}
+
 	boolean covers(K key) {
 		return (this.cleared) ? !this.spared.contains(key) : this.changes.containsKey(key);
 	}

@@ -192,8 +192,8 @@ class AtomixCacheManagerTests {
 			assertThat(cache.retrieve("tea", () -> CompletableFuture.completedFuture(4)).get()).isEqualTo(4);
 			InvocationCache.Context<?, ?> context = new InvocationCache.Context<>(cache, cache.rules(), null, false,
 					false);
-			Cache optional = new InvocationCache<>(context, null);
-			Cache reporting = new InvocationCache<>(context, CacheStore.Caller.STRICT);
+			Cache optional = new InvocationCache<>(context, null, null);
+			Cache reporting = new InvocationCache<>(context, CacheStore.Caller.STRICT, null);
 			assertThat(optional.get("tea")).isNull();
 			assertThat(optional.get("tea", Integer.class)).isNull();
 			assertThat(optional.retrieve("tea").get()).isNull();
