@@ -145,7 +145,7 @@ final class CacheLoads<K, E> {
 			});
 	}
 
-	private <T extends @Nullable Object> CompletableFuture<T> waitFor(Call<K> call, CompletableFuture<T> future,
+	<T extends @Nullable Object> CompletableFuture<T> waitFor(Call<K> call, CompletableFuture<T> future,
 			boolean blocking) {
 		CompletableFuture<T> own = future.copy();
 		Duration limit = this.timeout;

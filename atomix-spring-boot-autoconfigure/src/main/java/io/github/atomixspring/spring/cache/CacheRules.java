@@ -215,7 +215,7 @@ final class CacheRules<K, E> {
 		PendingChanges<K, E> pending = CacheTransactions.isWriting() ? this.transactions.current() : null;
 		// A clear would also remove the puts that are meant to survive.
 		if (pending != null && (pending.loaded.size() < MAX_KEYS || this.settings.immediatePuts())) {
-			pending.loaded.add(key);
+			pending.loaded.put(key, pending.savepoint);
 		}
 		else if (pending != null) {
 			pending.loadedMore = true;
@@ -223,10 +223,11 @@ final class CacheRules<K, E> {
 	}
 
 	private Claim<E> claimPrivately(PendingChanges<K, E> pending, K key) {
-		Change<E> change = (pending.weight.get() < MAX_LOADED_WEIGHT) ? change(pending, key) : null;
-		if (change == null) {
+		if (pending.weight.get() >= MAX_LOADED_WEIGHT) {
 			return CompletableFuture::completedFuture;
 		}
+		Change<E> change = new Change<>();
+		pending.changes.put(key, change);
 		// A writing transaction may yet change the row that it is loading.
 		if (!CacheTransactions.isWriting() && !this.settings.heldBack().getAsBoolean()) {
 			change.reservation = this.store.reserve(key, null, Caller.LENIENT, pending);
@@ -234,7 +235,7 @@ final class CacheRules<K, E> {
 		change.current = this.store.watch(key);
 		pending.weight.addAndGet(KEY_WEIGHT);
 		return (entry) -> {
-			change.entry = entry;
+			change.keep(entry, !this.store.isShared());
 			pending.weight.addAndGet((entry != null) ? Math.min(this.store.weight(entry), MAX_ENTRY_WEIGHT) : 0);
 			return CompletableFuture.completedFuture(null);
 		};
@@ -302,14 +303,29 @@ final class CacheRules<K, E> {
 				result.completeExceptionally((cause instanceof LoaderException) ? cause.getCause() : cause);
 			}
 		});
-		return result;
+		// The callers of a local cache expect a failure inside a CompletionException.
+		return (this.store.isShared()) ? result : result.copy();
 	}
 
 	private CompletableFuture<ValueWrapper> load(Call<K> call, long asked, @Nullable E seen) {
 		K key = call.key();
 		PendingChanges<K, E> pending = covering(key);
-		return (pending != null) ? this.loads.alone(call, claimPrivately(pending, key))
-				: this.loads.once(call, asked, seen);
+		if (pending == null) {
+			return this.loads.once(call, asked, seen);
+		}
+		Change<E> last = pending.changes.get(key);
+		CompletableFuture<ValueWrapper> running = (last != null && last.current.getAsBoolean()) ? last.load : null;
+		if (running != null) {
+			return this.loads.waitFor(call, running, false);
+		}
+		Claim<E> claim = claimPrivately(pending, key);
+		Change<E> change = pending.changes.get(key);
+		CompletableFuture<ValueWrapper> load = this.loads.alone(call, claim);
+		if (change == null) {
+			return load;
+		}
+		change.load = load;
+		return load.whenComplete((value, ex) -> change.load = null);
 	}
 
 	void put(K key, @Nullable Object value, Caller caller) {
@@ -352,7 +368,7 @@ final class CacheRules<K, E> {
 			this.store.evict(key, false, caller, pending);
 			return;
 		}
-		change.entry = entry;
+		change.keep(entry, !this.store.isShared());
 		change.direct = caller.direct();
 		change.reservation = this.store.reserve(key, entry, caller, pending);
 	}
@@ -378,7 +394,7 @@ final class CacheRules<K, E> {
 		}
 		Change<E> change = (pending != null) ? change(pending, key) : null;
 		if (change != null && entry != null) {
-			change.entry = entry;
+			change.keep(entry, !this.store.isShared());
 			change.reservation = check;
 			change.direct = true;
 			change.visible = true;
@@ -429,8 +445,9 @@ final class CacheRules<K, E> {
 	/**
 	 * Keeps the evictions of a transaction, and drops its values, which may have been
 	 * rolled back.
+	 * @param savepoint where the rollback ends, or null for the beginning
 	 */
-	void undo(PendingChanges<K, E> pending) {
+	void undo(PendingChanges<K, E> pending, @Nullable Object savepoint) {
 		if (pending.changes.values().stream().anyMatch((change) -> change.direct)
 				&& !this.warnedOfDroppedPut.getAndSet(true)) {
 			logger.warn("A rollback has dropped a value that was put into cache '" + this.name + "'. If its puts must "
@@ -441,9 +458,7 @@ final class CacheRules<K, E> {
 		}
 		pending.changes.replaceAll((key, change) -> new Change<>());
 		pending.weight.set(0);
-		this.store.unload((pending.loadedMore) ? null : pending.loaded);
-		pending.loaded.clear();
-		pending.loadedMore = false;
+		this.store.unload(pending.removeLoadedSince(savepoint));
 	}
 
 	/**
@@ -451,7 +466,7 @@ final class CacheRules<K, E> {
 	 */
 	void complete(PendingChanges<K, E> pending, boolean committed, boolean rolledBack) {
 		if (!committed) {
-			undo(pending);
+			undo(pending, null);
 		}
 		if (pending.hasChanges()) {
 			this.store.complete(pending, rolledBack);

@@ -122,8 +122,13 @@ final class CacheTransactions<K, E> {
 		}
 
 		@Override
+		public void savepoint(Object savepoint) {
+			this.pending.savepoint = savepoint;
+		}
+
+		@Override
 		public void savepointRollback(Object savepoint) {
-			CacheTransactions.this.rules.undo(this.pending);
+			CacheTransactions.this.rules.undo(this.pending, savepoint);
 		}
 
 		@Override

@@ -149,7 +149,14 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	@Override
 	public @Nullable ValueWrapper readThrough(Object key) {
-		return this.evictions.isCurrent() ? this.entries.findOrLoad(key) : loadPrivately(key);
+		if (!this.evictions.isCurrent()) {
+			if (!hasLoader()) {
+				return null;
+			}
+			// Private loads would run one after another, but waiters share this one.
+			this.entries.evict(key);
+		}
+		return this.entries.findOrLoad(key);
 	}
 
 	@Override
@@ -280,7 +287,7 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	 */
 	private @Nullable UUID evictAgain(Object key, Change<ValueWrapper> change, Object transaction) {
 		this.misses.remove(key);
-		ValueWrapper entry = change.entry;
+		ValueWrapper entry = change.entry();
 		UUID fingerprint = (change.reservation instanceof LocalReservation reserved) ? reserved.fingerprint() : null;
 		// The transaction may have modified the object since its put.
 		fingerprint = (fingerprint != null && entry != null) ? ValueFingerprint.of(entry.get()) : null;

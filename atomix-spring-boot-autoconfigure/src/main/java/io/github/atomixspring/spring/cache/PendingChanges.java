@@ -16,15 +16,21 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.lang.ref.SoftReference;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.spring.cache.CacheStore.Reservation;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache.ValueWrapper;
 
 /**
  * What one transaction has done with a cache. It reads the keys that it has changed from
@@ -37,14 +43,17 @@ final class PendingChanges<K, E> {
 
 	final Map<K, Change<E>> changes = new LinkedHashMap<>();
 
-	/** The keys that it has loaded for everybody, which a rollback evicts. */
-	final Set<K> loaded = new HashSet<>();
+	/** The keys that it has loaded for everybody, each with the savepoint before it. */
+	final Map<K, @Nullable Object> loaded = new HashMap<>();
 
 	/** The keys of immediate puts after a clear, which the repeated clear spares. */
 	final Set<K> spared = new HashSet<>();
 
 	/** The weight of the values that it has loaded for itself. */
 	final AtomicLong weight = new AtomicLong();
+
+	/** Only the latest one is known, since Spring does not report their release. */
+	@Nullable Object savepoint;
 
 	boolean cleared;
 
@@ -64,7 +73,27 @@ final class PendingChanges<K, E> {
 	 */
 	@Nullable E entry(K key) {
 		Change<E> change = this.changes.get(key);
-		return (change != null && change.current.getAsBoolean()) ? change.entry : null;
+		return (change != null && change.current.getAsBoolean()) ? change.entry() : null;
+	}
+
+	/**
+	 * Forgets the loads that a rollback may have made wrong.
+	 * @param target where the rollback ends, or null for the beginning
+	 * @return their keys, or null for all
+	 */
+	@Nullable List<K> removeLoadedSince(@Nullable Object target) {
+		if (this.loadedMore) {
+			this.loaded.clear();
+			this.loadedMore = false;
+			return null;
+		}
+		boolean latest = target != null && target == this.savepoint;
+		List<K> keys = this.loaded.keySet()
+			.stream()
+			.filter((key) -> !latest || this.loaded.get(key) == target)
+			.toList();
+		keys.forEach(this.loaded::remove);
+		return keys;
 	}
 
 	void clear() {
@@ -82,7 +111,12 @@ final class PendingChanges<K, E> {
 	static final class Change<E> {
 
 		/** A future may bring it on another thread. */
-		volatile @Nullable E entry;
+		private volatile @Nullable E entry;
+
+		private volatile @Nullable SoftReference<E> softEntry;
+
+		/** The running load, which later calls of the transaction share. */
+		volatile @Nullable CompletableFuture<ValueWrapper> load;
 
 		@Nullable Reservation<E> reservation;
 
@@ -97,10 +131,25 @@ final class PendingChanges<K, E> {
 		boolean visible;
 
 		/**
+		 * Sets the entry.
+		 * @param softly whether its size is unknown, so that the change has to become an
+		 * eviction before the heap runs out
+		 */
+		void keep(@Nullable E value, boolean softly) {
+			this.entry = (softly) ? null : value;
+			this.softEntry = (softly) ? new SoftReference<>(value) : null;
+		}
+
+		@Nullable E entry() {
+			SoftReference<E> soft = this.softEntry;
+			return (soft != null) ? soft.get() : this.entry;
+		}
+
+		/**
 		 * Stores the value, and returns whether that was possible.
 		 */
 		boolean commit() {
-			E value = this.entry;
+			E value = entry();
 			return value != null && this.reservation != null && this.reservation.store(value);
 		}
 

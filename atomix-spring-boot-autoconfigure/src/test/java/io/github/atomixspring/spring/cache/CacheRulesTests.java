@@ -16,12 +16,15 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.lang.ref.SoftReference;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,9 +61,11 @@ import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.LoggingCacheErrorHandler;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -360,6 +365,110 @@ class CacheRulesTests {
 			return 1;
 		}));
 		assertThat(result.get()).isEqualTo(2);
+	}
+
+	@Test
+	void localHitsShareTheirInvocation() {
+		CoherentCache cache = (CoherentCache) start(Kind.LOCAL).cache();
+		CacheableOperation operation = new CacheableOperation.Builder().build();
+		assertThat(cache.forOperation(operation)).isSameAs(cache.forOperation(operation));
+	}
+
+	@Test
+	void localLoadFailsWithACompletionException() {
+		Exception failure = new IllegalStateException("No tea");
+		CompletableFuture<?> result = start(Kind.LOCAL).cache()
+			.retrieve("tea", () -> CompletableFuture.failedFuture(failure));
+		assertThat(result.handle((value, ex) -> ex).join()).isInstanceOf(CompletionException.class).hasCause(failure);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void loadStaysUntilARollbackReachesIt(Kind kind) {
+		CachingInstance one = start(kind);
+		rollBack(() -> this.transaction.executeWithoutResult((status) -> {
+			one.prices().get("rice", () -> 1);
+			Object outer = status.createSavepoint();
+			one.prices().get("tea", () -> 2);
+			Object inner = status.createSavepoint();
+			one.prices().get("milk", () -> 3);
+			status.rollbackToSavepoint(inner);
+			assertThat(Stream.of("rice", "tea", "milk").map(one::cached)).containsExactly(1, 2, null);
+			status.rollbackToSavepoint(outer);
+			assertThat(one.cached("tea")).isNull();
+		}));
+		assertThat(one.cached("rice")).isNull();
+	}
+
+	@Test
+	void largeTransactionStillCachesItsLoads() {
+		CachingInstance one = start(Kind.LOCAL);
+		rollBack(() -> {
+			IntStream.rangeClosed(0, 10_000).forEach(one.cache()::evict);
+			one.prices().get("tea", () -> 1);
+			assertThat(one.prices().get("tea", () -> 2)).isOne();
+		});
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void futuresOfATransactionShareTheLoadOfAnEvictedKey(Kind kind) {
+		Prices prices = start(kind).prices();
+		rollBack(() -> {
+			prices.evict("tea");
+			CompletableFuture<Integer> slow = new CompletableFuture<>();
+			prices.futureOnce("tea", () -> slow);
+			CompletableFuture<Integer> waiter = prices.futureOnce("tea", () -> CompletableFuture.completedFuture(2));
+			prices.evict("tea");
+			CompletableFuture<Integer> later = prices.futureOnce("tea", () -> CompletableFuture.completedFuture(3));
+			slow.complete(1);
+			assertThat(List.of(waiter.join(), later.join())).containsExactly(1, 3);
+		});
+	}
+
+	@Test
+	void transactionGivesUpALocalValueWhenMemoryIsShort() {
+		Cache cache = start(Kind.LOCAL).cache();
+		CacheRules<Object, ?> rules = ReflectionTestUtils.invokeMethod(cache, "rules");
+		cache.put("tea", 1);
+		this.transaction.executeWithoutResult((status) -> {
+			cache.put("tea", new Object());
+			WeakReference<Object> value = new WeakReference<>(cache.get("tea").get());
+			// The garbage collector does this before it runs out of memory.
+			((SoftReference<?>) ReflectionTestUtils.getField(rules.covering("tea").changes.get("tea"), "softEntry"))
+				.clear();
+			await().until(() -> {
+				System.gc();
+				return value.refersTo(null);
+			});
+		});
+		assertThat(cache.get("tea")).isNull();
+	}
+
+	@Test
+	void waitersOfABypassedLoadingCacheShareALoad() {
+		CachingInstance one = start(Kind.LOCAL, List.of(), CaffeineCacheManager.class);
+		CompletableFuture<Integer> slow = new CompletableFuture<>();
+		AtomicInteger loads = new AtomicInteger();
+		one.context()
+			.getBean(CaffeineCacheManager.class)
+			.setCacheLoader((key) -> loads.incrementAndGet() + slow.join());
+		((CoherentCacheManager) one.manager()).stop();
+		List<CompletableFuture<Integer>> results = blocked(4, () -> one.cached("tea"));
+		slow.complete(0);
+		results.forEach(CompletableFuture::join);
+		assertThat(loads).hasValue(2);
+	}
+
+	/**
+	 * Starts callers one by one, each when the last one waits for a future.
+	 */
+	private static <T> List<CompletableFuture<T>> blocked(int callers, Supplier<T> work) {
+		return Stream.generate(() -> CompletableFuture.supplyAsync(work, (task) -> {
+			Thread caller = new Thread(task);
+			caller.start();
+			await().until(() -> Arrays.toString(caller.getStackTrace()).contains("CompletableFuture$Signaller"));
+		})).limit(callers).toList();
 	}
 
 	private CachingInstance start(Kind kind, String... settings) {
