@@ -28,7 +28,7 @@ public final class PendingVote {
 	/**
 	 * How that problem begins.
 	 */
-	public static final String PROBLEM = "The application has started, and this instance is waiting to become a voter";
+	public static final String PROBLEM = "This instance is waiting to become a voter";
 
 	private PendingVote() {
 	}
