@@ -232,15 +232,16 @@ class ArchiveOutageScenarioTests extends AbstractScenarioTests {
 	@Test
 	void timedWaitForALockEndsWithTheLeaseAndAnUntimedOneGoesOn() {
 		formIdle(3);
-		// Another node could lose the lock a moment earlier, and so pass it on.
-		join(lock(this.nodes.get(1), "timed").lock());
-		LockHandle held = join(lock(this.nodes.get(1), "untimed").lock());
+		join(lock(this.nodes.get(2), "timed").lock());
+		LockHandle held = join(lock(this.nodes.get(2), "untimed").lock());
 		CompletableFuture<?> timed = lock(this.nodes.get(1), "timed").tryLock(Duration.ofMinutes(5));
 		CompletableFuture<LockHandle> untimed = lock(this.nodes.get(1), "untimed").lock();
 		this.cluster.registry.fail(RegistryModel.Mode.AWAY, this.nodes::contains, Duration.ofSeconds(60));
-		this.world.time.runFor(Duration.ofSeconds(20));
+		this.world.time.runFor(Duration.ofSeconds(26));
 		assertThat(timed).isNotDone();
-		this.world.time.runFor(Duration.ofSeconds(12));
+		// The holder could lose its locks a moment before the pause, and pass them on.
+		this.nodes.get(2).freeze(Duration.ofSeconds(5));
+		this.world.time.runFor(Duration.ofSeconds(6));
 		assertFailed(timed, UnavailableException.class);
 		assertThat(held.isHeld()).isFalse();
 		assertThat(untimed).isNotDone();
