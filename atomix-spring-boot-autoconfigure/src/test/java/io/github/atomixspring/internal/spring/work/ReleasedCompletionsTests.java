@@ -72,7 +72,7 @@ class ReleasedCompletionsTests {
 		await().untilAsserted(
 				() -> assertThat(admin.tasks(queue, TaskState.DEAD, 0, 3).join()).singleElement().satisfies((dead) -> {
 					assertThat(dead.payload()).isEqualTo("expired");
-					assertThat(dead.failure().exception()).contains("ExpiredRecordException");
+					assertThat(dead.failure().exception()).contains("atomix.fencing.retention");
 				}));
 		await().until(() -> application.node().taskQueue(queue, String.class).statistics().completed() == 2);
 	}
