@@ -41,7 +41,8 @@ public final class OutboxConnections extends OwnConnections implements OutboxSou
 	private final DataSourcePoolMetadataProvider pools;
 
 	public OutboxConnections(DataSource application, DataSourcePoolMetadataProvider pools) {
-		super(new PoolCopies(application, HikariPools::copyForOutbox, null),
+		// A method reference would load HikariCP, which may be missing.
+		super(new PoolCopies(application, (pool) -> HikariPools.copyForOutbox(pool), null),
 				() -> sizeOf(pools.getDataSourcePoolMetadata(DataSourceProxies.targetOf(application)),
 						0) >= MIN_POOL_SIZE_TO_RESERVE,
 				null);
