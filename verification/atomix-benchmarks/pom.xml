@@ -19,6 +19,7 @@
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
 		<jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
 		<jmh.version>1.37</jmh.version>
+		<jna.version>5.17.0</jna.version>
 		<jobrunr.version>8.7.0</jobrunr.version>
 		<redisson.version>4.8.0</redisson.version>
 	</properties>
@@ -39,6 +40,11 @@
 			<groupId>org.hdrhistogram</groupId>
 			<artifactId>HdrHistogram</artifactId>
 			<version>${hdrhistogram.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>net.java.dev.jna</groupId>
+			<artifactId>jna</artifactId>
+			<version>${jna.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>ch.qos.logback</groupId>

@@ -25,6 +25,7 @@ import java.util.function.BinaryOperator;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.benchmarks.Workload.Operation;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfiguration;
+import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit;
@@ -71,8 +72,10 @@ final class AnnotationSystem extends MethodSystem {
 		MapOptions<String, String> strings = MapOptions.of(Codecs.forType(String.class), Codecs.forType(String.class));
 		return switch (step) {
 			case LOCKED_1, LOCKED_24, YOUNG_LOCKED -> () -> this.methods.locked(newName());
+			case LOCKED_CONTENDED_12 -> this.methods::contended;
 			case RATE_NAME_24 -> this.methods::limited;
 			case RATE_USERS_24 -> () -> this.methods.limitedForBusyUser(anyUser());
+			case RATE_TEN_1 -> () -> this.methods.limitedForUsualUser(anyUser());
 			case RATE_NEW_1 -> () -> this.methods.limitedForNewUser(newName());
 			case CONCURRENCY_1, CONCURRENCY_24 -> this.methods::concurrent;
 			case SHARED_CACHE_1 -> cacheHits(this.methods::shared);
@@ -80,8 +83,14 @@ final class AnnotationSystem extends MethodSystem {
 			case LOCAL_CACHE_1 -> cacheHits(startLocalCache()::local);
 			case MAP_1 -> reads(this.atomix.map("plain", strings));
 			case NEAR_MAP_1 -> reads(this.atomix.map("near", strings.withNearCache()));
+			case WRITE_MAP_1 -> writes(this.atomix.map("written", strings));
 			default -> throw new IllegalArgumentException(step + " calls no method");
 		};
+	}
+
+	@Override
+	public boolean isLeader() {
+		return this.atomix.status().role() == Role.LEADER;
 	}
 
 	private static Operation cacheHits(BinaryOperator<String> method) {
@@ -118,12 +127,21 @@ final class AnnotationSystem extends MethodSystem {
 		void locked(String id) {
 		}
 
+		@Locked("stock")
+		void contended() {
+			Polling.sleep(HOLD_TIME);
+		}
+
 		@RateLimited(name = "all", limit = CALLS_A_SECOND_OF_ONE_NAME)
 		void limited() {
 		}
 
 		@RateLimited(name = "busy-#{#user}", limit = CALLS_A_SECOND_OF_A_BUSY_USER)
 		void limitedForBusyUser(int user) {
+		}
+
+		@RateLimited(name = "usual-#{#user}", limit = CALLS_A_SECOND_OF_A_USUAL_USER)
+		void limitedForUsualUser(int user) {
 		}
 
 		@RateLimited(name = "new-#{#user}", limit = CALLS_A_MINUTE_OF_A_NEW_USER, period = "1m")

@@ -18,12 +18,14 @@ package io.github.atomixspring.benchmarks;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -41,10 +43,13 @@ final class BenchmarkOptions {
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
 			                           options after it change what it sets
 			  --tasks                  the same for the goals on tasks and young JVMs, with steps of 5 s
-			  --annotations            about 70 minutes with --release: locks, limits and caches as an
-			                           application calls them, and tasks and puts
-			  --published              about 35 minutes with --release: --tasks, and the other figures of
+			  --annotations            about 35 minutes: locks, limits and caches as an application calls them,
+			                           and crashes; with --release, twice as long, and also tasks and puts
+			  --published              about 30 minutes: --tasks, and the other figures of
 			                           the recommended setup that the manual and the README show
+			  --round-trip-micros N    the round trip between all processes, in all steps; needs root unless 0,
+			                           the default; --annotations and --published take times at 1000, and
+			                           rates on loopback
 			  --release JAR            also measure this atomix-core, as the first system, named release,
 			                           and for the goal on idle time with a registry, as release-registry;
 			                           with --tasks or --published, only as release-persistent; with
@@ -68,12 +73,14 @@ final class BenchmarkOptions {
 			                           (together as long as 12 steps), and of: application_start
 			                           application_memory, and of: locked_1 locked_24 young_locked
 			                           rate_name_24 rate_users_24 rate_new_1 concurrency_1 concurrency_24
-			                           shared_cache_1 near_cache_1 local_cache_1 map_1 near_map_1
+			                           shared_cache_1 near_cache_1 local_cache_1 map_1 near_map_1 write_map_1
+			                           locked_contended_12 rate_ten_1 crash_leader_of_3 crash_leader_of_2
+			                           crash_follower_of_2
 			  --places A,B,...         some of client leader follower, where a system has the choice
 			  --rounds N               rounds that are measured; with --annotations, a load that must not be
 			                           behind --release has 9 times as many, each a third as long
 			  --trials N               how often start, idle, snapshots, failover, backlogs and young
-			                           JVMs are measured (default 3, or 4 with --annotations)
+			                           JVMs are measured (default 3; with --annotations 2, and 5 for crashes)
 			  --backlog N              the number of tasks in a backlog (default 50000); jobrunr gets a tenth
 			  --idle-seconds N         length of each measurement of the idle time (default 10)
 			  --snapshot-entries N     the size of the state in a snapshot (default 1000000)
@@ -92,6 +99,8 @@ final class BenchmarkOptions {
 	private static final String NO_PREFETCH = "no-prefetch";
 
 	private static final String RELEASE_PREFIX = "release-";
+
+	private static final Duration PUBLISHED_ROUND_TRIP = Duration.ofMillis(1);
 
 	private final List<SystemSpec> systems = new ArrayList<>();
 
@@ -116,6 +125,8 @@ final class BenchmarkOptions {
 	private @Nullable Path release;
 
 	private Duration idle = Duration.ofSeconds(10);
+
+	private @Nullable Duration roundTrip;
 
 	private int trials = 3;
 
@@ -150,6 +161,12 @@ final class BenchmarkOptions {
 		}
 		if (options.systems.isEmpty()) {
 			options.defaultSystems.forEach((name) -> options.systems.add(SystemSpec.parse(name)));
+			if (options.annotations && options.release != null) {
+				options.systems.addAll(List.of(SystemSpec.parse("starter"), SystemSpec.parse("persistent")));
+			}
+		}
+		if (options.roundTrip().isNegative()) {
+			throw new IllegalArgumentException("--round-trip-micros must not be negative");
 		}
 		if (options.backlog < 2) {
 			throw new IllegalArgumentException(
@@ -198,6 +215,8 @@ final class BenchmarkOptions {
 			case "--published" -> published();
 			case "--backlog" -> this.backlog = Integer.parseInt(value(name, rest));
 			case "--release" -> this.release = SystemSpec.requireCore(Path.of(value(name, rest)));
+			case "--round-trip-micros" ->
+				this.roundTrip = Duration.of(Long.parseLong(value(name, rest)), ChronoUnit.MICROS);
 			case "--idle-seconds" -> this.idle = Duration.ofSeconds(Long.parseLong(value(name, rest)));
 			case "--trials" -> {
 				this.trials = Integer.parseInt(value(name, rest));
@@ -249,13 +268,14 @@ final class BenchmarkOptions {
 
 	private void annotations() {
 		this.annotations = true;
-		this.defaultSystems = List.of("redisson-replicated", "annotations", "jdbc-locks", "starter", "persistent");
+		this.defaultSystems = List.of("redisson-replicated", "annotations", "jdbc-locks");
 		this.steps = Stream
-			.concat(Stream.of(Step.values()).filter(Step::callsMethods), Goal.OF_ANNOTATIONS.stream().map(Goal::step))
+			.concat(Stream.of(Step.values()).filter(SystemType.ANNOTATIONS::supports),
+					Goal.OF_ANNOTATIONS.stream().map(Goal::step))
 			.distinct()
 			.toList();
 		this.rounds = 9;
-		this.otherTrials = Map.of(Step.Kind.METHOD, 4);
+		this.otherTrials = Map.of(Step.Kind.METHOD, 2, Step.Kind.CRASH, 5);
 		this.step = Duration.ofMillis(1500);
 		this.minWarmUp = Duration.ofSeconds(100);
 		this.maxWarmUp = this.minWarmUp;
@@ -267,10 +287,9 @@ final class BenchmarkOptions {
 		this.defaultSystems = List.of("redisson", "persistent", "db-scheduler", "starter",
 				"starter:" + NO_PREFETCH + ":-Dbenchmark.prefetch=0", "jobrunr", "without-starter", "with-starter");
 		Stream<Step> more = Stream.of(Step.PUT_ASYNC_256, Step.GET_1, Step.GET_32, Step.MIXED_1, Step.MIXED_32,
-				Step.HANDOVER_8, Step.INSERT_1, Step.IDLE, Step.HEAP, Step.FAILOVER, Step.APPLICATION_START,
-				Step.APPLICATION_MEMORY);
+				Step.IDLE, Step.HEAP, Step.APPLICATION_START, Step.APPLICATION_MEMORY);
 		this.steps = Stream.concat(this.steps.stream(), more).sorted().toList();
-		this.otherTrials = Map.of(Step.Kind.FAILOVER, 5, Step.Kind.TASK_HEAP, 1);
+		this.otherTrials = Map.of(Step.Kind.TASK_HEAP, 1);
 		this.minWarmUp = Duration.ofSeconds(70);
 		this.maxWarmUp = this.minWarmUp;
 	}
@@ -296,6 +315,18 @@ final class BenchmarkOptions {
 
 	List<Step> steps() {
 		return this.steps;
+	}
+
+	/**
+	 * Returns the round trip of the steps that do not run on loopback, or zero if all do.
+	 */
+	Duration roundTrip() {
+		return Objects.requireNonNullElse(this.roundTrip,
+				(this.annotations || this.published) ? PUBLISHED_ROUND_TRIP : Duration.ZERO);
+	}
+
+	Duration roundTrip(Step load) {
+		return (this.roundTrip != null || load.measuresWaiting()) ? roundTrip() : Duration.ZERO;
 	}
 
 	int rounds() {
@@ -387,7 +418,10 @@ final class BenchmarkOptions {
 		return !(load.isLoad() || load == Step.HEAP) || needed.stream().noneMatch(Step::isLoad);
 	}
 
-	private static boolean isUnpublished(SystemSpec system, Step load) {
+	private boolean isUnpublished(SystemSpec system, Step load) {
+		if (this.release == null && (load.kind() == Step.Kind.LOCK_PAIR || load == Step.YOUNG_PUT)) {
+			return true;
+		}
 		if (system.name().equals(Goal.RELEASE_PERSISTENT.system())) {
 			return Goal.OF_TASKS.stream().noneMatch((goal) -> goal.step() == load);
 		}

@@ -71,11 +71,11 @@ final class Cluster implements AutoCloseable {
 	 * Creates a cluster without starting anything.
 	 * @throws IOException if a program that it needs is not installed
 	 */
-	Cluster(SystemSpec system, BenchmarkOptions options, Path parent) throws IOException {
+	Cluster(SystemSpec system, List<String> members, BenchmarkOptions options, Path parent) throws IOException {
 		this.system = system;
 		this.backlog = options.backlog(system);
 		this.server = system.type().server();
-		this.members = system.type().members();
+		this.members = members;
 		this.topology = Topology.withFreePorts(this.members);
 		this.directory = Files.createTempDirectory(parent, system.name() + "-");
 		this.jvmOptions
@@ -199,15 +199,32 @@ final class Cluster implements AutoCloseable {
 	 * not count, or a sample with failures.
 	 */
 	private Sample callInTurn(Step step, Duration duration) throws IOException {
-		List<Sample> samples = new ArrayList<>();
-		for (String member : this.members) {
-			samples.add(callAtOnce(List.of(member), step, duration.dividedBy(this.members.size())));
-		}
-		samples.sort(Comparator.comparingDouble(Sample::median));
+		List<Sample> samples = callOnEachInstance(step, duration.dividedBy(this.members.size()));
 		return samples.stream()
 			.filter((sample) -> sample.result().errors() > 0)
 			.findFirst()
 			.orElse(samples.get(samples.size() / 2));
+	}
+
+	/**
+	 * Returns a sample for each instance, the fastest first.
+	 * @throws IOException if a process failed
+	 */
+	List<Sample> callOnEachInstance(Step step, Duration duration) throws IOException {
+		List<Sample> samples = new ArrayList<>();
+		for (String member : this.members) {
+			samples.add(callAtOnce(List.of(member), step, duration));
+		}
+		samples.sort(Comparator.comparingDouble(Sample::median));
+		return samples;
+	}
+
+	/**
+	 * Kills an instance, and returns for how many seconds that has held up the others.
+	 * @throws IOException if another process or a call failed
+	 */
+	double crash(Place victim) throws IOException {
+		return Crash.longestPause(List.copyOf(this.workers.values()), worker(nodeAt(victim)));
 	}
 
 	private Sample callAtOnce(List<String> callers, Step step, Duration duration) throws IOException {

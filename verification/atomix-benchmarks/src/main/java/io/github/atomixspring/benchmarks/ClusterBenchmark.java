@@ -37,10 +37,10 @@ import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares systems on this machine: each runs in its own processes on loopback, those
- * that are compared are up at once, and every step of a round runs on one system after
- * the other, so that what else the machine does meets all of them. A system that fails
- * drops out, and the others go on.
+ * Compares systems on this machine: each runs in its own processes on one
+ * {@link Network}, those that are compared are up at once, and every step of a round runs
+ * on one system after the other, so that what else the machine does meets all of them. A
+ * system that fails drops out, and the others go on.
  */
 public final class ClusterBenchmark {
 
@@ -61,7 +61,14 @@ public final class ClusterBenchmark {
 
 	private static final int CLOSE_STEP_DIVISOR = 3;
 
+	/** With this round trip, the work of a call hardly adds to its time. */
+	private static final Duration COUNTING_ROUND_TRIP = Duration.ofMillis(40);
+
+	private static final Duration COUNTING_TIME = COUNTING_ROUND_TRIP.multipliedBy(25);
+
 	private final BenchmarkOptions options;
+
+	private final Network network;
 
 	private final Measurements measurements;
 
@@ -78,7 +85,8 @@ public final class ClusterBenchmark {
 
 	private boolean failed;
 
-	private ClusterBenchmark(BenchmarkOptions options) {
+	private ClusterBenchmark(BenchmarkOptions options, Network network) {
+		this.network = network;
 		this.options = options;
 		this.measurements = new Measurements(options.subjects());
 	}
@@ -94,19 +102,21 @@ public final class ClusterBenchmark {
 			return;
 		}
 		BenchmarkOptions options;
+		Network network;
 		try {
 			options = BenchmarkOptions.parse(args);
 			for (SystemSpec system : options.systems()) {
 				// A program that is missing is reported now, not after minutes.
 				system.type().server();
 			}
+			network = options.roundTrip().isZero() ? Network.loopback() : Network.enter();
 		}
 		catch (IllegalArgumentException | IOException ex) {
 			System.err.println(ex.getMessage());
 			System.exit(2);
 			return;
 		}
-		new ClusterBenchmark(options).run();
+		new ClusterBenchmark(options, network).run();
 	}
 
 	private void run() throws IOException {
@@ -124,9 +134,13 @@ public final class ClusterBenchmark {
 		Runtime.getRuntime().addShutdownHook(end);
 		describeRun();
 		say("The data and the logs are in " + directory);
-		attempt("the starts of applications", () -> measureNewClusters(directory, Step.Kind.APPLICATION));
-		attempt("the starts of clusters", () -> measureNewClusters(directory, Step.Kind.START));
-		attempt("the heap of tasks", () -> measureNewClusters(directory, Step.Kind.TASK_HEAP));
+		attempt("the starts of applications",
+				() -> measureNewClusters(directory, Step.APPLICATION_START, Step.APPLICATION_MEMORY));
+		attempt("the starts of clusters", () -> measureNewClusters(directory, Step.START));
+		attempt("the heap of tasks", () -> measureNewClusters(directory, Step.TASKS_HEAP));
+		for (Step crash : steps((step) -> step.kind() == Step.Kind.CRASH)) {
+			attempt(crash.title(), () -> measureNewClusters(directory, crash));
+		}
 		attempt("annotations", () -> measureMethods(directory));
 		attempt("tasks", () -> measureTasks(directory));
 		attempt("maps and locks", () -> measureCalls(directory));
@@ -179,6 +193,26 @@ public final class ClusterBenchmark {
 		runOnly(directory, (step) -> step.callsMethods() && !step.isYoung());
 		warmUp();
 		measureLoads(Step::callsMethods);
+		if (!this.options.roundTrip().isZero()) {
+			countRoundTrips();
+		}
+	}
+
+	private void countRoundTrips() throws IOException {
+		this.network.setRoundTrip(COUNTING_ROUND_TRIP);
+		for (Step step : steps(Step::isSingleCall)) {
+			for (Cluster cluster : clustersOf(step)) {
+				List<Double> counts = cluster.callOnEachInstance(step, COUNTING_TIME)
+					.stream()
+					.map((sample) -> sample.median() / COUNTING_ROUND_TRIP.toMillis())
+					.toList();
+				this.measurements.addRoundTrips(new Subject(cluster.system().name(), Place.ALL), step, counts);
+			}
+		}
+	}
+
+	private void useNetworkOf(Step step) throws IOException {
+		this.network.setRoundTrip(this.options.roundTrip(step));
 	}
 
 	private void measureTasks(Path directory) throws IOException {
@@ -231,8 +265,8 @@ public final class ClusterBenchmark {
 					&& !takesPart(system, step::equals));
 	}
 
-	private Cluster newCluster(SystemSpec system, Path directory) throws IOException {
-		Cluster cluster = new Cluster(system, this.options, directory);
+	private Cluster newCluster(SystemSpec system, List<String> members, Path directory) throws IOException {
+		Cluster cluster = new Cluster(system, members, this.options, directory);
 		this.clusters.add(cluster);
 		return cluster;
 	}
@@ -263,22 +297,25 @@ public final class ClusterBenchmark {
 
 	/**
 	 * Starts and ends new clusters in turns, while no other system runs.
+	 * @param steps the steps that one cluster serves
 	 */
-	private void measureNewClusters(Path directory, Step.Kind kind) throws IOException {
-		for (int trial = 0; trial < this.options.trials(kind); trial++) {
+	private void measureNewClusters(Path directory, Step... steps) throws IOException {
+		Step step = steps[0];
+		useNetworkOf(step);
+		for (int trial = 0; trial < this.options.trials(step.kind()); trial++) {
 			for (SystemSpec system : this.options.systems()) {
-				if (takesPart(system, (step) -> step.kind() == kind)) {
-					Cluster cluster = newCluster(system, directory);
-					measureNewCluster(cluster, kind);
+				if (takesPart(system, List.of(steps)::contains)) {
+					Cluster cluster = newCluster(system, system.type().members(step), directory);
+					measureNewCluster(cluster, step);
 					close(cluster);
 				}
 			}
 		}
 	}
 
-	private void measureNewCluster(Cluster cluster, Step.Kind kind) throws IOException {
+	private void measureNewCluster(Cluster cluster, Step step) throws IOException {
 		SystemSpec system = cluster.system();
-		switch (kind) {
+		switch (step.kind()) {
 			case START -> record(system, Step.START, cluster.startToFirstAnswer().toMillis() / 1e3);
 			case APPLICATION -> {
 				record(system, Step.APPLICATION_START, cluster.start().toMillis() / 1e3);
@@ -288,7 +325,11 @@ public final class ClusterBenchmark {
 				cluster.start();
 				record(system, Step.TASKS_HEAP, cluster.tasks().heapOfWaitingTask());
 			}
-			default -> throw new IllegalArgumentException(kind + " needs no cluster of its own");
+			case CRASH -> {
+				cluster.start();
+				record(system, step, cluster.crash((step == Step.CRASH_FOLLOWER_OF_2) ? Place.FOLLOWER : Place.LEADER));
+			}
+			default -> throw new IllegalArgumentException(step + " needs no cluster of its own");
 		}
 	}
 
@@ -315,10 +356,11 @@ public final class ClusterBenchmark {
 	}
 
 	private void startSystems(Path directory, List<SystemSpec> systems, Predicate<Step> filter) throws IOException {
+		this.network.setRoundTrip(Duration.ZERO);
 		for (SystemSpec system : systems) {
 			if (takesPart(system, filter) && this.clusters.stream().map(Cluster::system).noneMatch(system::equals)) {
 				say("Starting " + system.name());
-				Cluster cluster = newCluster(system, directory);
+				Cluster cluster = newCluster(system, system.type().members(), directory);
 				attempt(cluster, "start", cluster::start);
 			}
 		}
@@ -336,6 +378,7 @@ public final class ClusterBenchmark {
 		for (int turn = 0; turn < YOUNG_CALL_STEPS; turn++) {
 			Step step = steps.get(turn % steps.size());
 			int round = turn / steps.size() + 1;
+			useNetworkOf(step);
 			Parallel.forEach(clustersOf(step), (cluster) -> {
 				Place place = cluster.system().type().usualPlace();
 				record(round, new Subject(cluster.system().name(), place), step,
@@ -353,6 +396,7 @@ public final class ClusterBenchmark {
 		if (idle.isEmpty()) {
 			return;
 		}
+		useNetworkOf(Step.IDLE);
 		Polling.sleep(this.options.idle().dividedBy(2));
 		for (int trial = 0; trial < this.options.trials(); trial++) {
 			List<Duration> before = new ArrayList<>();
@@ -419,11 +463,18 @@ public final class ClusterBenchmark {
 		return report;
 	}
 
-	private void describeRun() {
+	private void describeRun() throws IOException {
 		this.environment.add(Runtime.getRuntime().availableProcessors() + " processors, "
 				+ System.getProperty("os.name") + " " + System.getProperty("os.version") + ", Java " + Runtime.version()
 				+ ", -Xmx" + this.options.heap() + " for each process, load average at the start "
 				+ Spread.number(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage()));
+		if (!this.options.roundTrip().isZero()) {
+			this.network.setRoundTrip(this.options.roundTrip());
+			this.environment.add("Round trip: %s ms, measured %s ms; on loopback: %s".formatted(
+					Spread.number(this.options.roundTrip().toNanos() / 1e6),
+					Spread.number(this.network.measureRoundTrip().toNanos() / 1e6),
+					steps((step) -> this.options.roundTrip(step).isZero())));
+		}
 		if (!steps((step) -> step.isYoung() && !step.callsMethods()).isEmpty()) {
 			this.environment.add("Young JVMs: the first %d ms of tasks, or %d ms of other calls; trials: %d".formatted(
 					this.options.step().toMillis() * YOUNG_TASK_STEPS,
@@ -436,6 +487,8 @@ public final class ClusterBenchmark {
 	 * has been idle for minutes when it is measured.
 	 */
 	private void warmUp() throws IOException {
+		// The JIT compiler counts calls, and loopback allows the most.
+		this.network.setRoundTrip(Duration.ZERO);
 		Map<Cluster, WarmUp> states = new LinkedHashMap<>();
 		this.clusters.stream()
 			.filter((cluster) -> !this.options.warmUpSteps(cluster.system()).isEmpty())
@@ -503,6 +556,7 @@ public final class ClusterBenchmark {
 
 	private void round(int round, List<Step> steps, Turns turns, Duration duration) throws IOException {
 		for (Step step : steps) {
+			useNetworkOf(step);
 			// Each step has its own order, and each round begins with another system.
 			List<Cluster> order = new ArrayList<>(clustersOf(step));
 			Collections.shuffle(order, new Random(step.name().hashCode()));

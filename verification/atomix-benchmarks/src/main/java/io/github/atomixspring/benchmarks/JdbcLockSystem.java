@@ -57,7 +57,7 @@ final class JdbcLockSystem extends MethodSystem {
 
 	@Override
 	Operation prepare(Step step) {
-		return locks(this.registry::obtain);
+		return (step == Step.LOCKED_CONTENDED_12) ? holds(this.registry.obtain("stock")) : locks(this.registry::obtain);
 	}
 
 }

@@ -30,6 +30,8 @@ final class Measurements {
 
 	private final Map<Subject, Map<Step, List<Sample>>> samples = new HashMap<>();
 
+	private final Map<Subject, Map<Step, List<Double>>> roundTrips = new HashMap<>();
+
 	/**
 	 * Creates measurements.
 	 * @param subjects what is measured, the first is what the others are compared with
@@ -42,6 +44,18 @@ final class Measurements {
 		this.samples.computeIfAbsent(subject, (key) -> new HashMap<>())
 			.computeIfAbsent(step, (key) -> new ArrayList<>())
 			.add(sample);
+	}
+
+	void addRoundTrips(Subject subject, Step step, List<Double> ofEachInstance) {
+		this.roundTrips.computeIfAbsent(subject, (key) -> new HashMap<>()).put(step, ofEachInstance);
+	}
+
+	/**
+	 * Returns the round trips of a call on each instance, or nothing if they were not
+	 * counted.
+	 */
+	List<Double> roundTrips(Subject subject, Step step) {
+		return this.roundTrips.getOrDefault(subject, Map.of()).getOrDefault(step, List.of());
 	}
 
 	List<Subject> subjects() {

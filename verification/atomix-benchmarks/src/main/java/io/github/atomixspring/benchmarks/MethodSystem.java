@@ -41,6 +41,8 @@ abstract class MethodSystem implements Node {
 
 	static final int CALLS_A_SECOND_OF_A_BUSY_USER = 1000;
 
+	static final int CALLS_A_SECOND_OF_A_USUAL_USER = 10;
+
 	static final int CALLS_A_MINUTE_OF_A_NEW_USER = 100;
 
 	static final int CONCURRENT_CALLS = 100;
@@ -48,6 +50,11 @@ abstract class MethodSystem implements Node {
 	static final List<String> KEYS = IntStream.range(0, 100).mapToObj(Workload::key).toList();
 
 	static final String VALUE = "x".repeat(100);
+
+	static final Duration HOLD_TIME = Duration.ofMillis(2);
+
+	/** Keeps the probe from taking the CPUs that an election needs. */
+	private static final Duration PROBE_REST = Duration.ofMillis(20);
 
 	private final Map<Step, Operation> operations = new EnumMap<>(Step.class);
 
@@ -69,6 +76,14 @@ abstract class MethodSystem implements Node {
 		return Workload.repeat(step, threads, duration, this.operations.computeIfAbsent(step, this::prepare));
 	}
 
+	final Probe probe() {
+		Operation lock = prepare(Step.LOCKED_1);
+		return Probe.start(() -> {
+			Polling.sleep(PROBE_REST);
+			lock.run();
+		});
+	}
+
 	final String newName() {
 		return this.self + "-" + this.names.incrementAndGet();
 	}
@@ -81,6 +96,18 @@ abstract class MethodSystem implements Node {
 		};
 	}
 
+	static Operation holds(Lock lock) {
+		return () -> {
+			lock.lock();
+			Polling.sleep(HOLD_TIME);
+			lock.unlock();
+		};
+	}
+
+	static String anyKey() {
+		return KEYS.get(ThreadLocalRandom.current().nextInt(KEYS.size()));
+	}
+
 	static int anyUser() {
 		return ThreadLocalRandom.current().nextInt(USERS);
 	}
@@ -90,9 +117,12 @@ abstract class MethodSystem implements Node {
 		return hits(map::get);
 	}
 
+	static Operation writes(Map<String, String> map) {
+		return () -> map.put(anyKey(), VALUE);
+	}
+
 	static Operation hits(Function<String, @Nullable String> lookup) {
-		return () -> require(VALUE.equals(lookup.apply(KEYS.get(ThreadLocalRandom.current().nextInt(KEYS.size())))),
-				"A key was not found");
+		return () -> require(VALUE.equals(lookup.apply(anyKey())), "A key was not found");
 	}
 
 	static void require(boolean condition, String failure) {
@@ -102,8 +132,8 @@ abstract class MethodSystem implements Node {
 	}
 
 	@Override
-	public final boolean isLeader() {
-		throw new UnsupportedOperationException("Methods are called on all instances alike");
+	public boolean isLeader() {
+		return false;
 	}
 
 }

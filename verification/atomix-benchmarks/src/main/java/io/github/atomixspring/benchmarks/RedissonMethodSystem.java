@@ -51,20 +51,25 @@ final class RedissonMethodSystem extends MethodSystem {
 	Operation prepare(Step step) {
 		return switch (step) {
 			case LOCKED_1, LOCKED_24, YOUNG_LOCKED -> locks(this.redisson::getLock);
+			case LOCKED_CONTENDED_12 -> holds(this.redisson.getLock("stock"));
 			case RATE_NAME_24 -> limited("all", CALLS_A_SECOND_OF_ONE_NAME);
-			case RATE_USERS_24 -> {
-				List<Operation> users = IntStream.range(0, USERS)
-					.mapToObj((user) -> limited("busy-" + user, CALLS_A_SECOND_OF_A_BUSY_USER))
-					.toList();
-				yield () -> users.get(anyUser()).run();
-			}
+			case RATE_USERS_24 -> limitedForEachUser("busy-", CALLS_A_SECOND_OF_A_BUSY_USER);
+			case RATE_TEN_1 -> limitedForEachUser("usual-", CALLS_A_SECOND_OF_A_USUAL_USER);
 			case RATE_NEW_1 -> this::limitNewUser;
 			case CONCURRENCY_1, CONCURRENCY_24 -> concurrent();
 			case SHARED_CACHE_1, MAP_1 -> reads(this.redisson.getMap(step.name()));
 			case NEAR_CACHE_1, LOCAL_CACHE_1, NEAR_MAP_1 ->
 				reads(this.redisson.getLocalCachedMap(LocalCachedMapOptions.name(step.name())));
+			case WRITE_MAP_1 -> writes(this.redisson.getMap(step.name()));
 			default -> throw new IllegalArgumentException(step + " calls no method");
 		};
+	}
+
+	private Operation limitedForEachUser(String prefix, int callsASecond) {
+		List<Operation> users = IntStream.range(0, USERS)
+			.mapToObj((user) -> limited(prefix + user, callsASecond))
+			.toList();
+		return () -> users.get(anyUser()).run();
 	}
 
 	private Operation limited(String name, int callsASecond) {

@@ -18,6 +18,7 @@ package io.github.atomixspring.benchmarks;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 import org.HdrHistogram.Histogram;
@@ -59,6 +60,8 @@ final class Report {
 			Subject base = subjects.get(0);
 			compare(base, subjects.stream().skip(1).filter((subject) -> shareAStep(subject, base)).toList());
 		}
+		singleCalls();
+		contendedLock();
 		tasksAndYoungJvms();
 		pacedCalls();
 		readings();
@@ -104,6 +107,26 @@ final class Report {
 		}
 	}
 
+	private void singleCalls() {
+		section("One caller: p50 in ms (median [min..max])", this.measurements.subjects(),
+				this.steps.stream().filter(Step::isSingleCall).toList(),
+				(subject, step) -> spread(subject, step, Figure.P50::of).format() + roundTrips(subject, step));
+	}
+
+	private String roundTrips(Subject subject, Step step) {
+		List<String> counts = this.measurements.roundTrips(subject, step)
+			.stream()
+			.map((count) -> String.format(Locale.ROOT, "%.1f", count))
+			.toList();
+		return counts.isEmpty() ? "" : ", round trips on each instance: " + String.join(" ", counts);
+	}
+
+	private void contendedLock() {
+		section("Contention: longest call of a round in ms (median [min..max])", this.measurements.subjects(),
+				List.of(Step.LOCKED_CONTENDED_12),
+				(subject, step) -> spread(subject, step, Figure.LONGEST::of).format());
+	}
+
 	private void tasksAndYoungJvms() {
 		section("Tasks and young JVMs (median [min..max])", this.measurements.subjects(),
 				this.steps.stream().filter((step) -> step.kind() == Step.Kind.TASKS || step.isYoung()).toList(),
@@ -128,7 +151,7 @@ final class Report {
 	}
 
 	private void readings() {
-		section("Start, idle time and heap (median [min..max])", this.measurements.subjects(),
+		section("Start, crashes, idle time and heap (median [min..max])", this.measurements.subjects(),
 				this.steps.stream().filter(Step::isReading).toList(),
 				(subject, step) -> spread(subject, step, Sample::reading).format());
 	}

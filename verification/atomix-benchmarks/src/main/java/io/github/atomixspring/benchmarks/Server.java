@@ -30,8 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A server program of this machine that the benchmark runs on loopback, with data of its
- * own.
+ * A server program of this machine that the benchmark runs, with data of its own.
  */
 abstract class Server implements AutoCloseable {
 

@@ -102,11 +102,17 @@ enum Step {
 	/** The same at ten a second on each instance, as the first load of new processes. */
 	YOUNG_LOCKED(Kind.METHOD, 3, "@Locked at 10 a second, young JVM"),
 
+	/** One lock for 12 threads, each of which holds it for 2 ms. */
+	LOCKED_CONTENDED_12(Kind.METHOD, 12, "@Locked, one lock held for 2 ms, 12 threads"),
+
 	/** A rate limit with one name. */
 	RATE_NAME_24(Kind.METHOD, 24, "@RateLimited, one name, 24 threads"),
 
 	/** A rate limit for each of 3,000 users, who call all instances. */
 	RATE_USERS_24(Kind.METHOD, 24, "@RateLimited, 3,000 busy users, 24 threads"),
+
+	/** A rate limit of ten calls a second for each of 3,000 users. */
+	RATE_TEN_1(Kind.METHOD, 1, "@RateLimited, ten calls a second for each user, 1 caller"),
 
 	/** A rate limit with a new name for each call. */
 	RATE_NEW_1(Kind.METHOD, 1, "@RateLimited, a new user for each call, 1 caller"),
@@ -131,6 +137,20 @@ enum Step {
 
 	/** The same with a near cache. */
 	NEAR_MAP_1(Kind.METHOD, 1, "read of a map with a near cache, 1 caller"),
+
+	/** Writes to a map in an application. */
+	WRITE_MAP_1(Kind.METHOD, 1, "write to a map, 1 caller"),
+
+	/**
+	 * Locks on the other instances while the leader of a new cluster of three is killed.
+	 */
+	CRASH_LEADER_OF_3(Kind.CRASH, 3, "pause of @Locked when the leader of three is killed, in s"),
+
+	/** The same with two instances. */
+	CRASH_LEADER_OF_2(Kind.CRASH, 2, "pause of @Locked when the leader of two is killed, in s"),
+
+	/** The same when the follower of two is killed. */
+	CRASH_FOLLOWER_OF_2(Kind.CRASH, 2, "pause of @Locked when the follower of two is killed, in s"),
 
 	/** The time from the launch of all processes to the client's first lock. */
 	START(Kind.START, 1, "from the start to the first answer, in s"),
@@ -202,7 +222,8 @@ enum Step {
 	 * Returns whether each trial has new processes, beside which no other system runs.
 	 */
 	boolean needsOwnCluster() {
-		return this.kind == Kind.START || this.kind == Kind.APPLICATION || this.kind == Kind.TASK_HEAP;
+		return this.kind == Kind.START || this.kind == Kind.APPLICATION || this.kind == Kind.TASK_HEAP
+				|| this.kind == Kind.CRASH;
 	}
 
 	boolean hasTasks() {
@@ -211,6 +232,22 @@ enum Step {
 
 	boolean callsMethods() {
 		return this.kind == Kind.METHOD;
+	}
+
+	/**
+	 * Returns whether the result of this step is the time that an application waits for
+	 * other processes. Round trips decide that time, whereas the CPUs decide a rate.
+	 */
+	boolean measuresWaiting() {
+		return isPaced() || isSingleCall() || this == LOCKED_CONTENDED_12 || this.kind == Kind.CRASH;
+	}
+
+	/**
+	 * Returns whether one caller calls a method without a break, so that its round trips
+	 * can be counted.
+	 */
+	boolean isSingleCall() {
+		return callsMethods() && this.concurrency == 1;
 	}
 
 	boolean isYoung() {
@@ -237,13 +274,15 @@ enum Step {
 	 * Returns the figure by which goals judge this step.
 	 */
 	Figure figure() {
+		if (isReading()) {
+			return Figure.READING;
+		}
 		if (callsMethods()) {
 			return (this.concurrency == 1 || isPaced()) ? Figure.P50 : Figure.RATE;
 		}
 		return switch (this) {
 			case PUT_1, GET_1, LOCK_1, HANDOVER_8, INSERT_1, TASKS_SUBMIT, YOUNG_LOCK, YOUNG_PUT -> Figure.P50;
 			case TASKS_DELAYED -> Figure.P99;
-			case START, APPLICATION_START, APPLICATION_MEMORY, IDLE, HEAP, TASKS_HEAP -> Figure.READING;
 			default -> isTrial() ? Figure.LONGEST : Figure.RATE;
 		};
 	}
@@ -313,6 +352,9 @@ enum Step {
 		 * The instances call an annotated method, or its counterpart in another system.
 		 */
 		METHOD,
+
+		/** One of as many instances as the step has callers is killed. */
+		CRASH,
 
 		/** A new cluster is started. */
 		START,

@@ -19,6 +19,8 @@ package io.github.atomixspring.benchmarks;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
 import java.util.zip.DataFormatException;
 
 import org.HdrHistogram.Histogram;
@@ -43,8 +45,8 @@ record StepResult(Histogram latencies, Duration elapsed, long errors, long viola
 	StepResult plus(StepResult other) {
 		Histogram all = this.latencies.copy();
 		all.add(other.latencies);
-		return new StepResult(all, this.elapsed, this.errors + other.errors, this.violations + other.violations,
-				(this.problem != null) ? this.problem : other.problem);
+		return new StepResult(all, Collections.max(List.of(this.elapsed, other.elapsed)), this.errors + other.errors,
+				this.violations + other.violations, (this.problem != null) ? this.problem : other.problem);
 	}
 
 	double rate() {

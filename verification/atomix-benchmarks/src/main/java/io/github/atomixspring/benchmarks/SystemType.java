@@ -91,7 +91,8 @@ enum SystemType {
 	}
 
 	boolean supports(Step step) {
-		if (runsTasks() != step.hasTasks() || hasMethods() != step.callsMethods()
+		boolean needsMethods = step.callsMethods() || step.kind() == Step.Kind.CRASH;
+		if (runsTasks() != step.hasTasks() || hasMethods() != needsMethods
 				|| isEmptyApplication() != (step.kind() == Step.Kind.APPLICATION)) {
 			return false;
 		}
@@ -99,8 +100,10 @@ enum SystemType {
 			case PUT, PUT_ASYNC, GET, GET_ASYNC, MIXED, APPLICATION -> true;
 			case LOCK_PAIR, HANDOVER -> this != JGROUPS;
 			case TASKS -> this != JOBRUNR || step != Step.TASKS_OUTBOX;
-			case METHOD ->
-				this != JDBC_LOCKS || List.of(Step.LOCKED_1, Step.LOCKED_24, Step.YOUNG_LOCKED).contains(step);
+			case METHOD -> this != JDBC_LOCKS
+					|| List.of(Step.LOCKED_1, Step.LOCKED_24, Step.LOCKED_CONTENDED_12, Step.YOUNG_LOCKED)
+						.contains(step);
+			case CRASH -> this == ANNOTATIONS;
 			case TASK_HEAP -> this == STARTER;
 			case INSERT -> this == PERSISTENT;
 			case IDLE, HEAP -> !members().isEmpty();
@@ -132,6 +135,13 @@ enum SystemType {
 			return List.of("n1");
 		}
 		return (this != REDISSON) ? List.of("n1", "n2", "n3") : List.of();
+	}
+
+	/**
+	 * Returns the members of a cluster that is started for one step.
+	 */
+	List<String> members(Step step) {
+		return (step.kind() == Step.Kind.CRASH) ? members().subList(0, step.concurrency()) : members();
 	}
 
 	/**

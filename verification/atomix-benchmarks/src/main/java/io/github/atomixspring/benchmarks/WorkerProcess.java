@@ -106,7 +106,8 @@ public final class WorkerProcess {
 			case "fill" -> workload().fill();
 			case "lock" -> workload().lockOnce();
 			case "ballast" -> workload().ballast(Integer.parseInt(words[1]));
-			case "probe" -> this.probe = workload().probe();
+			case "probe" ->
+				this.probe = (this.node instanceof MethodSystem methods) ? methods.probe() : workload().probe();
 			case "snapshot" -> this.node.snapshot();
 			case "catch-up" -> this.node.awaitCaughtUp();
 			default -> throw new IllegalArgumentException("Unknown line " + words[0]);

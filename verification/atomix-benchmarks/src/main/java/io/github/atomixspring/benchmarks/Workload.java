@@ -98,7 +98,7 @@ final class Workload {
 			case INSERT -> insert(step, duration);
 			case TASKS, TASK_HEAP -> throw new IllegalArgumentException(step + " needs a system with tasks");
 			case METHOD -> throw new IllegalArgumentException(step + " needs a system with methods");
-			case START, APPLICATION, IDLE, HEAP, LARGE_STATE, FAILOVER ->
+			case CRASH, START, APPLICATION, IDLE, HEAP, LARGE_STATE, FAILOVER ->
 				throw new IllegalArgumentException(step + " is no load");
 		};
 	}
@@ -175,7 +175,29 @@ final class Workload {
 	 */
 	static StepResult repeat(Step step, int threads, Duration duration, Operation operation)
 			throws InterruptedException {
+		if (step == Step.LOCKED_CONTENDED_12) {
+			return repeatToTheEnd(threads, duration, operation);
+		}
 		return threads(step, threads, duration, (thread, run) -> operation);
+	}
+
+	/**
+	 * Also counts the calls that end after the time is over. A thread that an unfair lock
+	 * has starved only gets its turn then.
+	 */
+	private static StepResult repeatToTheEnd(int threads, Duration duration, Operation operation)
+			throws InterruptedException {
+		long begun = System.nanoTime();
+		StepResult result = parallel(threads, duration, (thread, run) -> {
+			do {
+				long start = System.nanoTime();
+				operation.run();
+				run.histogram.recordValue(System.nanoTime() - start);
+			}
+			while (run.goesOn());
+		});
+		return new StepResult(result.latencies(), Duration.ofNanos(System.nanoTime() - begun), result.errors(),
+				result.violations(), result.problem());
 	}
 
 	private static StepResult threads(Step step, Duration duration, OperationFactory factory)

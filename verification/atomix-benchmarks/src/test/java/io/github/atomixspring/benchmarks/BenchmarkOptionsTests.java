@@ -20,6 +20,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -81,14 +82,14 @@ class BenchmarkOptionsTests {
 		Path core = jar(directory, "io/github/atomixspring/AtomixReplica.class");
 		BenchmarkOptions options = BenchmarkOptions.parse("--published", "--release", core.toString());
 		List<String> run = turnsThatCover(Goal.OF_TASKS, options);
-		assertThat(run).contains("redisson MIXED_32", "persistent @follower FAILOVER", "jobrunr TASKS_BACKLOG")
+		assertThat(run).contains("redisson MIXED_32", "persistent @follower IDLE", "jobrunr TASKS_BACKLOG")
 			.doesNotContain("jobrunr YOUNG_TASKS", "persistent @follower APPLICATION_START");
 		assertThat(run).filteredOn((turn) -> turn.startsWith("release")).hasSize(6);
 		assertThat(run).filteredOn((turn) -> turn.startsWith("with-starter"))
 			.containsExactly("with-starter APPLICATION_START", "with-starter APPLICATION_MEMORY");
 		assertThat(options.systems()).map(options::phase).startsWith(0, 33, 66);
 		assertThat(options.subjects()).startsWith(Goal.REDISSON, Goal.RELEASE_PERSISTENT, Goal.PERSISTENT);
-		assertThat(options.warmUpSteps(options.systems().get(1))).hasSize(10)
+		assertThat(options.warmUpSteps(options.systems().get(1))).hasSize(9)
 			.isEqualTo(options.warmUpSteps(options.systems().get(2)));
 	}
 
@@ -116,8 +117,27 @@ class BenchmarkOptionsTests {
 
 	@Test
 	void trialsAfterThePresetApplyToAllSteps() {
-		assertThat(BenchmarkOptions.parse("--published").trials(Step.Kind.FAILOVER)).isEqualTo(5);
-		assertThat(BenchmarkOptions.parse("--published", "--trials", "2").trials(Step.Kind.FAILOVER)).isEqualTo(2);
+		assertThat(BenchmarkOptions.parse("--annotations").trials(Step.Kind.CRASH)).isEqualTo(5);
+		assertThat(BenchmarkOptions.parse("--annotations", "--trials", "2").trials(Step.Kind.CRASH)).isEqualTo(2);
+	}
+
+	@Test
+	void presetTakesTimesAcrossANetworkAndRatesOnLoopback() {
+		BenchmarkOptions options = BenchmarkOptions.parse("--annotations");
+		assertThat(List.of(Step.LOCKED_1, Step.LOCKED_CONTENDED_12, Step.RATE_TEN_1, Step.CRASH_LEADER_OF_2))
+			.isSubsetOf(options.steps())
+			.map(options::roundTrip)
+			.containsOnly(Duration.ofMillis(1));
+		assertThat(options.roundTrip(Step.LOCKED_24)).isZero();
+		assertThat(BenchmarkOptions.parse().roundTrip()).isZero();
+	}
+
+	@Test
+	void chosenRoundTripAppliesToAllSteps() {
+		BenchmarkOptions options = BenchmarkOptions.parse("--round-trip-micros", "250", "--annotations");
+		assertThat(options.steps()).map(options::roundTrip).containsOnly(Duration.ofNanos(250_000));
+		assertThatIllegalArgumentException().isThrownBy(() -> BenchmarkOptions.parse("--round-trip-micros", "-1"))
+			.withMessageContaining("--round-trip-micros");
 	}
 
 	private static List<String> turnsThatCover(List<Goal> goals, BenchmarkOptions options) {

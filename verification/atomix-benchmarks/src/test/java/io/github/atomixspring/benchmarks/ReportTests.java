@@ -49,6 +49,18 @@ class ReportTests {
 	}
 
 	@Test
+	void singleCallsHaveTheirRoundTripsAndAContendedLockItsLongestCall() {
+		Measurements measurements = new Measurements(List.of(Goal.ANNOTATIONS));
+		measurements.add(Goal.ANNOTATIONS, Step.LOCKED_1, sample(10, 5));
+		measurements.addRoundTrips(Goal.ANNOTATIONS, Step.LOCKED_1, List.of(2.04, 4.01, 4.12));
+		measurements.add(Goal.ANNOTATIONS, Step.LOCKED_CONTENDED_12,
+				new Sample(sample(999, 2).result().plus(sample(1, 150).result()), Duration.ZERO));
+		assertThat(new Report(measurements, List.of(Step.LOCKED_1, Step.LOCKED_CONTENDED_12)).format(List.of()))
+			.contains("1 caller | **5.00** [5.00..5.00], round trips on each instance: 2.0 4.0 4.1 |",
+					"12 threads | **150** [150..150] |");
+	}
+
+	@Test
 	void goalsAreJudgedIfBothSidesWereMeasured() {
 		Measurements measurements = new Measurements(List.of(Goal.REGISTRY, Goal.REDISSON));
 		for (Step step : List.of(Step.LOCK_1, Step.LOCK_32, Step.HANDOVER_8, Step.PUT_1)) {

@@ -40,7 +40,7 @@ class WorkloadTests {
 	@ParameterizedTest
 	@EnumSource(value = Step.class, mode = EnumSource.Mode.MATCH_NONE,
 			names = { "SNAPSHOT_.*", "FAILOVER", "START", "APPLICATION_.*", "IDLE", "HEAP", "INSERT_1", ".*TASKS.*",
-					".*LOCKED.*", "RATE_.*", "CONCURRENCY_.*", ".*_CACHE_1", ".*MAP_1" })
+					".*LOCKED.*", "RATE_.*", "CONCURRENCY_.*", ".*_CACHE_1", ".*MAP_1", "CRASH_.*" })
 	void everyStepCompletesOperations(Step step) throws InterruptedException {
 		StepResult result = run(new InMemorySystem(), step, (attempt) -> attempt.latencies().getTotalCount() > 0);
 		assertThat(result.errors()).isZero();
@@ -62,6 +62,15 @@ class WorkloadTests {
 			result = new Workload(system, "test").run(step, duration);
 		}
 		return result;
+	}
+
+	@Test
+	void waitForAContendedLockCountsEvenIfItOutlastsTheStep() throws InterruptedException {
+		Duration wait = DURATION.multipliedBy(2);
+		StepResult result = Workload.repeat(Step.LOCKED_CONTENDED_12, 2, DURATION, () -> Polling.sleep(wait));
+		assertThat(result.latencies().getTotalCount()).isEqualTo(2);
+		assertThat(result.millisAt(100)).isGreaterThanOrEqualTo(wait.toMillis());
+		assertThat(result.elapsed()).isGreaterThanOrEqualTo(wait);
 	}
 
 	@Test
