@@ -43,7 +43,7 @@ final class BenchmarkOptions {
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
 			                           options after it change what it sets
 			  --tasks                  the same for the goals on tasks and young JVMs, with steps of 5 s
-			  --annotations            about 35 minutes: locks, limits and caches as an application calls them,
+			  --annotations            about 30 minutes: locks, limits and caches as an application calls them,
 			                           and crashes; with --release, twice as long, and also tasks and puts
 			  --published              about 30 minutes: --tasks, and the other figures of
 			                           the recommended setup that the manual and the README show
@@ -274,7 +274,7 @@ final class BenchmarkOptions {
 					Goal.OF_ANNOTATIONS.stream().map(Goal::step))
 			.distinct()
 			.toList();
-		this.rounds = 9;
+		this.rounds = 5;
 		this.otherTrials = Map.of(Step.Kind.METHOD, 2, Step.Kind.CRASH, 5);
 		this.step = Duration.ofMillis(1500);
 		this.minWarmUp = Duration.ofSeconds(100);
