@@ -16,6 +16,10 @@
 
 package io.github.atomixspring.spring.actuate;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -33,13 +37,18 @@ import org.springframework.boot.actuate.info.InfoContributor;
  * blocks.
  * <p>
  * {@code /actuator/info} shows the instance's id, its mode ({@code replica} or
- * {@code client}) and the version of Atomix. Except on clients, it also shows the name
+ * {@code client}), the version of Atomix, and the commit from which Atomix was built, or
+ * {@code unknown} after a build without Git. Except on clients, it also shows the name
  * and id of the cluster, its members, and whether this instance is the Raft leader.
  * {@code management.info.atomix.enabled=false} turns this off.
  *
  * @since 0.1.0
  */
 public class AtomixInfoContributor implements InfoContributor {
+
+	private static final String COMMIT_FILE = "/META-INF/atomix-core.commit";
+
+	private final @Nullable String commit = readCommit();
 
 	private final Atomix atomix;
 
@@ -64,10 +73,22 @@ public class AtomixInfoContributor implements InfoContributor {
 		if (version != null) {
 			details.put("version", version);
 		}
+		if (this.commit != null) {
+			details.put("commit", this.commit);
+		}
 		if (this.status != null) {
 			addCluster(details, this.status.get());
 		}
 		builder.withDetail("atomix", details);
+	}
+
+	private static @Nullable String readCommit() {
+		try (InputStream file = Atomix.class.getResourceAsStream(COMMIT_FILE)) {
+			return (file != null) ? new String(file.readAllBytes(), StandardCharsets.UTF_8).strip() : null;
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Cannot read " + COMMIT_FILE + " in the jar of atomix-core", ex);
+		}
 	}
 
 	private static void addCluster(Map<String, Object> details, NodeStatus status) {

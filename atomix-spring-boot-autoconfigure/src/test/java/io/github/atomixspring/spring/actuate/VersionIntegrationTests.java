@@ -17,9 +17,14 @@
 package io.github.atomixspring.spring.actuate;
 
 import io.github.atomixspring.Atomix;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
+import org.mockito.Answers;
+
+import org.springframework.boot.actuate.info.Info;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests that the archives say which version they are, as only those that were built do.
@@ -29,6 +34,15 @@ class VersionIntegrationTests {
 	@Test
 	void archiveOfTheCoreKnowsItsVersion() {
 		assertThat(Atomix.class.getPackage().getImplementationVersion()).matches("\\d+\\.\\d+.*");
+	}
+
+	@Test
+	void infoNamesTheCommitOfTheBuild() {
+		Info.Builder info = new Info.Builder();
+		new AtomixInfoContributor(mock(Atomix.class, Answers.RETURNS_MOCKS), null).contribute(info);
+		assertThat(info.build().getDetails()).extractingByKey("atomix", InstanceOfAssertFactories.MAP)
+			.extractingByKey("commit", InstanceOfAssertFactories.STRING)
+			.matches("[0-9a-f]{40}|unknown");
 	}
 
 }
