@@ -45,9 +45,10 @@ public interface ServingLease {
 	};
 
 	/**
-	 * Returns the history that the state belongs to. Each takeover starts a new one,
-	 * which ends all sessions and starts its tokens and versions above those of all
-	 * earlier histories.
+	 * Returns the history that the state belongs to. A new cluster begins a new one, and
+	 * so does a takeover after the lease. That ends all sessions, and starts the tokens
+	 * and versions above those of all earlier histories. A takeover by half of the voters
+	 * and a fast return keep the history.
 	 * @return when it began, in milliseconds, or 0 for fixed members
 	 */
 	long history();

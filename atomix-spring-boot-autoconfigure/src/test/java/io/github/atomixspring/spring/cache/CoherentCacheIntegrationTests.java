@@ -38,7 +38,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests that three processes never answer a value whose eviction has returned.
+ * Tests that three processes never answer a value whose eviction has returned. One of
+ * them evicts, and the other two are frozen in turn.
  */
 @Tag("long")
 @DisabledOnOs(OS.WINDOWS)

@@ -49,7 +49,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Stops processes that count in a database under a lock, until they have lost it.
+ * Stops processes that count in a database under a lock, until they have lost it. They
+ * are frozen at random, and also once before and once inside a transaction, each of which
+ * loses an update without fencing.
  */
 @Tag("long")
 class StoppedHolderIntegrationTests {

@@ -38,7 +38,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests thousands of stored schedules on three processes with PostgreSQL.
+ * Tests thousands of stored schedules on three processes with PostgreSQL. The schedules
+ * change during a rolling update, and all processes are killed. The CPU time of a tick is
+ * compared for few and for many schedules, at the same rate of ticks.
  */
 @Tag("long")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)

@@ -75,7 +75,8 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.withSettings;
 
 /**
- * Tests for {@link WorkTransfer}. Their JSON has apostrophes in place of quotes.
+ * Tests for {@link WorkTransfer}. Their JSON has apostrophes in place of quotes. A long
+ * test compares the CPU time of exporting 100,000 tasks with that for a million.
  */
 @Tag("full-length")
 class WorkTransferTests {

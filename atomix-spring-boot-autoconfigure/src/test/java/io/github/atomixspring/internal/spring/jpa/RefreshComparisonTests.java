@@ -71,6 +71,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs random requests on PostgreSQL three times: with the refresh, without it, and in a
  * fresh {@code EntityManager} after the other holder has written. The last one defines
  * the right result. {@code -Drefresh.seed} repeats a single request.
+ * <p>
+ * The model has large objects, JSON, embeddables, collections, soft deletes, filters,
+ * inheritance, row-level security and the second-level cache.
  */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
