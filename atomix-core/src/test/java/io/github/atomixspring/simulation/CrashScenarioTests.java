@@ -77,6 +77,18 @@ class CrashScenarioTests extends AbstractScenarioTests {
 		assertThat(ahead.isLeader()).isTrue();
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 1 })
+	void theWarningOfATakeoverNamesTheLostInstance(int killed) {
+		ServerInstance lost = form(2).get(killed);
+		lost.kill(false);
+		assertRecoversWithoutLoss();
+		assertThat(this.world.trace.lines()).filteredOn((line) -> line.contains("stops waiting for an election"))
+			.singleElement()
+			.asString()
+			.contains("[" + lost.name + "]");
+	}
+
 	@Test
 	void aFollowerWithABadLinkDoesNotDeposeTheLeader() {
 		List<ServerInstance> nodes = form(3);

@@ -83,12 +83,19 @@ final class LostVoters {
 	 * Returns whether a voter is missing that is likely to be back in a moment.
 	 */
 	boolean mayReturn(ClusterRecord record) {
+		return missing(record).anyMatch((peer) -> mayBeFlapping(peer.id()));
+	}
+
+	List<String> missingNodes(ClusterRecord record) {
+		return missing(record).map(PeerInfo::node).toList();
+	}
+
+	private Stream<PeerInfo> missing(ClusterRecord record) {
 		List<PeerInfo> answering = this.context.peers().answers().stream().map(Gossip::peer).toList();
 		return record.named()
 			.stream()
 			.map(Voter::toPeer)
-			.filter((peer) -> !answering.contains(peer) && !peer.equals(this.context.log().peer()))
-			.anyMatch((peer) -> mayBeFlapping(peer.id()));
+			.filter((peer) -> !answering.contains(peer) && !peer.equals(this.context.log().peer()));
 	}
 
 	private boolean mayBeFlapping(String peer) {

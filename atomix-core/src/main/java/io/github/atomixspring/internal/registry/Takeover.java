@@ -132,9 +132,10 @@ final class Takeover {
 			return decision;
 		}
 		if (decision == TakeoverPolicy.Decision.SEAL) {
-			logger.warn(
-					"Node '{}' stops waiting for an election in cluster '{}', and prepares to continue without the missing instances",
-					this.context.node(), this.context.member().cluster());
+			List<String> missing = this.lostVoters.missingNodes(Objects.requireNonNull(record));
+			logger.warn("Node '{}' stops waiting for an election in cluster '{}', and prepares to {}",
+					this.context.node(), this.context.member().cluster(), (missing.isEmpty())
+							? "continue with a takeover" : "continue without the missing instances " + missing);
 			this.context.log().seal(node);
 			this.context.changes().fire();
 		}
