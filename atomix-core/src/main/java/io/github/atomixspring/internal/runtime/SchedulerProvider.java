@@ -36,4 +36,12 @@ public interface SchedulerProvider {
 	 */
 	int featureLevel();
 
+	/**
+	 * Returns why the node has no connection, for the end of a sentence. Does not block.
+	 * @return the reason in parentheses, or an empty text
+	 */
+	default String problemSuffix() {
+		return "";
+	}
+
 }

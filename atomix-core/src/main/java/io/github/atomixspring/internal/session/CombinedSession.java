@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.runtime.Scheduler;
@@ -60,6 +61,11 @@ final class CombinedSession implements Session, SchedulerProvider, KeptPropertie
 	@Override
 	public String node() {
 		return first().node();
+	}
+
+	@Override
+	public String problemSuffix() {
+		return this.sessions.stream().map(SessionClient::problemSuffix).distinct().collect(Collectors.joining());
 	}
 
 	@Override

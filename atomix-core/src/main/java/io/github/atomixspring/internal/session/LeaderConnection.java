@@ -173,7 +173,7 @@ final class LeaderConnection {
 	}
 
 	/**
-	 * Returns the problem for the end of a sentence.
+	 * Returns the problem for the end of a sentence. Needs no lock.
 	 * @return the problem in parentheses, or nothing
 	 */
 	String problemSuffix() {
@@ -185,6 +185,10 @@ final class LeaderConnection {
 	 */
 	void logProblem() {
 		this.problem.log(this.section.now());
+	}
+
+	boolean hasLoggedProblem() {
+		return this.problem.wasLogged();
 	}
 
 	/**
@@ -203,7 +207,8 @@ final class LeaderConnection {
 	 */
 	void redirect(@Nullable String leader) {
 		this.section.send(() -> this.connector.redirect(leader));
-		problem((leader != null) ? "the leader is said to be at " + leader : "there is no leader");
+		problem((leader != null) ? "this node has not reached the Raft leader at " + leader + " yet"
+				: "there is no leader");
 		reconnect((leader != null) ? ReconnectBackoff::follow : ReconnectBackoff::leaderless);
 	}
 
@@ -212,7 +217,7 @@ final class LeaderConnection {
 	 * @param text the problem
 	 */
 	void fail(String text) {
-		problem(text);
+		problem((this.link != null) ? this.link.withAddress(text) : text);
 		reconnect(ReconnectBackoff::failed);
 	}
 

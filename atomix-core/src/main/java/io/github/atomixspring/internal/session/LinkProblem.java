@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Why a session has no link, for the log and the texts of exceptions. Guarded by the lock
- * of the session.
+ * Why a session has no link, for the log, health and the texts of exceptions. Guarded by
+ * the lock of the session, except for {@link #suffix()}.
  */
 final class LinkProblem {
 
@@ -40,11 +40,13 @@ final class LinkProblem {
 
 	private final boolean member;
 
-	private String text = "the node was not started";
+	private volatile String text = "the node was not started";
 
 	private long since;
 
 	private long loggedAt;
+
+	private boolean logged;
 
 	LinkProblem(SessionConfig config, boolean member) {
 		this.config = config;
@@ -72,6 +74,7 @@ final class LinkProblem {
 		this.since = now;
 		this.loggedAt = now + ((this.member) ? START_ALLOWANCE : 0);
 		this.text = "no member has answered yet";
+		this.logged = false;
 	}
 
 	/**
@@ -81,9 +84,17 @@ final class LinkProblem {
 	void log(long now) {
 		if (!this.text.isEmpty() && now - this.loggedAt >= LOG_INTERVAL) {
 			this.loggedAt = now;
+			this.logged = true;
 			logger.warn("Node '{}' has had no connection to cluster '{}' for {} s: {}", this.config.node(),
 					this.config.cluster(), TimeUnit.NANOSECONDS.toSeconds(now - this.since), this.text);
 		}
+	}
+
+	/**
+	 * Returns whether a problem has been logged since the start.
+	 */
+	boolean wasLogged() {
+		return this.logged;
 	}
 
 	/**
@@ -91,7 +102,8 @@ final class LinkProblem {
 	 * @return the problem in parentheses, or nothing
 	 */
 	String suffix() {
-		return (this.text.isEmpty()) ? "" : " (" + this.text + ")";
+		String current = this.text;
+		return (current.isEmpty()) ? "" : " (" + current + ")";
 	}
 
 }

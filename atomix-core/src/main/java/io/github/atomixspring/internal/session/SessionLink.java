@@ -51,6 +51,8 @@ final class SessionLink implements LinkHandler {
 
 	private volatile boolean detached;
 
+	private volatile @Nullable String address;
+
 	private @Nullable Link link;
 
 	SessionLink(Connector connector, LeaderConnection owner) {
@@ -139,6 +141,19 @@ final class SessionLink implements LinkHandler {
 			this.link = null;
 			target.close();
 		}
+	}
+
+	/**
+	 * Adds the address of this link to a problem that does not name it yet.
+	 */
+	String withAddress(String problem) {
+		String target = this.address;
+		return (target == null || problem.contains(target)) ? problem : target + ": " + problem;
+	}
+
+	@Override
+	public void connecting(String address) {
+		this.address = address;
 	}
 
 	@Override

@@ -170,9 +170,9 @@ final class SessionLiveness {
 		boolean news = !this.announced.is(SessionState.CONNECTED);
 		if (news) {
 			logger.debug("Session {} of node '{}' is connected", this.session, this.config.node());
-			if (this.wasConnected) {
-				logger.info("Instance '{}' is connected to cluster '{}' again", this.config.node(),
-						this.config.cluster());
+			if (this.wasConnected || this.connection.hasLoggedProblem()) {
+				logger.info("Instance '{}' is connected to cluster '{}'{}", this.config.node(), this.config.cluster(),
+						(this.wasConnected) ? " again" : "");
 			}
 		}
 		this.wasConnected = true;

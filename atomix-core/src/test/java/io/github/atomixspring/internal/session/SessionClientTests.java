@@ -45,6 +45,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.runtime.CapturedLog;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
@@ -62,7 +63,9 @@ import io.github.atomixspring.testing.VirtualProcess;
 import io.github.atomixspring.testing.VirtualTime;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -78,6 +81,9 @@ class SessionClientTests {
 	private static final Duration LONG_CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
 	private static final PrimitiveId X = PrimitiveId.of(PrimitiveType.LONG, "x");
+
+	@RegisterExtension
+	private final CapturedLog livenessLog = new CapturedLog(SessionLiveness.class);
 
 	private final VirtualTime time = new VirtualTime(1);
 
@@ -179,6 +185,18 @@ class SessionClientTests {
 		catch (CompletionException ex) {
 			return ex.getCause();
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, 0", "15, 1" })
+	void firstConnectionIsLoggedOnlyAfterAWarning(int secondsDown, int lines) {
+		this.network.setDown(true);
+		this.session.start();
+		pass(Duration.ofSeconds(secondsDown));
+		this.network.setDown(false);
+		pass(TIMEOUT);
+		assertThat(this.session.state()).isEqualTo(SessionState.CONNECTED);
+		assertThat(this.livenessLog.messages()).hasSize(lines).allMatch((line) -> line.contains("is connected"));
 	}
 
 	@Test

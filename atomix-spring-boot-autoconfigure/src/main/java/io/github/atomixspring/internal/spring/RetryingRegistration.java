@@ -193,8 +193,8 @@ public final class RetryingRegistration<T> {
 	}
 
 	private void log(String failure) {
-		// The message of an outage has times and counts that change with each attempt.
-		String kind = failure.replaceAll("\\d+", "");
+		// The addresses, times and counts in the message change with each attempt.
+		String kind = failure.replaceAll("\\S+:\\d+|\\d+", "");
 		if (kind.equals(this.lastFailure)) {
 			return;
 		}

@@ -32,6 +32,7 @@ import io.github.atomixspring.SessionInfo;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.NodePersistence;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -127,7 +128,8 @@ public class AtomixEndpoint implements BeanFactoryAware {
 			failedJobs = (all != null) ? ask(() -> WORK.ofJobs(all.find("", 0, WORK.maxNamed()))) : null;
 		}
 		else {
-			problems.add("The session of the node is " + session.state()
+			String cause = (session instanceof SchedulerProvider node) ? node.problemSuffix() : "";
+			problems.add("The session of the node is " + session.state() + cause
 					+ ": the sessions and primitives of the cluster are not known");
 		}
 		long deadline = this.scheduler.nanoTime() + this.timeout.toNanos();

@@ -17,6 +17,7 @@
 package io.github.atomixspring.spring.health;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 
@@ -56,7 +57,8 @@ public class AtomixSessionHealthIndicator extends AbstractHealthIndicator {
 			builder.down().withDetail("problem", "The node is not running");
 		}
 		else if (state != SessionState.CONNECTED) {
-			builder.outOfService().withDetail("problem", "The session of the node is " + state);
+			String cause = (session instanceof SchedulerProvider node) ? node.problemSuffix() : "";
+			builder.outOfService().withDetail("problem", "The session of the node is " + state + cause);
 		}
 		else {
 			builder.up();

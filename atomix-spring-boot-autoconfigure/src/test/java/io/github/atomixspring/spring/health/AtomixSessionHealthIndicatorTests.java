@@ -17,15 +17,22 @@
 package io.github.atomixspring.spring.health;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
+import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.mock;
 import static org.mockito.BDDMockito.never;
@@ -65,6 +72,20 @@ class AtomixSessionHealthIndicatorTests {
 		Health health = this.indicator.health();
 		assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 		assertThat(health.getDetails().get("problem")).asString().contains("SUSPENDED");
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void problemOfAClientNamesTheAddressThatFails(int partitions) {
+		String address = "127.0.0.1:" + FreePort.find();
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+			.withPropertyValues("atomix.mode=client", "atomix.cluster.members=" + address,
+					"atomix.partitions=" + partitions)
+			.run((context) -> {
+				AtomixSessionHealthIndicator client = new AtomixSessionHealthIndicator(context.getBean(Atomix.class));
+				await().untilAsserted(() -> assertThat(client.health().getDetails().get("problem")).asString()
+					.contains("SUSPENDED", address));
+			});
 	}
 
 	@Test

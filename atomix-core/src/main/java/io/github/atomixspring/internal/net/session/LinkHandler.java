@@ -25,6 +25,13 @@ import org.jspecify.annotations.Nullable;
 public interface LinkHandler {
 
 	/**
+	 * Tells where a link over the network leads, before it is opened.
+	 * @param address the address as {@code host:port}
+	 */
+	default void connecting(String address) {
+	}
+
+	/**
 	 * Called for each frame. {@code internal.session.SessionLink} implements this for the
 	 * session. Over the network, the gateway calls {@link SendQueue}, which writes the
 	 * frame, and {@code WireLink} reads it and passes it to the session.

@@ -74,6 +74,7 @@ public final class Links implements Dialer {
 	@Override
 	public Link connect(String address, LinkHandler handler) {
 		Member member = Member.parse(address);
+		handler.connecting(address);
 		WireLink link = new WireLink(
 				(frames) -> Connection.to(this.name, member, TlsEngines.client(this.tls, member), this.greeting,
 						frames),
