@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -38,6 +39,10 @@ final class Launcher {
 	private static final long START_MINUTES = 5;
 
 	private static final long STOP_SECONDS = 60;
+
+	private static final long QUIET_SECONDS = 3;
+
+	private final AtomicBoolean warned = new AtomicBoolean();
 
 	private final List<Instance> instances = new CopyOnWriteArrayList<>();
 
@@ -53,11 +58,11 @@ final class Launcher {
 	 * Runs the instances, and returns if one of them cannot start or all have ended.
 	 * @param options the options of the instances
 	 */
-	static void run(List<String> options) throws IOException, SQLException {
+	static void run(List<String> options) throws IOException, SQLException, InterruptedException {
 		Launcher launcher = new Launcher(new SharedDatabase());
 		Runtime.getRuntime().addShutdownHook(new Thread(launcher::stop, "launcher-shutdown"));
 		if (launcher.startAll(options)) {
-			launcher.printInstructions();
+			launcher.keepInstructionsInView();
 			launcher.instances.forEach((instance) -> instance.ended.join());
 		}
 	}
@@ -120,6 +125,24 @@ final class Launcher {
 
 	private CompletableFuture<?>[] events(Function<Instance, CompletableFuture<?>> event) {
 		return this.instances.stream().map(event).toArray(CompletableFuture<?>[]::new);
+	}
+
+	/**
+	 * Prints the instructions, and repeats them after each burst of warnings until an
+	 * instance has ended.
+	 */
+	private void keepInstructionsInView() throws InterruptedException {
+		this.warned.set(false);
+		printInstructions();
+		boolean buried = false;
+		while (this.instances.stream().allMatch((instance) -> instance.process.isAlive())) {
+			boolean noisy = this.warned.getAndSet(false);
+			if (buried && !noisy) {
+				printInstructions();
+			}
+			buried = noisy;
+			TimeUnit.SECONDS.sleep(QUIET_SECONDS);
+		}
 	}
 
 	private void printInstructions() {
@@ -194,6 +217,9 @@ final class Launcher {
 			}
 			else if (line.equals(LaunchedInstance.COMPLETE)) {
 				this.complete.complete(true);
+			}
+			else if (line.contains("WARN") || line.contains("ERROR")) {
+				Launcher.this.warned.set(true);
 			}
 		}
 

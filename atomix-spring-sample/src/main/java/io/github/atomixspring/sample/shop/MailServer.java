@@ -43,7 +43,7 @@ class MailServer {
 
 	void send(Mail mail) {
 		if (this.outages.containsKey("mail")) {
-			throw new IllegalStateException("The mail server is down");
+			throw new OutageException();
 		}
 		logger.debug("Mail to {}: {}", mail.to(), mail.text());
 	}
@@ -55,6 +55,17 @@ class MailServer {
 	@ClusterScheduled(name = "mail-outage-drill", cron = "0 0 0 1 4 *", zone = "UTC", missed = MissedTicks.SKIP)
 	void goDown() {
 		this.outages.put("mail", true, Duration.ofSeconds(5));
+	}
+
+	/**
+	 * The expected failure of the drill. Its stack traces would only fill the terminal.
+	 */
+	private static final class OutageException extends RuntimeException {
+
+		OutageException() {
+			super("The mail server is down", null, false, false);
+		}
+
 	}
 
 }

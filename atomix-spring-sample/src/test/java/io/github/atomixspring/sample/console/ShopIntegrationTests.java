@@ -78,6 +78,7 @@ class ShopIntegrationTests {
 			browser.press("#confirm");
 			browser.awaitText("#verdict", "Healthy");
 			assertThat(shop.get(order).body()).contains("SHIPPED");
+			assertThat(shop.output()).contains("The mail server is down").doesNotContain("MailServer.send(");
 			assertThat(browser.complaints()).isEmpty();
 		}
 	}
