@@ -41,6 +41,7 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceContext;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -73,10 +74,10 @@ import org.springframework.web.servlet.handler.MappedInterceptor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Deposits from many clients through three processes with JPA and PostgreSQL, whose
- * controller loads the account before it has the lock.
+ * Deposits from many clients through an application with JPA, whose controller loads the
+ * account before it has the lock.
  */
-@Tag("long")
+@Tag("slow")
 class JpaDepositsIntegrationTests {
 
 	private static final int DEPOSITS = 1000;
@@ -84,14 +85,25 @@ class JpaDepositsIntegrationTests {
 	/** More for each process than its pool has connections. */
 	private static final int CLIENTS = 48;
 
+	@Test
+	void depositsThroughOneInstanceAddUp() throws Exception {
+		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
+			.web(WebApplicationType.SERVLET)
+			.run("--server.address=127.0.0.1", "--server.port=0")) {
+			JdbcTemplate jdbc = createAccount(context.getBean(DataSource.class));
+			String port = context.getEnvironment().getRequiredProperty("local.server.port");
+			assertThat(deposit(List.of(port), CLIENTS)).containsOnly(200);
+			assertThat(jdbc.queryForObject("SELECT balance FROM account", Integer.class)).isEqualTo(CLIENTS);
+		}
+	}
+
+	@Tag("long")
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void depositsAddUp(boolean fenced) throws Exception {
 		try (DatabaseServer server = new DatabaseServer()) {
 			String url = server.postgres();
-			JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
-			jdbc.execute("CREATE TABLE account (id BIGINT PRIMARY KEY, balance BIGINT NOT NULL)");
-			jdbc.execute("INSERT INTO account VALUES (1, 0)");
+			JdbcTemplate jdbc = createAccount(new DriverManagerDataSource(url));
 			String[] arguments = { "--spring.datasource.url=" + url, "--server.address=127.0.0.1", "--server.port=0",
 					"--atomix.cluster.name=bank", "--atomix.cluster.registry=jdbc", "--atomix.registry.host=127.0.0.1",
 					"--atomix.registry.jdbc.initialize-schema=always", "--atomix.fencing.enabled=" + fenced,
@@ -99,19 +111,26 @@ class JpaDepositsIntegrationTests {
 			try (ChildJvm first = new ChildJvm(Application.class, arguments);
 					ChildJvm second = new ChildJvm(Application.class, arguments);
 					ChildJvm third = new ChildJvm(Application.class, arguments)) {
-				assertThat(deposit(List.of(first.read(), second.read(), third.read()))).containsOnly(200);
+				assertThat(deposit(List.of(first.read(), second.read(), third.read()), DEPOSITS)).containsOnly(200);
 			}
 			assertThat(jdbc.queryForObject("SELECT balance FROM account", Integer.class)).isEqualTo(DEPOSITS);
 		}
 	}
 
-	private static List<Integer> deposit(List<String> ports) throws Exception {
+	private static JdbcTemplate createAccount(DataSource dataSource) {
+		JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+		jdbc.execute("CREATE TABLE account (id BIGINT PRIMARY KEY, balance BIGINT NOT NULL)");
+		jdbc.execute("INSERT INTO account VALUES (1, 0)");
+		return jdbc;
+	}
+
+	private static List<Integer> deposit(List<String> ports, int count) throws Exception {
 		HttpClient http = HttpClient.newBuilder()
 			.version(HttpClient.Version.HTTP_1_1)
 			.proxy(HttpClient.Builder.NO_PROXY)
 			.build();
 		List<Callable<Integer>> deposits = new ArrayList<>();
-		for (int i = 0; i < DEPOSITS; i++) {
+		for (int i = 0; i < count; i++) {
 			URI uri = URI.create("http://127.0.0.1:" + ports.get(i % ports.size()) + "/accounts/1/deposits");
 			HttpRequest request = HttpRequest.newBuilder(uri).POST(HttpRequest.BodyPublishers.noBody()).build();
 			deposits.add(() -> http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode());
