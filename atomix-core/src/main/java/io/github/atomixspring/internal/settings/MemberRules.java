@@ -42,6 +42,12 @@ public record MemberRules(Violation violation) {
 	public static final String LISTENERS = "atomix.cluster.listeners";
 
 	/**
+	 * The advice for an application that asks for the JDBC registry, but has no database.
+	 */
+	public static final String WITHOUT_DATABASE = "To run without a database, remove atomix.cluster.registry, and "
+			+ "list the instances in " + MEMBERS;
+
+	/**
 	 * The rules as the builders apply them.
 	 */
 	public static final MemberRules BUILDER = new MemberRules(SettingRules.BUILDER.violation());
@@ -115,10 +121,12 @@ public record MemberRules(Violation violation) {
 	 */
 	public Member self(@Nullable String id, List<Member> members) {
 		if (id != null) {
-			return find(id, members)
-				.orElseThrow(() -> this.violation.of("atomix.node.id", id, "it is not among " + describe(members),
-						"Add the node to atomix.cluster.members, or as a listener to atomix.cluster.listeners, on all "
-								+ "nodes, or correct atomix.node.id"));
+			String action = (id.contains("${"))
+					? "Set the property or environment variable that its placeholder names to one of these ids"
+					: "Add the node to atomix.cluster.members, or as a listener to atomix.cluster.listeners, on all "
+							+ "nodes, or correct atomix.node.id";
+			return find(id, members).orElseThrow(
+					() -> this.violation.of("atomix.node.id", id, "it is not among " + describe(members), action));
 		}
 		if (members.size() > 1) {
 			throw this.violation.of("atomix.node.id", null,

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.function.BiFunction;
 
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.internal.spring.injection.PrimitiveInjection;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import io.github.atomixspring.spring.annotation.ElementTypes;
 import org.jspecify.annotations.Nullable;
@@ -118,9 +119,7 @@ record PrimitiveSpec<P extends DeclaredPrimitive>(String path, String name, P pr
 	 */
 	RuntimeException unusable(IllegalArgumentException cause) {
 		InvalidConfigurationException failure = new InvalidConfigurationException(key("name"), this.name,
-				String.valueOf(cause.getMessage()),
-				"Use a name of at most 256 characters, and use the same element types and options wherever the "
-						+ "application uses that name");
+				String.valueOf(cause.getMessage()), PrimitiveInjection.remedy(this.name));
 		failure.initCause(cause);
 		return failure;
 	}

@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.internal.settings.SettingRules;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.KubernetesClusterRegistry;
@@ -29,6 +30,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.AotDetector;
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -78,10 +80,13 @@ final class RegistrySettings {
 		if (type == RegistryProperties.Type.KUBERNETES) {
 			return kubernetes(properties.getRegistry().getKubernetes());
 		}
+		String aot = (AotDetector.useGeneratedArtifacts()) ? ". Set the property for processing ahead of time, too"
+				: "";
 		throw new InvalidConfigurationException(REGISTRY, "jdbc",
-				"the application has no JDBC support of Spring Boot, or was processed ahead of time without this value",
+				"the application has no JDBC support of Spring Boot"
+						+ ((aot.isEmpty()) ? "" : ", or was processed ahead of time without this value"),
 				"Add spring-boot-starter-jdbc and the driver of the database, and do not exclude "
-						+ "AtomixJdbcRegistryAutoConfiguration. Set the property for processing ahead of time, too");
+						+ "AtomixJdbcRegistryAutoConfiguration" + aot + ". " + MemberRules.WITHOUT_DATABASE);
 	}
 
 	private static void checkContradictions(AtomixProperties properties, AtomixConnectionDetails details,

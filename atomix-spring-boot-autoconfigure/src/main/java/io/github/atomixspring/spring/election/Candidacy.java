@@ -101,7 +101,8 @@ class Candidacy {
 		// Closing it must not resign: that has to wait until the work of the leader has
 		// ended.
 		RetryingRegistration<Void> entry = new RetryingRegistration<Void>(this.scheduler,
-				"Candidacy for '" + election() + "'",
+				"This instance's candidacy in the election '" + election()
+						+ "' (for @LeaderOnly and leadership callbacks)",
 				() -> CompletableFuture.runAsync(this::enter, (task) -> threadFactory.newThread(task).start()),
 				CompletableFuture::completedFuture)
 			.retryWhenPrimitiveClosed();

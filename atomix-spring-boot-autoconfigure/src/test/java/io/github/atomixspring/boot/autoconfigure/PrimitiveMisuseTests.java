@@ -93,6 +93,22 @@ class PrimitiveMisuseTests {
 	}
 
 	@Test
+	void typeOfAnotherLibraryWithTheSameName() {
+		assertFails(ForeignLock.class, DistributedLock.class.getName(), "org.springframework.integration");
+	}
+
+	@Test
+	void declaredMapThatWasAlsoFetchedInCode() {
+		try (DistributedMap<String, String> fetched = SharedNode.atomix().map("fetched", String.class, String.class)) {
+			SharedNode.contextRunner()
+				.withPropertyValues("atomix.maps.fetched.value-type=java.lang.String",
+						"atomix.maps.fetched.time-to-live=1h")
+				.run((context) -> assertThat(analyze(context).getAction()).contains("@Primitive")
+					.doesNotContain("256"));
+		}
+	}
+
+	@Test
 	void asyncFace() {
 		assertFails(AsyncFace.class, "async()", "AsyncDistributedMap");
 	}
@@ -208,6 +224,9 @@ class PrimitiveMisuseTests {
 
 	record LazyNoPrimitive(@Lazy @Primitive("prices") List<String> list) {
 
+	}
+
+	record ForeignLock(@Primitive("orders") org.springframework.integration.support.locks.DistributedLock lock) {
 	}
 
 	record AsyncFace(@Primitive("prices") AsyncDistributedMap<String, String> map) {

@@ -77,7 +77,7 @@ class RegistryStartTests {
 	void noDataSource(CapturedOutput output) {
 		assertThat(
 				analysis(output, JDBC, "--spring.autoconfigure.exclude=" + DataSourceAutoConfiguration.class.getName()))
-			.contains("no DataSource", "spring.datasource.url");
+			.contains("no DataSource", "spring.datasource.url", "atomix.cluster.members");
 	}
 
 	@ParameterizedTest

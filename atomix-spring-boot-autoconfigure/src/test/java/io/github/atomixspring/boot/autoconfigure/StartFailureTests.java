@@ -48,8 +48,11 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -90,6 +93,33 @@ class StartFailureTests {
 			.contains("set by")
 			.contains("atomix.cluster.members");
 		assertThat(this.directory).isEmptyDirectory();
+	}
+
+	@Test
+	void adviceForANodeIdWithAnUnresolvedPlaceholder() {
+		assertFails("--atomix.node.id=${unset}", "--atomix.cluster.members=n1=localhost:1,n2=localhost:2")
+			.contains("'${unset}'", "placeholder")
+			.doesNotContain("Add the node");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "members.a", "members[0].address", "listeners.a" })
+	void adviceForMembersThatAreNoList(String property) {
+		assertFails("--atomix.cluster." + property + "=localhost:1").contains("'atomix.cluster." + property + "'",
+				"id=host:port");
+	}
+
+	@Test
+	void adviceForTheJdbcRegistryWithoutJdbc() {
+		assertFails("--atomix.cluster.registry=jdbc", "--atomix.node.address=")
+			.contains("spring-boot-starter-jdbc", "atomix.cluster.members")
+			.doesNotContain("ahead of time");
+	}
+
+	@Test
+	void adviceForAtomixAsTheCacheType() {
+		assertFails(WithCaches.class, "--spring.cache.type=atomix").containsSubsequence("Action:",
+				"atomix.cache.enabled=true");
 	}
 
 	@Test
@@ -341,6 +371,18 @@ class StartFailureTests {
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ SslAutoConfiguration.class, AtomixAutoConfiguration.class })
 	static class WithSslBundles {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration({ CacheAutoConfiguration.class, AtomixAutoConfiguration.class })
+	@EnableCaching
+	static class WithCaches {
+
+		@Bean
+		Object consumer(CacheManager caches) {
+			return caches.getCacheNames();
+		}
 
 	}
 

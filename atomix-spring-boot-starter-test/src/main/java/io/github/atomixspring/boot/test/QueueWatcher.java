@@ -144,9 +144,13 @@ record QueueWatcher(ApplicationContext context, Duration timeout) {
 	}
 
 	<T> T await(String event, Supplier<T> probe, Predicate<T> condition) {
+		return await(event, probe, condition, "If that needs more time, use TestWork.withTimeout");
+	}
+
+	<T> T await(String event, Supplier<T> probe, Predicate<T> condition, String advice) {
 		return Polling.until(probe, condition, this.timeout, (state) -> {
-			throw new AssertionError("Waited " + this.timeout.toMillis() + " ms for " + event + ", but found " + state
-					+ ". If that needs more time, use TestWork.withTimeout");
+			throw new AssertionError(
+					"Waited " + this.timeout.toMillis() + " ms for " + event + ", but found " + state + ". " + advice);
 		});
 	}
 

@@ -98,7 +98,8 @@ public final class TestWork {
 						+ "atomix.work.start=context for this test");
 		awaitIdle();
 		this.queues.await("the job '" + name + "' to be among the jobs of the cluster",
-				() -> jobs.jobs().stream().map(JobInfo::name).toList(), (names) -> names.contains(name));
+				() -> jobs.jobs().stream().map(JobInfo::name).toList(), (names) -> names.contains(name),
+				"Check its name. With cron = \"-\", a job does not exist, so give the test a rare schedule such as @yearly");
 		Set<Long> earlier = jobs.history(name).stream().map(JobExecution::fencingToken).collect(Collectors.toSet());
 		long number = jobs.runFor(name, tick);
 		Optional<JobExecution> attempt = this.queues.await("the job '" + name + "' to end its run for " + tick,

@@ -257,7 +257,7 @@ class TestWorkTests {
 
 	@Test
 	void jobThatCannotRunIsExplained() {
-		assertTimesOut((impatient) -> impatient.runJob("misspelled", TICK), "misspelled");
+		assertTimesOut((impatient) -> impatient.runJob("misspelled", TICK), "misspelled", "cron = \"-\"");
 		this.jobs.stop();
 		try {
 			assertThatIllegalStateException().isThrownBy(() -> this.work.runJob("leap-day", TICK))
@@ -268,9 +268,9 @@ class TestWorkTests {
 		}
 	}
 
-	private void assertTimesOut(Consumer<TestWork> call, String cause) {
+	private void assertTimesOut(Consumer<TestWork> call, String... causes) {
 		assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> call.accept(this.work.withTimeout(BRIEFLY)))
-			.withMessageContaining(cause);
+			.withMessageContainingAll(causes);
 	}
 
 	private DistributedTaskQueue<String> queue(String name) {

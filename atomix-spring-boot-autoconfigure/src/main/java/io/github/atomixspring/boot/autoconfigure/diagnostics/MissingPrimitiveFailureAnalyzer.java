@@ -28,12 +28,13 @@ import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.analyzer.AbstractInjectionFailureAnalyzer;
+import org.springframework.cache.CacheManager;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 /**
- * Explains why a primitive or the node cannot be injected. It comes before the analyzer
- * of Spring Boot, which would advise defining a bean of that type.
+ * Explains why a primitive, the node or its cache manager cannot be injected. It comes
+ * before the analyzer of Spring Boot, which would advise defining a bean of that type.
  */
 @Order(0)
 class MissingPrimitiveFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoSuchBeanDefinitionException> {
@@ -51,6 +52,14 @@ class MissingPrimitiveFailureAnalyzer extends AbstractInjectionFailureAnalyzer<N
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, NoSuchBeanDefinitionException cause,
 			@Nullable String description) {
 		Class<?> type = cause.getBeanType();
+		if (type == CacheManager.class
+				&& "atomix".equalsIgnoreCase(this.environment.getProperty("spring.cache.type"))) {
+			return new FailureAnalysis(
+					"There is no CacheManager, because "
+							+ new PropertySource(this.environment).describe("spring.cache.type")
+							+ " is not a cache type of Spring Boot.",
+					"Remove spring.cache.type, and set atomix.cache.enabled=true.", cause);
+		}
 		if (type == null || cause instanceof NoUniqueBeanDefinitionException
 				|| !type.getName().startsWith(Atomix.class.getPackageName() + ".")) {
 			return null;

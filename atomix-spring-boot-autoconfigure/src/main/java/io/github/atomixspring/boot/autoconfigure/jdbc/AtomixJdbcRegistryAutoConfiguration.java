@@ -26,6 +26,7 @@ import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
+import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.JdbcClusterArchive;
@@ -141,7 +142,7 @@ public final class AtomixJdbcRegistryAutoConfiguration {
 		}
 		throw new InvalidConfigurationException(REGISTRY, "jdbc", "the application has no DataSource",
 				"Set spring.datasource.url or atomix.registry.jdbc.url to a database that all instances share, or define a DataSource bean "
-						+ "with @AtomixDataSource");
+						+ "with @AtomixDataSource. " + MemberRules.WITHOUT_DATABASE);
 	}
 
 	@Bean

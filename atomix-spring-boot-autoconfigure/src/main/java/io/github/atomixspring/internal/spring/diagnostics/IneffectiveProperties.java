@@ -48,6 +48,11 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 		if (isSet("atomix.enabled", "false") || isSet("spring.cache.type", "none")) {
 			return Stream.empty();
 		}
+		if (isSet("spring.cache.type", "atomix")) {
+			return Stream
+				.of("Property 'spring.cache.type' is 'atomix', which Spring Boot does not know. Remove it, and set '"
+						+ SHARED + "=true'");
+		}
 		boolean local = hasBean.test("atomixCoherentCacheManager");
 		boolean shared = hasBean.test("atomixCacheManager");
 		return this.set.stream()

@@ -81,6 +81,12 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 	private static final Pattern SWITCH = Pattern
 		.compile("atomix\\.(?!(ssl|config)\\.enabled)(.+\\.)?(enabled|register)");
 
+	/**
+	 * The properties that say where data is kept. The binder leaves a placeholder that it
+	 * cannot resolve in their text.
+	 */
+	private static final Pattern IDENTITY = Pattern.compile("atomix\\.(.+\\.name|node\\.id|storage\\..*directory)");
+
 	private static final Pattern NUMBER_WITHOUT_UNIT = Pattern.compile("\\s*[1-9]\\d*\\s*");
 
 	private static final Pattern SECRET = Pattern.compile("jdbc[.:]|pass|pwd|secret", Pattern.CASE_INSENSITIVE);
@@ -228,6 +234,17 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 		if ((type == boolean.class || type == Boolean.class) && SWITCH.matcher(name).matches()
 				&& !"true".equalsIgnoreCase(value) && !"false".equalsIgnoreCase(value)) {
 			return Optional.of(subject + "switches the feature off: write exactly 'true' or 'false'");
+		}
+		if (IDENTITY.matcher(name).matches() && value.contains("${")
+				&& !"false".equalsIgnoreCase(this.environment.getProperty("atomix.enabled"))) {
+			return Optional.of(subject
+					+ "is used literally, because its placeholder has no value. Set that property or "
+					+ "environment variable. Data that is stored under the present value does not move to the new one");
+		}
+		if (name.equals("atomix.cluster.name") && !value.equals(value.strip())) {
+			return Optional.of(subject + "begins or ends with white space. The cluster ignores that, but fencing and "
+					+ "exactlyOnce do not. Remove it. If you use either, first let running jobs and tasks finish, and "
+					+ "stop all instances");
 		}
 		if (NUMBER_WITHOUT_UNIT.matcher(value).matches()) {
 			String number = value.strip();

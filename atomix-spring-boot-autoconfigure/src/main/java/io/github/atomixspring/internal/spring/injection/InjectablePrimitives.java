@@ -55,6 +55,11 @@ final class InjectablePrimitives {
 	}
 
 	private String describeRemedy(Class<?> wrongType) {
+		for (Class<?> type : this.byType.keySet()) {
+			if (type.getSimpleName().equals(wrongType.getSimpleName())) {
+				return "Import " + type.getName() + " instead";
+			}
+		}
 		return this.byType.keySet()
 			.stream()
 			.filter((type) -> isAsyncFace(wrongType, type))

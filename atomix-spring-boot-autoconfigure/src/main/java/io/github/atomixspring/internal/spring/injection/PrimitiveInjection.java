@@ -41,6 +41,8 @@ import org.springframework.util.StringUtils;
  */
 public final class PrimitiveInjection implements ObjectFactory<Object> {
 
+	private static final int MAX_NAME = 256;
+
 	private final InjectablePrimitives primitives;
 
 	private final ConfigurableListableBeanFactory beanFactory;
@@ -92,11 +94,18 @@ public final class PrimitiveInjection implements ObjectFactory<Object> {
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidAnnotationException(
-					"@Primitive on " + point.describe() + " cannot be injected: " + ex.getMessage(),
-					"Use a name of at most 256 characters, and use the same element types and options wherever the "
-							+ "application uses that name",
-					ex);
+					"@Primitive on " + point.describe() + " cannot be injected: " + ex.getMessage(), remedy(name), ex);
 		}
+	}
+
+	/**
+	 * Returns what to do about a primitive that the node has refused.
+	 */
+	public static String remedy(String name) {
+		return (name.length() > MAX_NAME) ? "Use a name of at most " + MAX_NAME + " characters"
+				: "Use the same element types and options wherever the application uses that name. Options from "
+						+ "properties only apply to injected primitives, so use @Primitive instead of calls such as "
+						+ "atomix.map(...)";
 	}
 
 	/**

@@ -71,6 +71,17 @@ class MisspelledPropertiesTests {
 	}
 
 	@Test
+	void whiteSpaceAroundTheClusterNameGetsAWarning() {
+		assertThat(find("ATOMIX_CLUSTER_NAME", "shop ")).singleElement().asString().contains("'shop '");
+		assertThat(find("ATOMIX_CLUSTER_NAME", "tea shop-${unset:test}")).isEmpty();
+	}
+
+	@Test
+	void atomixAsTheCacheTypeGetsAWarning() {
+		assertThat(find("SPRING_CACHE_TYPE", "atomix")).singleElement().asString().contains("atomix.cache.enabled");
+	}
+
+	@Test
 	void propertyUnderSpringIsToldWithItsRightName() {
 		this.environment.getPropertySources()
 			.addFirst(new MapPropertySource("test",

@@ -116,7 +116,8 @@ class UnknownPropertiesTests {
 	@CsvSource(quoteCharacter = '"',
 			value = { "fencing.enabled, yes, exactly 'true' or 'false'", "cache.local.enabled, ture, exactly 'true'",
 					"cache.time-to-live, 60, '60s' for seconds", "cache.caches.prices.time-to-live, 60, '60ms'",
-					"storage.min-free-space, 64, '64MB'" })
+					"storage.min-free-space, 64, '64MB'", "cluster.name, shop-${unset}, placeholder",
+					"storage.directory, data/${unset}, placeholder" })
 	void doubtfulValueStartsWithAWarning(String property, String value, String advice, CapturedOutput output) {
 		this.contextRunner.withPropertyValues("atomix." + property + "=" + value)
 			.run((context) -> assertThat(context).hasNotFailed());
