@@ -20,14 +20,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
-import io.github.atomixspring.boot.autoconfigure.limit.AtomixLimitsAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
+import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
-import io.github.atomixspring.spring.annotation.Locked;
+import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Primitive;
-import io.github.atomixspring.spring.annotation.RateLimited;
-import io.github.atomixspring.spring.limit.PermitNotAcquiredException;
-import io.github.atomixspring.spring.lock.HeldLock;
+import io.github.atomixspring.spring.election.Leadership;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.NoSuchJobException;
@@ -39,7 +37,6 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.scheduling.annotation.Scheduled;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -51,20 +48,20 @@ class ReadmeSnippetsTests {
 	@Test
 	void eachFeatureDoesWhatItsCommentSays() {
 		SharedNode.contextRunner()
-			.withConfiguration(
-					AutoConfigurations.of(AtomixJobsAutoConfiguration.class, AtomixLimitsAutoConfiguration.class))
+			.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class))
 			.withBean(Services.class)
 			.withBean(Shop.class)
 			.run((context) -> {
 				Shop shop = context.getBean(Shop.class);
 				List<String> done = context.getBean(Services.class).done;
-				shop.ship(7);
-				assertThat(done).contains("shipped 7 under a lock");
-				for (int i = 0; i < 3; i++) {
-					shop.sendLoginCode("ann");
-				}
-				assertThatExceptionOfType(PermitNotAcquiredException.class).isThrownBy(() -> shop.sendLoginCode("ann"));
-				shop.sendLoginCode("bob");
+				shop.lock().lock();
+				assertThat(SingleMember.atomix().lock("stocktaking").isLocked()).isTrue();
+				shop.lock().unlock();
+
+				await().untilAsserted(() -> {
+					shop.pollInbox();
+					assertThat(done).contains("polled as the leader");
+				});
 				SingleMember.atomix().map("feature-flags", String.class, Boolean.class).put("gift-cards", true);
 				assertThat(shop.isEnabled("gift-cards")).isTrue();
 				ClusterJobs jobs = context.getBean(ClusterJobs.class);
@@ -79,38 +76,38 @@ class ReadmeSnippetsTests {
 
 		private final Services reports;
 
-		private final Services warehouse;
-
-		private final Services sms;
+		private final Services inbox;
 
 		Shop(Services services) {
 			this.reports = services;
-			this.warehouse = services;
-			this.sms = services;
+			this.inbox = services;
 		}
 
 		// tag::features[]
+		@Autowired
+		@Primitive("feature-flags") // the same map on every instance
+		DistributedMap<String, Boolean> flags;
+
+		@Autowired
+		@Primitive("stocktaking") // a Lock with one holder across all instances
+		DistributedLock lock;
+
+		@Scheduled(fixedDelay = 5000)
+		@LeaderOnly // only the elected instance runs it
+		void pollInbox() {
+			this.inbox.poll();
+		}
+
 		@Scheduled(cron = "0 0 2 * * *")
 		@ClusterScheduled("nightly-report") // one instance runs it, with a history
 		void sendReport() {
 			this.reports.send();
 		}
-
-		@Locked("order-#{#orderId}") // one caller per order, across instances
-		void ship(long orderId) {
-			this.warehouse.ship(orderId);
-		}
-
-		@RateLimited(name = "sms-#{#user}", limit = 3, period = "1h")
-		void sendLoginCode(String user) {
-			this.sms.sendCode(user);
-		}
-
-		@Autowired
-		@Primitive("feature-flags") // the same map on every instance
-		DistributedMap<String, Boolean> flags;
-
 		// end::features[]
+
+		DistributedLock lock() {
+			return this.lock;
+		}
 
 		boolean isEnabled(String feature) {
 			return this.flags.getOrDefault(feature, false);
@@ -126,12 +123,8 @@ class ReadmeSnippetsTests {
 			this.done.add("report");
 		}
 
-		void ship(long orderId) {
-			this.done.add("shipped " + orderId + (HeldLock.current().isPresent() ? " under a lock" : ""));
-		}
-
-		void sendCode(String user) {
-			this.done.add("code for " + user);
+		void poll() {
+			this.done.add(Leadership.current().isPresent() ? "polled as the leader" : "polled");
 		}
 
 	}

@@ -51,7 +51,6 @@ import org.springframework.integration.leader.AbstractCandidate;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.metadata.ConcurrentMetadataStore;
 import org.springframework.integration.selector.MetadataStoreSelector;
-import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.messaging.MessageChannel;
 import org.springframework.messaging.support.MessageBuilder;
@@ -126,7 +125,7 @@ class SpringIntegrationSnippetsTests {
 
 		// tag::flow[]
 		@Bean
-		IntegrationFlow invoices(ConcurrentMetadataStore store, LockRegistry<DistributedLock> locks) {
+		IntegrationFlow invoices(ConcurrentMetadataStore store, LockRegistry<?> locks) {
 			return IntegrationFlow
 				.from(Files.inboundAdapter(this.inbox)
 					.filter(new FileSystemPersistentAcceptOnceFileListFilter(store, "invoices:")),

@@ -24,7 +24,6 @@ import io.github.atomixspring.lock.DistributedLock;
 
 import org.springframework.stereotype.Service;
 
-// tag::all[]
 @Service
 class AtomixAccounts {
 
@@ -63,4 +62,3 @@ class AtomixAccounts {
 	}
 
 }
-// end::all[]

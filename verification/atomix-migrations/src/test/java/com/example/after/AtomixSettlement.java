@@ -23,7 +23,6 @@ import io.github.atomixspring.spring.schedule.Overrun;
 
 import org.springframework.stereotype.Service;
 
-// tag::all[]
 @Service
 public class AtomixSettlement {
 
@@ -44,4 +43,3 @@ public class AtomixSettlement {
 	}
 
 }
-// end::all[]

@@ -24,7 +24,6 @@ import com.hazelcast.cp.lock.FencedLock;
 
 import org.springframework.stereotype.Service;
 
-// tag::all[]
 @Service
 class HazelcastAccounts {
 
@@ -64,4 +63,3 @@ class HazelcastAccounts {
 	}
 
 }
-// end::all[]
