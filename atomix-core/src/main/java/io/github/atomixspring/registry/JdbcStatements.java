@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.registry;
 
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,14 +25,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.runtime.StatementIsolation;
+import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.runtime.StatementRunner;
+import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
 
 /**
- * Runs statements on a borrowed connection, and accepts only results that a failover
- * cannot take back. In their SQL, <code>{table}</code> stands for the name of the table
- * and <code>{now}</code> for the time of the database in milliseconds.
+ * The statements of the registry and the archive, which accept only results that a
+ * failover cannot take back. In their SQL, <code>{table}</code> stands for the name of
+ * the table and <code>{now}</code> for the time of the database in milliseconds.
  */
-final class JdbcStatements {
+record JdbcStatements(StatementRunner runner, String table) {
 
 	static final int TIMEOUT_SECONDS = 5;
 
@@ -45,23 +46,8 @@ final class JdbcStatements {
 	// Applications create a registry and an archive before the node that uses them.
 	static final Scheduler SCHEDULER = Scheduler.system("registry");
 
-	private final Connection connection;
-
-	private final SqlDialect dialect;
-
-	private final StatementIsolation isolation;
-
-	private final String table;
-
-	JdbcStatements(Connection connection, SqlDialect dialect, StatementIsolation isolation, String table) {
-		this.connection = connection;
-		this.dialect = dialect;
-		this.isolation = isolation;
-		this.table = table;
-	}
-
 	SqlDialect dialect() {
-		return this.dialect;
+		return this.runner.dialect();
 	}
 
 	/**
@@ -70,11 +56,11 @@ final class JdbcStatements {
 	 * @param condition which rows to read
 	 * @param values the parameters of the condition
 	 */
-	<T> List<T> select(String columns, String condition, List<?> values, int timeoutSeconds, RowMapper<T> mapper)
-			throws SQLException {
+	<T> List<T> select(String columns, String condition, List<?> values, int timeoutSeconds,
+			SqlFunction<ResultSet, T> mapper) throws SQLException {
 		// The join tells of a standby even if that has no such row yet.
-		String sql = "SELECT " + columns + ", S.IS_STANDBY FROM (" + this.dialect.selectStandby()
-				+ ") S LEFT JOIN {table} T" + this.isolation.tableHint() + " ON " + condition;
+		String sql = "SELECT " + columns + ", S.IS_STANDBY FROM (" + dialect().selectStandby()
+				+ ") S LEFT JOIN {table} T" + this.runner.isolation().tableHint() + " ON " + condition;
 		return execute(sql, values, timeoutSeconds, (select) -> {
 			try (ResultSet rows = select.executeQuery()) {
 				List<T> result = new ArrayList<>();
@@ -84,7 +70,7 @@ final class JdbcStatements {
 								+ " Unless a switchover is under way, point the DataSource at the primary");
 					}
 					if (rows.getString(1) != null) {
-						result.add(mapper.map(rows));
+						result.add(mapper.apply(rows));
 					}
 				}
 				return result;
@@ -101,7 +87,7 @@ final class JdbcStatements {
 		return execute(sql, values, TIMEOUT_SECONDS, (update) -> {
 			long start = SCHEDULER.nanoTime();
 			int count = update.executeUpdate();
-			SQLWarning warning = this.dialect.findDurabilityWarning(update);
+			SQLWarning warning = dialect().findDurabilityWarning(update);
 			if (warning != null) {
 				throw new SQLException("the database has confirmed the write only with a warning, so a failover may"
 						+ " lose it: " + warning.getMessage(), warning);
@@ -120,7 +106,7 @@ final class JdbcStatements {
 	 * Returns the user of the connection, quoted as {@code GRANT} needs it.
 	 */
 	String currentUser() throws SQLException {
-		return execute(this.dialect.selectCurrentUser(), List.of(), TIMEOUT_SECONDS, (select) -> {
+		return execute(dialect().selectCurrentUser(), List.of(), TIMEOUT_SECONDS, (select) -> {
 			try (ResultSet row = select.executeQuery()) {
 				row.next();
 				return row.getString(1);
@@ -137,50 +123,10 @@ final class JdbcStatements {
 		return Duration.ofMillis(Math.max(0, row.getLong(column) - 1));
 	}
 
-	private <T> T execute(String sql, List<?> values, int timeoutSeconds, Execution<T> execution) throws SQLException {
-		String resolved = sql.replace("{table}", this.table).replace("{now}", this.dialect.now());
-		return this.isolation.run(this.connection, resolved, (text) -> {
-			try (PreparedStatement statement = this.connection.prepareStatement(text)) {
-				for (int i = 0; i < values.size(); i++) {
-					bind(statement, i + 1, values.get(i));
-				}
-				// H2 would set it for the session, and has a lock timeout of its own.
-				if (this.dialect != SqlDialect.H2) {
-					statement.setQueryTimeout(timeoutSeconds);
-				}
-				return execution.run(statement);
-			}
-		});
-	}
-
-	private static void bind(PreparedStatement statement, int index, Object value) throws SQLException {
-		if (value instanceof byte[] bytes) {
-			statement.setBytes(index, bytes);
-		}
-		else if (value instanceof Integer number) {
-			statement.setInt(index, number);
-		}
-		else {
-			statement.setString(index, (String) value);
-		}
-	}
-
-	/**
-	 * Converts the current row of a result.
-	 */
-	interface RowMapper<T> {
-
-		T map(ResultSet row) throws SQLException;
-
-	}
-
-	/**
-	 * Runs a prepared statement.
-	 */
-	private interface Execution<T> {
-
-		T run(PreparedStatement statement) throws SQLException;
-
+	private <T> T execute(String sql, List<?> values, int timeoutSeconds, SqlFunction<PreparedStatement, T> execution)
+			throws SQLException {
+		String resolved = sql.replace("{table}", this.table).replace("{now}", dialect().now());
+		return this.runner.run(resolved, timeoutSeconds, values, execution);
 	}
 
 }

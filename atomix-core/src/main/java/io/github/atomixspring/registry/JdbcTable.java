@@ -23,12 +23,15 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
-import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.ConnectionSettings;
+import io.github.atomixspring.internal.runtime.SqlDialect;
 import io.github.atomixspring.internal.runtime.SqlFailures;
 import io.github.atomixspring.internal.runtime.StatementIsolation;
+import io.github.atomixspring.internal.runtime.StatementRunner;
+import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,11 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JdbcTable {
 
-	private static final Pattern NAME = Pattern.compile("[A-Za-z_][\\w$]*(\\.[A-Za-z_][\\w$]*){0,2}");
-
 	private static final int NETWORK_TIMEOUT_MILLIS = 10_000;
-
-	private static final int ATTEMPTS = 3;
 
 	private final Definition definition;
 
@@ -56,7 +55,7 @@ final class JdbcTable {
 		this.dataSource = Objects.requireNonNull(dataSource, "'dataSource' must not be null");
 		this.eviction = new ConnectionEviction(dataSource);
 		this.name = Objects.requireNonNull(name, "'table' must not be null");
-		if (!NAME.matcher(name).matches()) {
+		if (!SqlDialect.isTableName(name)) {
 			throw new IllegalArgumentException("'table' must be a name of letters, digits and underscores, such as "
 					+ definition.defaultName() + " or shop." + definition.defaultName() + ", not '" + name + "'");
 		}
@@ -65,7 +64,7 @@ final class JdbcTable {
 	/**
 	 * Runs work that must see only committed rows.
 	 */
-	<T extends @Nullable Object> T read(Work<T> work) {
+	<T extends @Nullable Object> T read(SqlFunction<JdbcStatements, T> work) {
 		return call(true, work);
 	}
 
@@ -73,23 +72,23 @@ final class JdbcTable {
 	 * Runs work for which the isolation level does not matter. Some drivers need a round
 	 * trip to tell it.
 	 */
-	<T extends @Nullable Object> T write(Work<T> work) {
+	<T extends @Nullable Object> T write(SqlFunction<JdbcStatements, T> work) {
 		return call(false, work);
 	}
 
-	private <T extends @Nullable Object> T call(boolean reads, Work<T> work) {
+	private <T extends @Nullable Object> T call(boolean reads, SqlFunction<JdbcStatements, T> work) {
 		String problem = "Cannot " + ((reads) ? "read" : "write") + " the " + this.definition.purpose()
 				+ " in the table " + this.name + ": ";
 		try (Connection connection = this.dataSource.getConnection()) {
 			try (ConnectionSettings settings = new ConnectionSettings(connection)) {
-				SqlDialect dialect = SqlDialect.of(connection.getMetaData().getDatabaseProductName());
+				SqlDialect dialect = dialectOf(connection.getMetaData().getDatabaseProductName());
 				settings.apply(NETWORK_TIMEOUT_MILLIS);
 				// For single statements on these tables, all higher levels are as good.
 				boolean dirty = reads && dialect.canReadUncommitted()
 						&& connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED;
-				StatementIsolation isolation = new StatementIsolation(dialect.platform(),
+				StatementIsolation isolation = new StatementIsolation(dialect,
 						(dirty) ? Connection.TRANSACTION_READ_UNCOMMITTED : Connection.TRANSACTION_READ_COMMITTED);
-				return retryConflicts(problem, new JdbcStatements(connection, dialect, isolation, this.name), work);
+				return run(problem, new JdbcStatements(new StatementRunner(connection, isolation), this.name), work);
 			}
 			catch (SQLException ex) {
 				// Databases and their proxies have many errors for a former primary.
@@ -106,27 +105,28 @@ final class JdbcTable {
 		}
 	}
 
-	private <T extends @Nullable Object> T retryConflicts(String problem, JdbcStatements statements, Work<T> work)
-			throws SQLException {
-		SqlDialect dialect = statements.dialect();
-		for (int count = 1;; count++) {
-			try {
-				return work.run(statements);
+	static SqlDialect dialectOf(String product) {
+		return SqlDialect.find(product)
+			.orElseThrow(() -> new RegistrySetupException(
+					"The JDBC registry and archive do not support the database '" + product + "'",
+					"Use a DataSource of PostgreSQL, MySQL, MariaDB, Oracle, SQL Server or H2, or implement ClusterRegistry and ClusterArchive",
+					null));
+	}
+
+	private <T extends @Nullable Object> T run(String problem, JdbcStatements statements,
+			SqlFunction<JdbcStatements, T> work) throws SQLException {
+		try {
+			return statements.runner().retryConflicts((runner) -> work.apply(statements));
+		}
+		catch (SQLException ex) {
+			if (statements.dialect().isMissingRight(ex)) {
+				throw new RegistrySetupException(problem + SqlFailures.describe(ex),
+						"Run \"" + grant(statements) + "\" as the owner of the table", ex);
 			}
-			catch (SQLException ex) {
-				if (dialect.isMissingRight(ex)) {
-					throw new RegistrySetupException(problem + SqlFailures.describe(ex),
-							"Run \"" + grant(statements) + "\" as the owner of the table", ex);
-				}
-				if (dialect.isNotSetUp(ex)) {
-					throw new RegistrySetupException(problem + SqlFailures.describe(ex), createAction(statements), ex);
-				}
-				// A rollback does not tell whether the statement would have had an
-				// effect.
-				if (!dialect.isConflict(ex) || count == ATTEMPTS) {
-					throw ex;
-				}
+			if (statements.dialect().isNotSetUp(ex)) {
+				throw new RegistrySetupException(problem + SqlFailures.describe(ex), createAction(statements), ex);
 			}
+			throw ex;
 		}
 	}
 
@@ -175,15 +175,6 @@ final class JdbcTable {
 		String script(SqlDialect dialect) {
 			return "io/github/atomixspring/registry/" + this.scriptPrefix + dialect.platform() + ".sql";
 		}
-
-	}
-
-	/**
-	 * The statements of one call, which are run again after a conflict.
-	 */
-	interface Work<T extends @Nullable Object> {
-
-		T run(JdbcStatements statements) throws SQLException;
 
 	}
 

@@ -31,6 +31,7 @@ import java.util.concurrent.Callable;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.SqlDialect;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +75,7 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 	@BeforeEach
 	void createTable() throws Exception {
 		this.operator = DriverManager.getConnection(URL);
-		this.dialect = SqlDialect.of(this.operator.getMetaData().getDatabaseProductName());
+		this.dialect = JdbcTable.dialectOf(this.operator.getMetaData().getDatabaseProductName());
 		execute(this.operator, script(this.dialect));
 	}
 
@@ -269,7 +270,7 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 		for (SqlDialect known : SqlDialect.values()) {
 			assertThat(script(known)).contains(this.table, "PRIMARY KEY", "(" + ClusterRegistry.MAX_CONTENT + ")");
 		}
-		assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(() -> SqlDialect.of("SQLite"))
+		assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(() -> JdbcTable.dialectOf("SQLite"))
 			.withMessageContaining("'SQLite'");
 	}
 

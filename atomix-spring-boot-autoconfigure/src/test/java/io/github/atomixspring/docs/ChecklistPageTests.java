@@ -17,14 +17,14 @@
 package io.github.atomixspring.docs;
 
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.test.util.ReflectionTestUtils;
-import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,23 +37,16 @@ class ChecklistPageTests {
 	private static final Path SCRIPTS = Pages.root().resolve("atomix-core/src/main/resources/io/github/atomixspring");
 
 	@ParameterizedTest
-	@CsvSource({ "postgresql,POSTGRESQL", "mysql,MYSQL", "mariadb,MYSQL", "h2,H2", "oracle,", "sqlserver," })
-	void scriptForAllTablesContainsThoseOfTheSingleTables(String platform, @Nullable String fenceDialect) {
+	@CsvSource({ "postgresql,POSTGRESQL", "mysql,MYSQL", "mariadb,MARIADB", "h2,H2", "oracle,", "sqlserver," })
+	void scriptForAllTablesContainsThoseOfTheSingleTables(String platform, @Nullable SqlDialect fenceDialect) {
 		assertThat(Pages.read(SCRIPTS.resolve("schema-" + platform + ".sql"))).containsIgnoringWhitespaces(
 				Pages.read(SCRIPTS.resolve("registry/schema-" + platform + ".sql")),
 				Pages.read(SCRIPTS.resolve("registry/schema-archive-" + platform + ".sql")), "ATOMIX_OUTBOX",
 				(fenceDialect != null) ? fenceTable(fenceDialect) : ";");
 	}
 
-	// The dialects of the fencing table are package-private.
-	private static String fenceTable(String dialect) {
-		Class<?> dialects = ClassUtils.resolveClassName("io.github.atomixspring.internal.spring.fencing.FenceDialect",
-				null);
-		Object constant = Stream.of(dialects.getEnumConstants())
-			.filter((value) -> value.toString().equals(dialect))
-			.findFirst()
-			.orElseThrow();
-		return String.valueOf(ReflectionTestUtils.<Object>invokeMethod(constant, "create", "ATOMIX_FENCE"));
+	private static String fenceTable(SqlDialect dialect) {
+		return ReflectionTestUtils.invokeMethod(FenceDatabase.class, "createTable", dialect, "ATOMIX_FENCE");
 	}
 
 }

@@ -20,6 +20,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 
+import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
+
 /**
  * Runs single statements as at {@code READ COMMITTED}, and leaves the level of their
  * session alone. Behind a pooler such as PgBouncer, a setting of the session would stay
@@ -29,17 +31,16 @@ import java.sql.Statement;
  * holds no row lock. For that reason, Oracle and H2 stay at a higher level. There it only
  * means that a write fails if another one changes the same row, and must be repeated.
  *
- * @param platform the name of the database in the names of scripts
  * @param sessionLevel the isolation level of the connections
  */
-public record StatementIsolation(String platform, int sessionLevel) {
+public record StatementIsolation(SqlDialect dialect, int sessionLevel) {
 
 	/**
 	 * Returns what must follow each table, or its alias, in a statement. On SQL Server,
 	 * {@code SET TRANSACTION} would last for the session.
 	 */
 	public String tableHint() {
-		return (!isReadCommitted() && "sqlserver".equals(this.platform)) ? " WITH (READCOMMITTED)" : "";
+		return (!isReadCommitted() && this.dialect == SqlDialect.SQLSERVER) ? " WITH (READCOMMITTED)" : "";
 	}
 
 	/**
@@ -47,15 +48,15 @@ public record StatementIsolation(String platform, int sessionLevel) {
 	 * @param execution is given the text to send. On PostgreSQL, an update count may come
 	 * before the result of the statement
 	 */
-	public <T> T run(Connection connection, String sql, Execution<T> execution) throws SQLException {
+	<T> T run(Connection connection, String sql, SqlFunction<String, T> execution) throws SQLException {
 		if (isReadCommitted()) {
-			return execution.run(sql);
+			return execution.apply(sql);
 		}
-		return switch (this.platform) {
-			case "postgresql" -> runOnPostgres(connection, sql, execution);
-			case "mysql", "mariadb" -> runOnMySql(connection, sql, execution);
-			case "h2" -> runOnH2(connection, sql, execution);
-			default -> execution.run(sql);
+		return switch (this.dialect) {
+			case POSTGRESQL -> runOnPostgres(connection, sql, execution);
+			case MYSQL, MARIADB -> runOnMySql(connection, sql, execution);
+			case H2 -> runOnH2(connection, sql, execution);
+			default -> execution.apply(sql);
 		};
 	}
 
@@ -63,9 +64,10 @@ public record StatementIsolation(String platform, int sessionLevel) {
 		return this.sessionLevel == Connection.TRANSACTION_READ_COMMITTED;
 	}
 
-	private static <T> T runOnPostgres(Connection connection, String sql, Execution<T> execution) throws SQLException {
+	private static <T> T runOnPostgres(Connection connection, String sql, SqlFunction<String, T> execution)
+			throws SQLException {
 		try {
-			return execution.run("BEGIN ISOLATION LEVEL READ COMMITTED; " + sql + "; COMMIT");
+			return execution.apply("BEGIN ISOLATION LEVEL READ COMMITTED; " + sql + "; COMMIT");
 		}
 		catch (SQLException ex) {
 			try {
@@ -79,24 +81,25 @@ public record StatementIsolation(String platform, int sessionLevel) {
 	}
 
 	@SuppressWarnings("try")
-	private static <T> T runOnMySql(Connection connection, String sql, Execution<T> execution) throws SQLException {
+	private static <T> T runOnMySql(Connection connection, String sql, SqlFunction<String, T> execution)
+			throws SQLException {
 		execute(connection, "SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
 		// A statement that reaches no table would leave the level to the next
 		// transaction.
 		try (Cleanup cleanup = () -> execute(connection, "ROLLBACK AND NO CHAIN")) {
-			return execution.run(sql);
+			return execution.apply(sql);
 		}
 	}
 
 	// H2 has no other way to prevent dirty reads, and no pooler shares its sessions.
 	@SuppressWarnings("try")
-	private <T> T runOnH2(Connection connection, String sql, Execution<T> execution) throws SQLException {
+	private <T> T runOnH2(Connection connection, String sql, SqlFunction<String, T> execution) throws SQLException {
 		if (this.sessionLevel != Connection.TRANSACTION_READ_UNCOMMITTED) {
-			return execution.run(sql);
+			return execution.apply(sql);
 		}
 		connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
 		try (Cleanup cleanup = () -> connection.setTransactionIsolation(this.sessionLevel)) {
-			return execution.run(sql);
+			return execution.apply(sql);
 		}
 	}
 
@@ -104,17 +107,6 @@ public record StatementIsolation(String platform, int sessionLevel) {
 		try (Statement statement = connection.createStatement()) {
 			statement.execute(sql);
 		}
-	}
-
-	/**
-	 * Sends a statement and reads its result.
-	 *
-	 * @param <T> the type of the result
-	 */
-	public interface Execution<T> {
-
-		T run(String sql) throws SQLException;
-
 	}
 
 	/**

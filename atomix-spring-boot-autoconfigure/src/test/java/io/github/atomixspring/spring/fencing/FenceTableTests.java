@@ -38,6 +38,7 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.primitive.Registration;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
@@ -239,6 +240,26 @@ class FenceTableTests {
 		// pool.
 		fenced(3, work);
 		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> under("a", 2, work));
+	}
+
+	@Test
+	void nameOfTheTableMayHaveDollarSigns() {
+		AbstractPlatformTransactionManager other = createManager(this.pool);
+		new FenceTable(this.pool, "APP$OWN$FENCE", "test", () -> true).fence(other);
+		Runnable work = () -> new TransactionTemplate(other).executeWithoutResult((status) -> increment());
+		under("a", 2, work);
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> under("a", 1, work));
+	}
+
+	@Test
+	void rowThatViolatesAConstraintIsNotTakenForAnExistingOne() throws SQLException {
+		FenceDatabase database = new FenceDatabase(this.pool, "CHECKED_FENCE", "test", () -> true);
+		try (Connection connection = this.pool.getConnection()) {
+			assertThat(database.insert(connection, 0, "a", 1)).isTrue();
+			assertThat(database.insert(connection, 0, "a", 1)).isFalse();
+			this.jdbc.execute("ALTER TABLE CHECKED_FENCE ADD CHECK (TOKEN = 1)");
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> database.insert(connection, 0, "b", 2));
+		}
 	}
 
 	@Test

@@ -17,13 +17,13 @@
 package io.github.atomixspring.boot.autoconfigure.jdbc;
 
 import java.util.Objects;
-import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties.SchemaInitialization;
+import io.github.atomixspring.internal.runtime.SqlDialect;
 import io.github.atomixspring.internal.spring.outbox.OutboxConnections;
 import io.github.atomixspring.internal.spring.outbox.OutboxSource;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +40,6 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
  * Puts the outbox into the database of the application's primary data source.
  */
 final class PrimaryOutboxSource implements OutboxSource {
-
-	private static final Pattern TABLE = Pattern.compile("[A-Za-z_][\\w$]*(\\.[A-Za-z_][\\w$]*){0,2}");
 
 	private final ObjectProvider<DataSource> dataSources;
 
@@ -61,7 +59,7 @@ final class PrimaryOutboxSource implements OutboxSource {
 			AtomixOutboxProperties properties, String cluster, SchemaInitialization initialization,
 			ResourceLoader resources) {
 		String table = properties.getTableName().strip();
-		if (!TABLE.matcher(table).matches()) {
+		if (!SqlDialect.isTableName(table)) {
 			throw new InvalidConfigurationException("atomix.outbox.table-name", table,
 					"it must be a name of letters, digits and underscores", "Correct the name or leave it out");
 		}

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
+import io.github.atomixspring.internal.runtime.SqlDialect;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce.Unfinished;
 
 /**
@@ -95,7 +96,7 @@ final class CompletionTable {
 	 * @return false if the database has rolled it back
 	 */
 	boolean complete(Connection connection, String table, String id, long position) throws SQLException {
-		if (this.database.dialect() != FenceDialect.POSTGRESQL) {
+		if (this.database.dialect() != SqlDialect.POSTGRESQL) {
 			return this.database.execute(connection, 0,
 					"UPDATE " + table + " SET TOKEN = ? WHERE NAME = ? AND TOKEN = " + BEGUN, position,
 					this.prefix + id) > 0;
@@ -125,7 +126,7 @@ final class CompletionTable {
 	 */
 	boolean isPartial(Connection connection, String id) throws SQLException {
 		// On MySQL, a plain read could see a snapshot from before that record.
-		String lock = (this.database.dialect() == FenceDialect.MYSQL) ? " LOCK IN SHARE MODE" : "";
+		String lock = this.database.dialect().isMySql() ? " LOCK IN SHARE MODE" : "";
 		return query(connection, "TOKEN", "NAME = ?" + lock, this.prefix + id) == BEGUN;
 	}
 
@@ -180,12 +181,12 @@ final class CompletionTable {
 		if (newest > 0 && newest >= current && (current > 0
 				|| !this.database.insert(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, row, newest + 1))) {
 			this.database.execute(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS,
-					this.database.dialect().raise(this.database.nameFor(connection)), row, newest + 1);
+					this.database.raise(this.database.nameFor(connection)), row, newest + 1);
 		}
 	}
 
 	private String olderThan(long seconds) {
-		return "WRITTEN_AT < " + this.database.dialect().epochSeconds() + " - " + seconds;
+		return "WRITTEN_AT < " + this.database.epochSeconds() + " - " + seconds;
 	}
 
 	private long query(Connection connection, String column, String condition, Object... values) throws SQLException {

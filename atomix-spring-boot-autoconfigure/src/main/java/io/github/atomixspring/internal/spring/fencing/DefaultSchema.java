@@ -21,6 +21,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
+import io.github.atomixspring.internal.runtime.SqlDialect;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,42 +29,40 @@ import org.jspecify.annotations.Nullable;
  * of a tenant that has no such table. A tenant's own table comes first, because instances
  * of earlier releases lock their rows there.
  *
+ * @param dialect that of PostgreSQL, MySQL, MariaDB or H2
  * @param name the name of the schema, which MySQL calls a database
  * @param table the name of the table, without a schema
  */
-record DefaultSchema(FenceDialect dialect, String name, String table) {
-
-	/** The class of SQL states for a table that is missing or forbidden. */
-	private static final String ACCESS_RULE_VIOLATION = "42";
+record DefaultSchema(SqlDialect dialect, String name, String table) {
 
 	/**
 	 * Returns the schema of a table, or null if the name of the table includes one.
 	 */
-	static @Nullable DefaultSchema find(Connection connection, FenceDialect dialect, String table) throws SQLException {
+	static @Nullable DefaultSchema find(Connection connection, SqlDialect dialect, String table) throws SQLException {
 		if (table.contains(".")) {
 			return null;
 		}
 		String name = query(connection, switch (dialect) {
 			case POSTGRESQL -> "SELECT NSPNAME FROM PG_NAMESPACE N JOIN PG_CLASS C ON C.RELNAMESPACE = N.OID"
 					+ " WHERE C.OID = TO_REGCLASS('" + table + "')";
-			case MYSQL -> "SELECT DATABASE()";
-			case H2 -> "SELECT CURRENT_SCHEMA";
+			case MYSQL, MARIADB -> "SELECT DATABASE()";
+			default -> "SELECT CURRENT_SCHEMA";
 		});
 		return (name != null) ? new DefaultSchema(dialect, name, table) : null;
 	}
 
 	String qualifiedTable() {
-		String quote = (this.dialect == FenceDialect.MYSQL) ? "`" : "\"";
+		String quote = this.dialect.isMySql() ? "`" : "\"";
 		return quote + this.name.replace(quote, quote + quote) + quote + "." + this.table;
 	}
 
 	boolean isNeededBy(Connection connection) throws SQLException {
 		// A statement that fails would abort the transaction.
-		if (this.dialect == FenceDialect.POSTGRESQL) {
+		if (this.dialect == SqlDialect.POSTGRESQL) {
 			return query(connection, "SELECT TO_REGCLASS('" + this.table + "')") == null;
 		}
 		// Its driver logs a warning for each statement that fails.
-		if ("MariaDB".equals(connection.getMetaData().getDatabaseProductName())) {
+		if (this.dialect == SqlDialect.MARIADB) {
 			return query(connection, "SELECT TABLE_NAME FROM information_schema.TABLES"
 					+ " WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '" + this.table + "'") == null;
 		}
@@ -73,7 +72,7 @@ record DefaultSchema(FenceDialect dialect, String name, String table) {
 			return false;
 		}
 		catch (SQLException ex) {
-			if (String.valueOf(ex.getSQLState()).startsWith(ACCESS_RULE_VIOLATION)) {
+			if (SqlDialect.isAccessRuleViolation(ex)) {
 				return true;
 			}
 			throw ex;
@@ -84,11 +83,23 @@ record DefaultSchema(FenceDialect dialect, String name, String table) {
 	 * Tells where the table is, with the same text as a connection of this schema gets.
 	 */
 	String locate(Connection connection) throws SQLException {
-		return query(connection, this.dialect.locate(qualifiedTable()))
-				+ ((this.dialect != FenceDialect.POSTGRESQL) ? "/" + this.name : "");
+		return locate(connection, this.dialect, qualifiedTable())
+				+ ((this.dialect != SqlDialect.POSTGRESQL) ? "/" + this.name : "");
 	}
 
-	static @Nullable String query(Connection connection, String sql) throws SQLException {
+	// Answers alike on all connections that reach the same table, through whatever pool.
+	static @Nullable String locate(Connection connection, SqlDialect dialect, String table) throws SQLException {
+		boolean qualified = table.contains(".");
+		return query(connection, switch (dialect) {
+			case POSTGRESQL -> "SELECT CONCAT_WS('/', EXTRACT(EPOCH FROM PG_POSTMASTER_START_TIME()),"
+					+ " CURRENT_DATABASE(), CAST(CAST('" + table.replace("'", "''") + "' AS REGCLASS) AS OID))";
+			case MYSQL, MARIADB ->
+				"SELECT CONCAT_WS('/', @@HOSTNAME, @@PORT, @@DATADIR" + ((qualified) ? ")" : ", DATABASE())");
+			default -> "SELECT CONCAT_WS('/', DATABASE_PATH(), DATABASE()" + ((qualified) ? ")" : ", CURRENT_SCHEMA)");
+		});
+	}
+
+	private static @Nullable String query(Connection connection, String sql) throws SQLException {
 		try (PreparedStatement statement = connection.prepareStatement(sql); ResultSet row = statement.executeQuery()) {
 			return (row.next()) ? row.getString(1) : null;
 		}

@@ -19,20 +19,21 @@ package io.github.atomixspring.internal.spring.fencing;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
 import io.github.atomixspring.internal.runtime.Sha256;
+import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.runtime.StatementRunner;
+import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
 import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.WorkScope;
 import org.jspecify.annotations.Nullable;
@@ -75,9 +76,8 @@ public final class FenceDatabase {
 
 	private static final int PAGE = 500;
 
-	private static final String INTEGRITY_VIOLATION = "23";
-
-	private static final Pattern TABLE = Pattern.compile("[A-Za-z_]\\w*(\\.[A-Za-z_]\\w*){0,2}");
+	private static final Set<SqlDialect> SUPPORTED = Set.of(SqlDialect.POSTGRESQL, SqlDialect.MYSQL, SqlDialect.MARIADB,
+			SqlDialect.H2);
 
 	private static final int DIGEST_BYTES = 16;
 
@@ -90,7 +90,7 @@ public final class FenceDatabase {
 
 	private final String cluster;
 
-	private final SingletonSupplier<FenceDialect> dialect;
+	private final SingletonSupplier<SqlDialect> dialect;
 
 	private volatile @Nullable DefaultSchema defaultSchema;
 
@@ -100,7 +100,7 @@ public final class FenceDatabase {
 	 * @throws IllegalArgumentException if the table name is not valid
 	 */
 	public FenceDatabase(DataSource dataSource, String table, String cluster, BooleanSupplier create) {
-		Assert.isTrue(TABLE.matcher(table).matches(), "'table' must be a name of letters, digits and underscores");
+		Assert.isTrue(SqlDialect.isTableName(table), "'table' must be a name of letters, digits and underscores");
 		this.dataSource = dataSource;
 		this.table = table;
 		this.cluster = cluster;
@@ -144,7 +144,7 @@ public final class FenceDatabase {
 	 * @throws IllegalStateException if the table is missing, or the database is not
 	 * supported
 	 */
-	public FenceDialect dialect() {
+	public SqlDialect dialect() {
 		return this.dialect.obtain();
 	}
 
@@ -157,19 +157,23 @@ public final class FenceDatabase {
 			.formatHex(Sha256.of((this.cluster + "\n" + name).getBytes(StandardCharsets.UTF_8)), 0, DIGEST_BYTES);
 	}
 
-	private FenceDialect setUp(BooleanSupplier create) {
+	private SqlDialect setUp(BooleanSupplier create) {
 		try (Connection connection = connect()) {
-			FenceDialect found = FenceDialect.of(connection.getMetaData().getDatabaseProductName());
+			String product = connection.getMetaData().getDatabaseProductName();
+			SqlDialect found = SqlDialect.find(product)
+				.filter(SUPPORTED::contains)
+				.orElseThrow(() -> new IllegalStateException(
+						"Fencing supports PostgreSQL, MySQL, MariaDB and H2, not " + product));
 			String probe = "SELECT NAME, TOKEN, WRITTEN_AT FROM " + this.table + " WHERE 1 = 0";
 			SQLException missing = attempt(connection, probe);
 			if (missing != null && create.getAsBoolean()) {
 				// It may fail because another instance is faster.
-				SQLException refused = attempt(connection, found.create(this.table));
+				SQLException refused = attempt(connection, createTable(found, this.table));
 				missing = (attempt(connection, probe) != null) ? Objects.requireNonNullElse(refused, missing) : null;
 			}
 			if (missing != null) {
 				throw new IllegalStateException("The table " + this.table + " cannot be read (" + missing.getMessage()
-						+ "). It is created by: " + found.create(this.table), missing);
+						+ "). It is created by: " + createTable(found, this.table), missing);
 			}
 			this.defaultSchema = DefaultSchema.find(connection, found, this.table);
 			commit(connection);
@@ -178,6 +182,12 @@ public final class FenceDatabase {
 		catch (SQLException ex) {
 			throw translate("Looking for the table " + this.table, ex);
 		}
+	}
+
+	private static String createTable(SqlDialect dialect, String table) {
+		return "CREATE TABLE IF NOT EXISTS " + table
+				+ " (NAME VARCHAR(160) NOT NULL PRIMARY KEY, TOKEN BIGINT NOT NULL, WRITTEN_AT BIGINT NOT NULL)"
+				+ (dialect.isMySql() ? " ENGINE=InnoDB" : "");
 	}
 
 	// A pool without auto-commit may have set the schema in a transaction that is still
@@ -225,17 +235,17 @@ public final class FenceDatabase {
 			return this.table;
 		}
 		// On PostgreSQL, the search itself tells whether the connection sees a table.
-		DefaultSchema own = (dialect() == FenceDialect.POSTGRESQL || !schema.isNeededBy(connection))
+		DefaultSchema own = (dialect() == SqlDialect.POSTGRESQL || !schema.isNeededBy(connection))
 				? DefaultSchema.find(connection, dialect(), this.table) : null;
 		return Objects.requireNonNullElse(own, schema).qualifiedTable();
 	}
 
 	public String locate(Connection connection) {
-		FenceDialect sql = this.dialect.obtain();
+		SqlDialect found = this.dialect.obtain();
 		try {
 			DefaultSchema schema = this.defaultSchema;
 			return String.valueOf((schema != null && schema.isNeededBy(connection)) ? schema.locate(connection)
-					: DefaultSchema.query(connection, sql.locate(this.table)));
+					: DefaultSchema.locate(connection, found, this.table));
 		}
 		catch (SQLException ex) {
 			throw translate("Finding the database of " + this.table, ex);
@@ -248,15 +258,17 @@ public final class FenceDatabase {
 	 * listener has other work.
 	 * @param ofLock whether it is the row of a lock
 	 * @param timeout the seconds that other work waits
+	 * @param statements are given their timeout in seconds
 	 */
-	public <T> T awaitRow(String row, boolean ofLock, int timeout, RowStatements<T> statements) throws SQLException {
+	public <T> T awaitRow(String row, boolean ofLock, int timeout, SqlFunction<Integer, T> statements)
+			throws SQLException {
 		WorkScope task = WorkScope.current(Grant.TASK);
 		if (task == null || !task.canBePostponed()) {
-			return statements.run(timeout);
+			return statements.apply(timeout);
 		}
 		int onceBegun = ofLock ? INNER_LOCK_WAIT_SECONDS : timeout;
 		try {
-			return statements.run(Math.min(timeout, task.wasEntered() ? onceBegun : TASK_WAIT_SECONDS));
+			return statements.apply(Math.min(timeout, task.wasEntered() ? onceBegun : TASK_WAIT_SECONDS));
 		}
 		catch (SQLException ex) {
 			if (dialect().isTimeout(ex)) {
@@ -281,18 +293,36 @@ public final class FenceDatabase {
 	boolean insert(Connection connection, String name, int timeout, String row, long token, String returning)
 			throws SQLException {
 		// On PostgreSQL, a statement that fails would abort the transaction.
-		boolean postgres = dialect() == FenceDialect.POSTGRESQL;
-		String sql = "INSERT INTO " + name + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, " + dialect().epochSeconds()
-				+ ")" + (postgres ? " ON CONFLICT (NAME) DO NOTHING" + returning : "");
+		boolean postgres = dialect() == SqlDialect.POSTGRESQL;
+		String sql = "INSERT INTO " + name + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, " + epochSeconds() + ")"
+				+ (postgres ? " ON CONFLICT (NAME) DO NOTHING" + returning : "");
 		try {
 			return execute(connection, timeout, sql, row, token) > 0;
 		}
 		catch (SQLException ex) {
-			if (!postgres && String.valueOf(ex.getSQLState()).startsWith(INTEGRITY_VIOLATION)) {
+			if (!postgres && dialect().isDuplicateKey(ex)) {
 				return false;
 			}
 			throw ex;
 		}
+	}
+
+	public String epochSeconds() {
+		return dialect().isMySql() ? "UNIX_TIMESTAMP()" : "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) AS BIGINT)";
+	}
+
+	// Takes a name and a token, and keeps the greater token. PostgreSQL only locks a row
+	// that has this token, since a new version of it would fail concurrent snapshots.
+	public String raise(String name) {
+		String sql = switch (dialect()) {
+			case POSTGRESQL -> "INSERT INTO %1$s AS F (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, %2$s) ON CONFLICT (NAME)"
+					+ " DO UPDATE SET TOKEN = GREATEST(F.TOKEN, EXCLUDED.TOKEN), WRITTEN_AT = %2$s"
+					+ " WHERE F.TOKEN <> EXCLUDED.TOKEN RETURNING TOKEN";
+			case MYSQL, MARIADB -> "INSERT INTO %1$s (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, %2$s)"
+					+ " ON DUPLICATE KEY UPDATE TOKEN = GREATEST(TOKEN, VALUES(TOKEN)), WRITTEN_AT = %2$s";
+			default -> "UPDATE %1$s SET TOKEN = GREATEST(TOKEN, ?2), WRITTEN_AT = %2$s WHERE NAME = ?1";
+		};
+		return sql.formatted(name, epochSeconds());
 	}
 
 	/**
@@ -327,11 +357,11 @@ public final class FenceDatabase {
 		connection.setAutoCommit(false);
 		try {
 			List<String> free = names(connection,
-					"SELECT NAME FROM " + name + whereNameIn(rows) + " AND " + condition + dialect().skipLocked(),
+					"SELECT NAME FROM " + name + whereNameIn(rows) + " AND " + condition + skipLocked(),
 					rows.toArray());
 			// For a long list, MySQL may scan the table, and wait for rows that are not
 			// listed.
-			int step = (dialect() == FenceDialect.MYSQL) ? 1 : free.size();
+			int step = dialect().isMySql() ? 1 : free.size();
 			for (int i = 0; i < free.size(); i += step) {
 				List<String> part = free.subList(i, i + step);
 				execute(connection, HOUSEKEEPING_TIMEOUT_SECONDS, "DELETE FROM " + name + whereNameIn(part),
@@ -349,42 +379,31 @@ public final class FenceDatabase {
 		}
 	}
 
+	// MySQL before 8.0 and MariaDB before 10.6 ignore these comments, and wait instead.
+	private String skipLocked() {
+		return dialect().isMySql() ? " FOR UPDATE /*!80001 SKIP LOCKED */ /*M!100600 SKIP LOCKED */"
+				: " FOR UPDATE SKIP LOCKED";
+	}
+
 	private static String whereNameIn(List<String> rows) {
 		return " WHERE NAME IN (?" + ", ?".repeat(rows.size() - 1) + ")";
 	}
 
 	private List<String> names(Connection connection, String sql, Object... values) throws SQLException {
-		try (PreparedStatement statement = connection.prepareStatement(sql);
-				ResultSet rows = bind(statement, MAX_WAIT_SECONDS, values).executeQuery()) {
-			List<String> names = new ArrayList<>();
-			while (rows.next()) {
-				names.add(rows.getString(1));
-			}
-			return names;
-		}
-	}
-
-	private PreparedStatement bind(PreparedStatement statement, int timeout, Object[] values) throws SQLException {
-		for (int i = 0; i < values.length; i++) {
-			statement.setObject(i + 1, values[i]);
-		}
-		// H2 would keep it for the connection, and has a lock timeout of its own.
-		if (timeout > 0 && dialect() != FenceDialect.H2) {
-			statement.setQueryTimeout(timeout);
-		}
-		return statement;
+		return new StatementRunner(connection, dialect()).execute(sql, MAX_WAIT_SECONDS, List.of(values),
+				(row) -> row.getString(1));
 	}
 
 	// Returns the count of an update, or the number that a query finds, or else zero.
 	public long execute(Connection connection, int timeout, String sql, Object... values) throws SQLException {
-		try (PreparedStatement statement = connection.prepareStatement(sql)) {
-			if (!bind(statement, timeout, values).execute()) {
-				return statement.getUpdateCount();
+		return new StatementRunner(connection, dialect()).run(sql, timeout, List.of(values), (statement) -> {
+			if (!statement.execute()) {
+				return (long) statement.getUpdateCount();
 			}
 			try (ResultSet row = statement.getResultSet()) {
 				return (row.next()) ? row.getLong(1) : 0;
 			}
-		}
+		});
 	}
 
 	public static void commit(Connection connection) throws SQLException {
@@ -396,18 +415,6 @@ public final class FenceDatabase {
 	public static DataAccessException translate(String task, SQLException failure) {
 		DataAccessException known = new SQLExceptionSubclassTranslator().translate(task, null, failure);
 		return (known != null) ? known : new UncategorizedSQLException(task, null, failure);
-	}
-
-	/**
-	 * Statements that wait for a row.
-	 *
-	 * @param <T> the type of their result
-	 */
-	@FunctionalInterface
-	public interface RowStatements<T> {
-
-		T run(int timeoutSeconds) throws SQLException;
-
 	}
 
 }

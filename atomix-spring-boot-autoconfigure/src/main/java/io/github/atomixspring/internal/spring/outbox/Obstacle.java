@@ -17,7 +17,8 @@
 package io.github.atomixspring.internal.spring.outbox;
 
 import java.sql.SQLException;
-import java.util.Set;
+
+import io.github.atomixspring.internal.runtime.SqlDialect;
 
 import org.springframework.dao.DataAccessResourceFailureException;
 
@@ -29,17 +30,6 @@ import org.springframework.dao.DataAccessResourceFailureException;
 record Obstacle(Kind kind, String reason) {
 
 	static final Obstacle NO_ANSWER = new Obstacle(Kind.PASSING, "the database has not answered yet");
-
-	/** Those of PostgreSQL, MySQL and H2 for a missing table or schema. */
-	private static final Set<String> MISSING_STATES = Set.of("42P01", "42S02", "42S03", "42S04", "90079");
-
-	/** Those of SQL Server and Oracle, whose states do not tell. */
-	private static final Set<Integer> MISSING_CODES = Set.of(208, 942);
-
-	/** Those of SQL Server and H2 for a missing column or privilege. */
-	private static final Set<Integer> REFUSAL_CODES = Set.of(207, 229, 90096);
-
-	private static final String ACCESS_RULE_VIOLATION = "42";
 
 	static Obstacle of(String table, Exception failure) {
 		Kind kind = kindOf(failure);
@@ -54,12 +44,10 @@ record Obstacle(Kind kind, String reason) {
 				return Kind.PASSING;
 			}
 			if (cause instanceof SQLException sql) {
-				String state = String.valueOf(sql.getSQLState());
-				if (MISSING_STATES.contains(state) || MISSING_CODES.contains(sql.getErrorCode())) {
+				if (SqlDialect.isMissingTable(sql)) {
 					return Kind.MISSING;
 				}
-				return (state.startsWith(ACCESS_RULE_VIOLATION) || REFUSAL_CODES.contains(sql.getErrorCode()))
-						? Kind.REFUSED : Kind.PASSING;
+				return SqlDialect.isRefusedStatement(sql) ? Kind.REFUSED : Kind.PASSING;
 			}
 		}
 		// There is no script for this database, and so no table.

@@ -25,11 +25,14 @@ import java.util.function.Function;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.ConnectionSettings;
+import io.github.atomixspring.internal.runtime.SqlDialect;
 import io.github.atomixspring.internal.runtime.StatementIsolation;
+import io.github.atomixspring.internal.runtime.StatementRunner;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.util.Assert;
 
 /**
  * The connections with which an instance forwards rows, outside of any transaction of the
@@ -43,11 +46,11 @@ final class OutboxDatabase {
 
 	private final String url;
 
-	private final String platform;
+	private final String product;
 
 	private final @Nullable String schema;
 
-	private final StatementIsolation isolation;
+	private final @Nullable StatementIsolation isolation;
 
 	/**
 	 * Connects to a database.
@@ -57,11 +60,13 @@ final class OutboxDatabase {
 		try (Connection connection = dataSource.getConnection()) {
 			DatabaseMetaData metaData = connection.getMetaData();
 			this.url = String.valueOf(metaData.getURL());
-			this.platform = DatabaseDriver.fromProductName(metaData.getDatabaseProductName()).getId();
-			String name = isMySql() ? connection.getCatalog() : connection.getSchema();
+			this.product = metaData.getDatabaseProductName();
+			SqlDialect dialect = SqlDialect.find(this.product).orElse(null);
+			String name = (dialect != null && dialect.isMySql()) ? connection.getCatalog() : connection.getSchema();
 			String quote = metaData.getIdentifierQuoteString();
 			this.schema = (name != null) ? quote + name.replace(quote, quote + quote) + quote : null;
-			this.isolation = new StatementIsolation(this.platform, connection.getTransactionIsolation());
+			this.isolation = (dialect != null) ? new StatementIsolation(dialect, connection.getTransactionIsolation())
+					: null;
 		}
 	}
 
@@ -69,28 +74,22 @@ final class OutboxDatabase {
 		return this.url;
 	}
 
-	String platform() {
-		return this.platform;
+	SqlDialect dialect() {
+		return isolation().dialect();
+	}
+
+	// A failure of the constructor would count as an outage, which callers wait out.
+	private StatementIsolation isolation() {
+		Assert.notNull(this.isolation, () -> "The database '" + this.product + "' is not supported");
+		return this.isolation;
 	}
 
 	String tableHint() {
-		return this.isolation.tableHint();
+		return isolation().tableHint();
 	}
 
 	Sql sql(String start) {
-		return new Sql("oracle".equals(this.platform)).add(start);
-	}
-
-	String limit(int rows) {
-		return isMySql() ? " LIMIT " + rows : " OFFSET 0 ROWS FETCH FIRST " + rows + " ROWS ONLY";
-	}
-
-	boolean isPostgres() {
-		return "postgresql".equals(this.platform);
-	}
-
-	boolean isMySql() {
-		return "mysql".equals(this.platform) || "mariadb".equals(this.platform);
+		return new Sql(dialect() == SqlDialect.ORACLE).add(start);
 	}
 
 	/**
@@ -118,26 +117,20 @@ final class OutboxDatabase {
 	 */
 	<T> T call(Function<OutboxStatements, T> work) {
 		try (Connection connection = this.dataSource.getConnection()) {
-			boolean autoCommit = connection.getAutoCommit();
-			int timeout = connection.getNetworkTimeout();
-			configure(connection, true, NETWORK_TIMEOUT_MILLIS);
+			ConnectionSettings settings = new ConnectionSettings(connection);
+			settings.apply(NETWORK_TIMEOUT_MILLIS);
 			try {
-				return work.apply(new OutboxStatements(connection, this.isolation));
+				return work.apply(new OutboxStatements(new StatementRunner(connection, isolation())));
 			}
 			finally {
 				if (!connection.isClosed()) {
-					configure(connection, autoCommit, timeout);
+					settings.close();
 				}
 			}
 		}
 		catch (SQLException ex) {
 			throw new CannotGetJdbcConnectionException("The database cannot be reached", ex);
 		}
-	}
-
-	private static void configure(Connection connection, boolean autoCommit, int timeout) throws SQLException {
-		connection.setNetworkTimeout(Runnable::run, timeout);
-		connection.setAutoCommit(autoCommit);
 	}
 
 }

@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.SqlDialect;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.internal.task.OutboxCall;
@@ -154,7 +155,7 @@ final class RowWriter {
 	 * Returns whether the caller's transaction can go on after a statement has failed.
 	 */
 	boolean survivesFailures() {
-		return !this.database.isPostgres();
+		return this.database.dialect() != SqlDialect.POSTGRESQL;
 	}
 
 	/**

@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.SqlDialect;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
@@ -115,7 +116,7 @@ class IsolationTests {
 		this.database = new OutboxDatabase(source(this.own));
 		this.table = new OutboxTable(this.database, "ATOMIX_OUTBOX", "shop", Schedulers.fallback());
 		ScriptUtils.executeSqlScript(this.other,
-				new ClassPathResource("io/github/atomixspring/schema-" + this.database.platform() + ".sql"));
+				new ClassPathResource("io/github/atomixspring/schema-" + this.database.dialect().platform() + ".sql"));
 		jdbc(this.other).execute("DELETE FROM ATOMIX_OUTBOX");
 		this.table.insert(jdbc(this.other), CALL);
 		this.other.setAutoCommit(false);
@@ -198,7 +199,7 @@ class IsolationTests {
 
 	private void assertSessionIsUnchanged(int level) throws SQLException {
 		assertThat(this.own.getTransactionIsolation()).isEqualTo(level);
-		if (level != Connection.TRANSACTION_READ_UNCOMMITTED || !this.database.platform().equals("h2")) {
+		if (level != Connection.TRANSACTION_READ_UNCOMMITTED || this.database.dialect() != SqlDialect.H2) {
 			then(this.own).should(never()).setTransactionIsolation(anyInt());
 		}
 	}

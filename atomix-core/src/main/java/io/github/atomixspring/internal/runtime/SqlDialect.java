@@ -14,59 +14,106 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.registry;
+package io.github.atomixspring.internal.runtime;
 
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.runtime.DatabaseClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What differs between databases: how to read their clock and their role, and what their
- * errors and warnings mean.
+ * What differs between databases, for the registry, the archive, the outbox and the
+ * fence: how to read their clock and their role, and what their errors and warnings mean.
  */
-enum SqlDialect {
+public enum SqlDialect {
 
-	POSTGRESQL("PostgreSQL"), MYSQL("MySQL"), MARIADB("MariaDB"), ORACLE("Oracle"), SQLSERVER("Microsoft SQL Server"),
+	/** PostgreSQL. */
+	POSTGRESQL("PostgreSQL"),
+
+	/** MySQL. */
+	MYSQL("MySQL"),
+
+	/** MariaDB. */
+	MARIADB("MariaDB"),
+
+	/** Oracle. */
+	ORACLE("Oracle"),
+
+	/** SQL Server. */
+	SQLSERVER("(Microsoft )?SQL Server"),
+
+	/** H2. */
 	H2("H2");
 
-	private final String product;
+	private static final Pattern TABLE_NAME = Pattern.compile("[A-Za-z_][\\w$]*(\\.[A-Za-z_][\\w$]*){0,2}");
+
+	private final Pattern product;
 
 	SqlDialect(String product) {
-		this.product = product;
+		this.product = Pattern.compile(product, Pattern.CASE_INSENSITIVE);
 	}
 
-	static SqlDialect of(String product) {
-		for (SqlDialect dialect : values()) {
-			if (dialect.product.equalsIgnoreCase(product)) {
-				return dialect;
-			}
-		}
-		throw new RegistrySetupException("The JDBC registry and archive do not support the database '" + product + "'",
-				"Use a DataSource of PostgreSQL, MySQL, MariaDB, Oracle, SQL Server or H2, or implement ClusterRegistry and ClusterArchive",
-				null);
+	/**
+	 * Returns the dialect for the product name that a driver reports, if it is supported.
+	 */
+	public static Optional<SqlDialect> find(@Nullable String product) {
+		return Stream.of(values())
+			.filter((dialect) -> dialect.product.matcher(String.valueOf(product)).matches())
+			.findFirst();
+	}
+
+	/**
+	 * Returns whether a name, which may include a schema, can go into SQL without quotes.
+	 */
+	public static boolean isTableName(String name) {
+		return TABLE_NAME.matcher(name).matches();
+	}
+
+	/**
+	 * Returns whether this is MySQL or MariaDB.
+	 */
+	public boolean isMySql() {
+		return this == MYSQL || this == MARIADB;
 	}
 
 	/**
 	 * Returns the name of the database in the names of scripts.
 	 */
-	String platform() {
+	public String platform() {
 		return name().toLowerCase(Locale.ROOT);
 	}
 
-	String now() {
-		return DatabaseClock.millis(platform());
+	/**
+	 * Returns an expression for the whole milliseconds since 1970. None goes by way of a
+	 * local time, which is ambiguous when daylight saving ends.
+	 */
+	public String now() {
+		return switch (this) {
+			case POSTGRESQL -> "CAST(FLOOR(EXTRACT(EPOCH FROM CLOCK_TIMESTAMP()) * 1000) AS BIGINT)";
+			case MYSQL, MARIADB -> "(TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)) DIV 1000)";
+			case ORACLE -> "((TRUNC(SYS_EXTRACT_UTC(SYSTIMESTAMP)) - DATE '1970-01-01') * 86400000"
+					+ " + TO_NUMBER(TO_CHAR(SYS_EXTRACT_UTC(SYSTIMESTAMP), 'SSSSSFF3')))";
+			case SQLSERVER -> "DATEDIFF_BIG(MILLISECOND, CAST('19700101' AS DATETIME2), SYSUTCDATETIME())";
+			case H2 -> "CAST(FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000) AS BIGINT)";
+		};
+	}
+
+	public String limit(int rows) {
+		return isMySql() ? " LIMIT " + rows : " OFFSET 0 ROWS FETCH FIRST " + rows + " ROWS ONLY";
 	}
 
 	/**
 	 * Returns a query for one row whose column {@code IS_STANDBY} is 1 on a server that
 	 * may lag behind the primary, and 0 otherwise.
 	 */
-	String selectStandby() {
+	public String selectStandby() {
 		String condition = switch (this) {
 			case POSTGRESQL -> "PG_IS_IN_RECOVERY()";
 			// These are numbers in most versions, and words in some.
@@ -83,7 +130,7 @@ enum SqlDialect {
 	/**
 	 * Returns a query for the user of the connection, quoted as {@code GRANT} needs it.
 	 */
-	String selectCurrentUser() {
+	public String selectCurrentUser() {
 		return switch (this) {
 			case POSTGRESQL -> "SELECT QUOTE_IDENT(CURRENT_USER)";
 			case MYSQL, MARIADB -> "SELECT CONCAT(QUOTE(SUBSTRING_INDEX(CURRENT_USER(), '@', 1)), '@',"
@@ -101,7 +148,7 @@ enum SqlDialect {
 	 * asked, since that can cost a round trip.
 	 * @param statement a statement that has succeeded
 	 */
-	@Nullable SQLWarning findDurabilityWarning(Statement statement) throws SQLException {
+	public @Nullable SQLWarning findDurabilityWarning(Statement statement) throws SQLException {
 		SQLWarning warning = (this == POSTGRESQL) ? statement.getWarnings() : null;
 		while (warning != null && !hasState(warning, "01000")) {
 			warning = warning.getNextWarning();
@@ -113,15 +160,15 @@ enum SqlDialect {
 	 * Returns whether a write may report no rows although it has changed one, as with the
 	 * option {@code NOCOUNT} of SQL Server.
 	 */
-	boolean mayHideUpdateCounts() {
+	public boolean mayHideUpdateCounts() {
 		return this == SQLSERVER;
 	}
 
-	boolean canReadUncommitted() {
+	public boolean canReadUncommitted() {
 		return this != POSTGRESQL && this != ORACLE;
 	}
 
-	boolean isDuplicateKey(SQLException failure) {
+	public boolean isDuplicateKey(SQLException failure) {
 		return switch (this) {
 			case POSTGRESQL, H2 -> hasState(failure, "23505");
 			case MYSQL, MARIADB -> hasCode(failure, 1062);
@@ -145,10 +192,18 @@ enum SqlDialect {
 	}
 
 	/**
+	 * Returns whether the timeout of a statement or of a lock has caused a failure.
+	 */
+	public boolean isTimeout(SQLException failure) {
+		return failure instanceof SQLTimeoutException || (this == POSTGRESQL && hasState(failure, "57014", "55P03"))
+				|| (isMySql() && hasCode(failure, 1205));
+	}
+
+	/**
 	 * Returns whether the table exists, and the user lacks a right on it.
 	 * @param failure the failure of a statement
 	 */
-	boolean isMissingRight(SQLException failure) {
+	public boolean isMissingRight(SQLException failure) {
 		return switch (this) {
 			case POSTGRESQL -> hasState(failure, "42501");
 			case MYSQL, MARIADB -> hasCode(failure, 1143);
@@ -163,7 +218,7 @@ enum SqlDialect {
 	 * type. MySQL, MariaDB and Oracle report some missing rights in the same way.
 	 * @param failure the failure of a statement
 	 */
-	boolean isNotSetUp(SQLException failure) {
+	public boolean isNotSetUp(SQLException failure) {
 		return switch (this) {
 			case POSTGRESQL -> hasState(failure, "3F000", "42P01", "42703", "42804");
 			case MYSQL, MARIADB -> hasCode(failure, 1044, 1046, 1049, 1054, 1142, 1146, 1406);
@@ -174,11 +229,35 @@ enum SqlDialect {
 	}
 
 	/**
+	 * Returns whether any of the databases says that a table or its schema is missing.
+	 */
+	public static boolean isMissingTable(SQLException failure) {
+		// The states of SQL Server and Oracle do not tell.
+		return hasState(failure, "42P01", "42S02", "42S03", "42S04", "90079") || hasCode(failure, 208, 942);
+	}
+
+	/**
+	 * Returns whether any of the databases refuses a statement, as for a missing column
+	 * or privilege.
+	 */
+	public static boolean isRefusedStatement(SQLException failure) {
+		// SQL Server and H2 do not always use the standard class of states.
+		return isAccessRuleViolation(failure) || hasCode(failure, 207, 229, 90096);
+	}
+
+	/**
+	 * Returns whether a failure has a standard state for what is missing or forbidden.
+	 */
+	public static boolean isAccessRuleViolation(SQLException failure) {
+		return String.valueOf(failure.getSQLState()).startsWith("42");
+	}
+
+	/**
 	 * Returns whether any of the databases refuses a user, which it does before it says
 	 * which it is.
 	 * @param failure the failure to connect
 	 */
-	static boolean isRefusedLogin(SQLException failure) {
+	public static boolean isRefusedLogin(SQLException failure) {
 		// The states of Oracle and SQL Server say no more than that something has failed.
 		return hasState(failure, "28000", "28P01") || (hasState(failure, "42000") && hasCode(failure, 1044))
 				|| (hasState(failure, "72000", "99999") && hasCode(failure, 1017, 1045, 28000, 28001))

@@ -14,30 +14,23 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.registry;
+package io.github.atomixspring.internal.runtime;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Changes a connection of the application for one statement, and puts back what it has
+ * Changes a connection of the application for one call, and puts back what it has
  * changed, which not every pool does.
  */
-final class ConnectionSettings implements AutoCloseable {
+public record ConnectionSettings(Connection connection, int networkTimeout,
+		boolean autoCommit) implements AutoCloseable {
 
-	private final Connection connection;
-
-	private final int networkTimeout;
-
-	private final boolean autoCommit;
-
-	ConnectionSettings(Connection connection) throws SQLException {
-		this.connection = connection;
-		this.networkTimeout = connection.getNetworkTimeout();
-		this.autoCommit = connection.getAutoCommit();
+	public ConnectionSettings(Connection connection) throws SQLException {
+		this(connection, connection.getNetworkTimeout(), connection.getAutoCommit());
 	}
 
-	void apply(int timeoutMillis) throws SQLException {
+	public void apply(int timeoutMillis) throws SQLException {
 		this.connection.setNetworkTimeout(Runnable::run, timeoutMillis);
 		if (!this.autoCommit) {
 			// A node that froze before its commit would lock the row against all others.
