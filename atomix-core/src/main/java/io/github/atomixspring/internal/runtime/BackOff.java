@@ -16,12 +16,13 @@
 
 package io.github.atomixspring.internal.runtime;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The growing pauses between the restarts of a server that keeps failing. Not
- * thread-safe.
+ * Pauses that double. An instance has those between the restarts of a server that keeps
+ * failing, and is not thread-safe.
  */
 public final class BackOff {
 
@@ -39,6 +40,22 @@ public final class BackOff {
 
 	public BackOff(LongSupplier nanoClock) {
 		this.nanoClock = nanoClock;
+	}
+
+	/**
+	 * Returns the pause after a failed attempt, which doubles with each further one.
+	 * @param attempt the number of that attempt, starting at 1
+	 */
+	public static Duration after(int attempt, Duration first, Duration longest) {
+		Duration pause = first;
+		for (int i = 1; i < attempt && !pause.isZero() && pause.compareTo(longest) < 0; i++) {
+			pause = doubled(pause, longest);
+		}
+		return pause;
+	}
+
+	public static Duration doubled(Duration pause, Duration longest) {
+		return (pause.compareTo(longest.minus(pause)) > 0) ? longest : pause.plus(pause);
 	}
 
 	/**

@@ -16,27 +16,27 @@
 
 package io.github.atomixspring.internal.session;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+
+import io.github.atomixspring.internal.runtime.BackOff;
 
 /**
  * How long to wait before the next link.
  */
 final class ReconnectBackoff {
 
-	private static final long INITIAL_DELAY = TimeUnit.MILLISECONDS.toNanos(20);
+	private static final Duration INITIAL_DELAY = Duration.ofMillis(20);
 
-	private static final long MAX_DELAY = TimeUnit.SECONDS.toNanos(1);
+	private static final Duration MAX_DELAY = Duration.ofSeconds(1);
 
 	/**
 	 * The longest delay while an election is likely to be the cause. Elections are short.
 	 */
-	private static final long MAX_ELECTION_DELAY = TimeUnit.MILLISECONDS.toNanos(200);
+	private static final Duration MAX_ELECTION_DELAY = Duration.ofMillis(200);
 
 	private static final int EARLY_FAILURES = 25;
-
-	private static final int MAX_SHIFT = 10;
 
 	private static final int MAX_HOPS = 3;
 
@@ -105,12 +105,12 @@ final class ReconnectBackoff {
 		return (this.hops++ < MAX_HOPS) ? 0 : failed();
 	}
 
-	private long next(long longest) {
+	private long next(Duration longest) {
 		int failure = this.failures++;
 		if (failure == 0) {
 			return 0;
 		}
-		long delay = Math.min(longest, INITIAL_DELAY << Math.min(failure - 1, MAX_SHIFT));
+		long delay = BackOff.after(failure, INITIAL_DELAY, longest).toNanos();
 		return delay / 2 + this.random.get().nextLong(delay / 2 + 1);
 	}
 

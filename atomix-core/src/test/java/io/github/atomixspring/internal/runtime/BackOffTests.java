@@ -16,7 +16,11 @@
 
 package io.github.atomixspring.internal.runtime;
 
+import java.time.Duration;
+
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,6 +34,13 @@ class BackOffTests {
 	@Test
 	void isOverBeforeTheFirstFailure() {
 		assertThat(this.backOff.isOver()).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, PT1S, PT5S, PT1S", "3, PT1S, PT5S, PT4S", "4, PT1S, PT5S, PT5S", "2, PT2H, PT1H, PT2H",
+			"2147483647, PT0S, PT1S, PT0S", "2147483647, PT1S, PT9223372036854775807S, PT9223372036854775807S" })
+	void pauseOfAnAttemptNeitherShrinksNorOverflows(int attempt, Duration first, Duration longest, Duration expected) {
+		assertThat(BackOff.after(attempt, first, longest)).isEqualTo(expected);
 	}
 
 	@Test

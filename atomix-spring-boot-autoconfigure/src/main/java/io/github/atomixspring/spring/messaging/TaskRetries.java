@@ -18,6 +18,8 @@ package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
 
+import io.github.atomixspring.internal.runtime.BackOff;
+
 import org.springframework.util.Assert;
 
 /**
@@ -40,14 +42,7 @@ public record TaskRetries(int maxAttempts, Duration backoff, Duration maxBackoff
 	}
 
 	Duration pauseAfter(int attempt) {
-		Duration pause = this.backoff;
-		for (int i = 1; i < attempt; i++) {
-			if (pause.compareTo(this.maxBackoff.dividedBy(2)) > 0) {
-				return this.maxBackoff;
-			}
-			pause = pause.multipliedBy(2);
-		}
-		return pause;
+		return BackOff.after(attempt, this.backoff, this.maxBackoff);
 	}
 
 }

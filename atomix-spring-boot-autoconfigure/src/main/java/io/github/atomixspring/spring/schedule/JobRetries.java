@@ -17,8 +17,10 @@
 package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 
+import io.github.atomixspring.internal.runtime.BackOff;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,9 +50,9 @@ record JobRetries(@Nullable Integer maxAttempts, @Nullable Duration backoff, @Nu
 		if (equals(NONE) || (this.maxAttempts != null && attempt >= this.maxAttempts)) {
 			return null;
 		}
-		long first = firstPause().toMillis();
-		long longest = Math.max(first, Objects.requireNonNullElse(this.maxBackoff, DEFAULT_MAX_BACKOFF).toMillis());
-		return Duration.ofMillis((long) Math.min(first * Math.pow(2, attempt - 1), longest));
+		Duration longest = Objects.requireNonNullElse(this.maxBackoff, DEFAULT_MAX_BACKOFF);
+		return BackOff.after(attempt, firstPause().truncatedTo(ChronoUnit.MILLIS),
+				longest.truncatedTo(ChronoUnit.MILLIS));
 	}
 
 }

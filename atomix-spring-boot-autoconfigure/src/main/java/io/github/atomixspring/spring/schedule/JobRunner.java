@@ -18,7 +18,6 @@ package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +28,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.CodecException;
+import io.github.atomixspring.internal.runtime.BackOff;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
@@ -248,8 +248,7 @@ final class JobRunner {
 	private void compete(Step step) {
 		LockHandle lock = this.store.lock(this.name).async().tryLock().join().orElse(null);
 		Duration retry = this.lockRetry;
-		this.lockRetry = (lock != null) ? FIRST_LOCK_RETRY
-				: Collections.min(List.of(retry.multipliedBy(2), MAX_LOCK_RETRY));
+		this.lockRetry = (lock != null) ? FIRST_LOCK_RETRY : BackOff.doubled(retry, MAX_LOCK_RETRY);
 		if (lock == null) {
 			step.end(this.clock.now().plus(retry));
 			return;

@@ -17,10 +17,10 @@
 package io.github.atomixspring.internal.spring.work;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.atomixspring.internal.runtime.BackOff;
 import io.github.atomixspring.internal.runtime.StoppableThread;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Mutex;
@@ -164,7 +164,7 @@ final class OpenTransaction {
 				if (JdbcCalls.isInStatement(this.thread)) {
 					this.cancellations.forEach(Runnable::run);
 				}
-				cancelAfter(Collections.min(List.of(pause.multipliedBy(2), MAX_CANCEL_PAUSE)));
+				cancelAfter(BackOff.doubled(pause, MAX_CANCEL_PAUSE));
 			}
 		}));
 	}
