@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.internal.spring.DurationAttributes;
+import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.guard.AdvisorOrder;
 import io.github.atomixspring.internal.spring.guard.GuardAdvisor;
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
@@ -73,9 +74,6 @@ import org.springframework.util.StringUtils;
 @SuppressWarnings("serial")
 abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 		extends AbstractBeanFactoryAwareAdvisingPostProcessor implements SmartInitializingSingleton {
-
-	static final boolean TRANSACTIONS = ClassUtils.isPresent(LockedTransaction.REQUIRED_CLASS,
-			AbstractGuardBeanPostProcessor.class.getClassLoader());
 
 	private final GuardedMethods<A> methods;
 
@@ -233,7 +231,7 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 	 * @param invocation the call
 	 */
 	void joinTransactions(MethodInvocation invocation) {
-		if (TRANSACTIONS && !LockedTransaction.isSeparate(invocation, this.guard)) {
+		if (Libraries.TRANSACTIONS && !LockedTransaction.isSeparate(invocation, this.guard)) {
 			Fence.joinTransactions();
 		}
 	}

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.guard.EntityRefresher;
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.GuardedMethods;
@@ -90,7 +91,8 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 		}
 		EntityRefresher entities = new EntityRefresher(
 				new LockedEntities(method.describe(), method.annotation().refreshEntities()),
-				(invocation) -> TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()), beanFactory());
+				(invocation) -> Libraries.TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()),
+				beanFactory());
 		entities.entities().prepare(beanFactory());
 		return new LockedMethod(method, name, (maxWait != null) ? maxWait : this.defaultMaxWait.get(), lease,
 				this::joinTransactions, entities, this.instances, this.queue);
@@ -102,11 +104,11 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 		LockedMethod method = prepared.forCall(invocation, name);
 		GuardedMethod<Locked> guarded = method.guarded();
 		if (guarded.resultKind() == ResultKind.REACTIVE) {
-			return (TRANSACTIONS && !LockedTransaction.isSeparate(invocation, guard()))
+			return (Libraries.TRANSACTIONS && !LockedTransaction.isSeparate(invocation, guard()))
 					? ReactiveLockedTransaction.invoke(invocation, method, name)
 					: new LockGuard(method, name).invoke(invocation);
 		}
-		if (TRANSACTIONS) {
+		if (Libraries.TRANSACTIONS) {
 			LockedTransaction transaction = LockedTransaction.find(invocation, guard(), this.instances);
 			if (transaction != null) {
 				return transaction.invoke(invocation, method, name);

@@ -19,11 +19,11 @@ package io.github.atomixspring.spring.cache;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.internal.spring.AfterCommit;
+import io.github.atomixspring.internal.spring.Libraries;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
 /**
  * Finds what the transaction of a thread has done with one cache, and tells the rules how
@@ -33,9 +33,6 @@ import org.springframework.util.ClassUtils;
  * @param <E> the type of the entries
  */
 final class CacheTransactions<K, E> {
-
-	private static final boolean PRESENT = ClassUtils.isPresent(AfterCommit.REQUIRED_CLASS,
-			CacheTransactions.class.getClassLoader());
 
 	private final CacheRules<K, E> rules;
 
@@ -50,13 +47,13 @@ final class CacheTransactions<K, E> {
 	}
 
 	static void afterCommit(Runnable work) {
-		if (!PRESENT || !AfterCommit.defer(work)) {
+		if (!Libraries.TRANSACTIONS || !AfterCommit.defer(work)) {
 			work.run();
 		}
 	}
 
 	static boolean isWriting() {
-		return PRESENT && AfterCommit.isTransactionActive()
+		return Libraries.TRANSACTIONS && AfterCommit.isTransactionActive()
 				&& !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
 	}
 
@@ -65,7 +62,8 @@ final class CacheTransactions<K, E> {
 	 */
 	@Nullable PendingChanges<K, E> current() {
 		PendingChanges<K, E> pending = find();
-		return (pending == null && PRESENT && AfterCommit.isTransactionActive()) ? new Binding().register() : pending;
+		return (pending == null && Libraries.TRANSACTIONS && AfterCommit.isTransactionActive())
+				? new Binding().register() : pending;
 	}
 
 	/**

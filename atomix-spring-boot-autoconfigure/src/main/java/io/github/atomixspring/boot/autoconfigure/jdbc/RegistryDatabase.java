@@ -27,6 +27,7 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.SingleNode;
+import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
 import io.github.atomixspring.internal.spring.jdbc.HikariPools;
 import io.github.atomixspring.internal.spring.jdbc.OwnConnections;
@@ -45,7 +46,6 @@ import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
-import org.springframework.util.ClassUtils;
 
 /**
  * The connections of the registry and the archive. This is no {@link DataSource} bean,
@@ -100,7 +100,7 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	static RegistryDatabase at(String url, @Nullable String user, @Nullable String password) {
 		try {
 			DataSourceBuilder<?> builder = DataSourceBuilder.create().url(url).username(user).password(password);
-			if (ClassUtils.isPresent(HikariPools.POOL_CLASS, RegistryDatabase.class.getClassLoader())) {
+			if (Libraries.HIKARI) {
 				return of(HikariPools.copy(HikariPools.configure(builder), null, null));
 			}
 			logger.warn("The registry and the archive open a connection for each statement, which makes writes slow."

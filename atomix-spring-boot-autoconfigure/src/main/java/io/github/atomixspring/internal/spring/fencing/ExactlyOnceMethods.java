@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.spring.fencing;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
@@ -35,7 +34,6 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
@@ -140,9 +138,7 @@ public final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableB
 			bean = (configurer != null) ? configurer.annotationDrivenTransactionManager()
 					: this.beans.getBeanProvider(TransactionManager.class).getIfUnique();
 		}
-		Object target = (bean != null) ? Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean)
-				: null;
-		return (target instanceof AbstractPlatformTransactionManager manager) ? manager : null;
+		return (bean != null) ? WorkTransactions.managerOf(bean) : null;
 	}
 
 	private static void check(FenceDatabase database, BiFunction<String, String, RuntimeException> refusal) {

@@ -29,11 +29,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Libraries;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.ClassUtils;
 
 /**
  * The calls of this node that wait for a lock or run under it, in the order of their
@@ -48,10 +47,6 @@ import org.springframework.util.ClassUtils;
 public final class LockQueue {
 
 	private static final Log logger = LogFactory.getLog(LockQueue.class);
-
-	private static final boolean POOLS = ClassUtils.isPresent(LockedTransaction.REQUIRED_CLASS,
-			LockQueue.class.getClassLoader())
-			&& ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", LockQueue.class.getClassLoader());
 
 	/** A holder may need one connection, and another for {@code REQUIRES_NEW}. */
 	private static final int RESERVED_CONNECTIONS = 2;
@@ -90,7 +85,8 @@ public final class LockQueue {
 	 * @return its entry, to be closed when the call has ended
 	 */
 	Waiter join(String lock) {
-		return new Waiter(lock, (POOLS) ? TransactionPool.ofCurrentThread() : List.of());
+		return new Waiter(lock,
+				(Libraries.TRANSACTIONS && Libraries.HIKARI) ? TransactionPool.ofCurrentThread() : List.of());
 	}
 
 	/**

@@ -52,11 +52,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 public final class LockedTransaction implements TransactionSynchronization {
 
-	/**
-	 * Its presence says that of spring-tx.
-	 */
-	public static final String REQUIRED_CLASS = "org.springframework.transaction.support.TransactionSynchronizationManager";
-
 	private static final Log logger = LogFactory.getLog(LockedTransaction.class);
 
 	private final LockInstances instances;

@@ -20,8 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 
+import io.github.atomixspring.internal.spring.Libraries;
+
 import org.springframework.core.ReactiveAdapterRegistry;
-import org.springframework.util.ClassUtils;
 
 /**
  * When the work of a method has ended, by the type that it returns.
@@ -43,14 +44,11 @@ public enum ResultKind {
 	 */
 	REACTIVE;
 
-	private static final boolean REACTOR = ClassUtils.isPresent("reactor.core.publisher.Mono",
-			ResultKind.class.getClassLoader());
-
 	public static ResultKind of(Class<?> type) {
 		if (type == CompletableFuture.class || type == CompletionStage.class || type == Future.class) {
 			return FUTURE;
 		}
-		return (REACTOR && isReactive(type)) ? REACTIVE : VALUE;
+		return (Libraries.REACTOR && isReactive(type)) ? REACTIVE : VALUE;
 	}
 
 	/**

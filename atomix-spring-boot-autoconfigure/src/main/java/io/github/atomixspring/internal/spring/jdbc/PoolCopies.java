@@ -30,12 +30,11 @@ import java.util.function.Function;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jdbc.HikariPools.Copy;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.ClassUtils;
 
 /**
  * Copies the HikariCP pool behind a data source, if the copy leads to the same tables. A
@@ -45,9 +44,6 @@ import org.springframework.util.ClassUtils;
 public final class PoolCopies {
 
 	private static final Log logger = LogFactory.getLog(PoolCopies.class);
-
-	private static final boolean HIKARI_PRESENT = ClassUtils.isPresent(HikariPools.POOL_CLASS,
-			PoolCopies.class.getClassLoader());
 
 	private static final int NETWORK_TIMEOUT_MILLIS = 10_000;
 
@@ -78,7 +74,7 @@ public final class PoolCopies {
 	 * one at any time, or replace it to change the login.
 	 */
 	public @Nullable DataSource pool() {
-		return HIKARI_PRESENT ? HikariPools.unwrap(this.target) : null;
+		return Libraries.HIKARI ? HikariPools.unwrap(this.target) : null;
 	}
 
 	Optional<Copy> of(DataSource pool) throws SQLException {

@@ -24,6 +24,7 @@ import java.util.Optional;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.spring.Libraries;
 import jakarta.persistence.CacheRetrieveMode;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -35,7 +36,6 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
 /**
  * An {@link EntityManager} that Spring has bound to the calling thread, for a request or
@@ -47,9 +47,6 @@ import org.springframework.util.ClassUtils;
 record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder holder, EntityManager manager) {
 
 	private static final Log logger = LogFactory.getLog(BoundEntityManager.class);
-
-	private static final boolean HIBERNATE = ClassUtils.isPresent("org.hibernate.Session",
-			BoundEntityManager.class.getClassLoader());
 
 	static List<BoundEntityManager> all() {
 		List<BoundEntityManager> all = new ArrayList<>();
@@ -73,7 +70,7 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 	 */
 	static void keepSnapshots(ConfigurableListableBeanFactory beans, boolean deep) {
 		for (String name : beans.getBeanNamesForType(EntityManagerFactory.class, false, false)) {
-			if (HIBERNATE && beans.containsSingleton(name) && !beans.isCurrentlyInCreation(name)
+			if (Libraries.HIBERNATE && beans.containsSingleton(name) && !beans.isCurrentlyInCreation(name)
 					&& beans.getBean(name) instanceof EntityManagerFactoryInfo unit) {
 				try {
 					ReadOnlySnapshot.register(unit.getNativeEntityManagerFactory(), deep);
@@ -161,7 +158,7 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 	}
 
 	private boolean isHibernate() {
-		return HIBERNATE && HibernateSession.supports(this.manager);
+		return Libraries.HIBERNATE && HibernateSession.supports(this.manager);
 	}
 
 }

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +44,6 @@ public final class LockedEntities {
 	static final boolean JPA = Stream
 		.of("jakarta.persistence.EntityManager", "org.springframework.orm.jpa.EntityManagerHolder")
 		.allMatch((type) -> ClassUtils.isPresent(type, LockedEntities.class.getClassLoader()));
-
-	private static final boolean JDBC = ClassUtils.isPresent("org.springframework.jdbc.datasource.ConnectionHolder",
-			LockedEntities.class.getClassLoader());
 
 	private static final ThreadLocal<@Nullable Boolean> acquiring = new ThreadLocal<>();
 
@@ -97,7 +95,7 @@ public final class LockedEntities {
 	 * @param separate tells whether the work suspends the transaction of its caller
 	 */
 	public void checkSnapshot(Grant grant, BooleanSupplier separate) {
-		if (JDBC && grant != Grant.REENTERED && !this.warnings.wasGiven(StaleEntityWarnings.Kind.SNAPSHOT)
+		if (Libraries.JDBC && grant != Grant.REENTERED && !this.warnings.wasGiven(StaleEntityWarnings.Kind.SNAPSHOT)
 				&& OldSnapshots.exist(JPA, separate)) {
 			this.warnings.oldSnapshot();
 		}

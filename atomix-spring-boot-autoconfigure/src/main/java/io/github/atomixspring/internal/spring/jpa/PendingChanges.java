@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.spring.jpa;
 
+import io.github.atomixspring.internal.spring.Libraries;
 import jakarta.transaction.Synchronization;
 import org.hibernate.Session;
 
@@ -24,16 +25,12 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
 /**
  * The changes of entities that a transaction would only send with its commit. Loads
  * without JPA on the class path.
  */
 public final class PendingChanges {
-
-	private static final boolean HIBERNATE = ClassUtils.isPresent("org.hibernate.Session",
-			PendingChanges.class.getClassLoader());
 
 	private PendingChanges() {
 	}
@@ -46,7 +43,7 @@ public final class PendingChanges {
 		if (LockedEntities.JPA && manager instanceof ResourceTransactionManager resources
 				&& TransactionSynchronizationManager
 					.getResource(resources.getResourceFactory()) instanceof EntityManagerHolder holder) {
-			if (HIBERNATE && holder.getEntityManager().getDelegate() instanceof Session session) {
+			if (Libraries.HIBERNATE && holder.getEntityManager().getDelegate() instanceof Session session) {
 				new AfterFlush(write).registerWith(session);
 				return;
 			}

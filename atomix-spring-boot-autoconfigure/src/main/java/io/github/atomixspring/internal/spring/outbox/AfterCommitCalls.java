@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.AfterCommit;
+import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.internal.task.CallerTransaction;
 import io.github.atomixspring.internal.task.CallerTransaction.WaitPolicy;
@@ -31,8 +32,6 @@ import io.github.atomixspring.session.Session;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.ClassUtils;
 
 /**
  * The calls of one node that wait for the commits of their callers' transactions. Each
@@ -48,11 +47,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 
 	private static final Log logger = LogFactory.getLog(AfterCommitCalls.class);
 
-	private static final boolean TRANSACTIONS_PRESENT = ClassUtils.isPresent(AfterCommit.REQUIRED_CLASS,
-			AfterCommitCalls.class.getClassLoader());
-
-	private static final boolean REACTIVE_PRESENT = TRANSACTIONS_PRESENT
-			&& ClassUtils.isPresent("reactor.core.publisher.Mono", AfterCommitCalls.class.getClassLoader());
+	private static final boolean REACTIVE_PRESENT = Libraries.TRANSACTIONS && Libraries.REACTOR;
 
 	/** Static, since Reactor's hook is one for the whole JVM. */
 	private static volatile boolean expected;
@@ -137,7 +132,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 			Supplier<CompletableFuture<?>> attempt) {
 		Supplier<CompletableFuture<?>> send = () -> this.repeated.send(session, call.destination(), call.key(),
 				(call.content() != null) ? call.content().length : 0, attempt);
-		if (!TRANSACTIONS_PRESENT || !AfterCommit.isTransactionActive()) {
+		if (!Libraries.TRANSACTIONS || !AfterCommit.isTransactionActive()) {
 			if (writeAfterCompletion(call, requested)) {
 				return CompletableFuture.completedFuture(null);
 			}
@@ -197,7 +192,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 
 	@Override
 	public boolean writesRow(boolean requested) {
-		if (!TRANSACTIONS_PRESENT || !AfterCommit.isTransactionActive()) {
+		if (!Libraries.TRANSACTIONS || !AfterCommit.isTransactionActive()) {
 			return outboxAfterCompletion(requested) != null;
 		}
 		return !ThreadTransaction.isReadOnly() && (requested || alwaysWaits());
@@ -236,13 +231,13 @@ public final class AfterCommitCalls implements CallerTransaction {
 
 	@Override
 	public boolean drop(String destination, String key) {
-		if (TRANSACTIONS_PRESENT && AfterCommit.isTransactionActive() && alwaysWaits() && this.hints.add("cancel")) {
+		if (Libraries.TRANSACTIONS && AfterCommit.isTransactionActive() && alwaysWaits() && this.hints.add("cancel")) {
 			logger.warn("The " + OutboxCall.cancellation(destination, key) + " was made in a database transaction, but "
 					+ "takes effect at once, even if that is rolled back. Use cancelAfterCommit to make it part of the transaction");
 		}
 		PendingCalls.Key dropped = new PendingCalls.Key(this, destination, key);
 		boolean reactive = REACTIVE_PRESENT && ReactiveScope.drop(dropped);
-		return (TRANSACTIONS_PRESENT && ThreadTransaction.drop(dropped)) || reactive;
+		return (Libraries.TRANSACTIONS && ThreadTransaction.drop(dropped)) || reactive;
 	}
 
 	@Override

@@ -16,13 +16,11 @@
 
 package io.github.atomixspring.internal.spring.outbox;
 
-import java.util.Objects;
-
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionExecution;
@@ -51,8 +49,8 @@ final class ForeignTransactions implements TransactionExecutionListener {
 			return;
 		}
 		for (Object bean : beans.getBeansOfType(PlatformTransactionManager.class, false, false).values()) {
-			if (Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean),
-					bean) instanceof AbstractPlatformTransactionManager manager) {
+			AbstractPlatformTransactionManager manager = WorkTransactions.managerOf(bean);
+			if (manager != null) {
 				manager.addListener(new ForeignTransactions(dataSource));
 			}
 		}

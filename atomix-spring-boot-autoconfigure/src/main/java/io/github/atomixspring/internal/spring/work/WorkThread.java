@@ -21,22 +21,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.Schedulers;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
 /**
  * The scopes and the open transactions of one thread, for as long as it has any. This is
  * the one place where the Spring module interrupts the application's code.
  */
 final class WorkThread {
-
-	private static final boolean TRANSACTIONS = ClassUtils.isPresent(
-			"org.springframework.transaction.support.TransactionSynchronizationManager",
-			WorkThread.class.getClassLoader());
 
 	private static final Duration INTERRUPT_RETRY = Duration.ofMillis(100);
 
@@ -91,7 +87,7 @@ final class WorkThread {
 	}
 
 	static boolean isInTransaction() {
-		return TRANSACTIONS && TransactionSynchronizationManager.isActualTransactionActive();
+		return Libraries.TRANSACTIONS && TransactionSynchronizationManager.isActualTransactionActive();
 	}
 
 	/**

@@ -22,10 +22,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jpa.CurrentRows;
 import io.github.atomixspring.internal.spring.jpa.PendingChanges;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
@@ -36,7 +38,6 @@ import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.CollectionUtils;
 
 /**
@@ -45,9 +46,6 @@ import org.springframework.util.CollectionUtils;
  * be open when its thread is interrupted.
  */
 public final class WorkTransactions implements TransactionExecutionListener {
-
-	private static final boolean JDBC = ClassUtils.isPresent("org.springframework.jdbc.datasource.ConnectionHolder",
-			WorkTransactions.class.getClassLoader());
 
 	private final AbstractPlatformTransactionManager manager;
 
@@ -71,6 +69,14 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		manager.setTransactionExecutionListeners(new ArrayList<>(manager.getTransactionExecutionListeners()));
 		manager.addListener(added);
 		return added;
+	}
+
+	/**
+	 * Returns the manager that a bean is or stands for as a proxy, or null.
+	 */
+	public static @Nullable AbstractPlatformTransactionManager managerOf(Object bean) {
+		Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean);
+		return (target instanceof AbstractPlatformTransactionManager manager) ? manager : null;
 	}
 
 	/**
@@ -103,7 +109,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		}
 		List<Grant> grants = WorkScope.currentGrants();
 		OpenTransaction transaction = new OpenTransaction(this.manager, execution,
-				(JDBC && !grants.isEmpty()) ? StatementCancellation.ofCurrentThread() : List.of());
+				(Libraries.JDBC && !grants.isEmpty()) ? StatementCancellation.ofCurrentThread() : List.of());
 		WorkThread thread = WorkThread.current();
 		DefaultTransactionStatus status = (DefaultTransactionStatus) execution;
 		try {

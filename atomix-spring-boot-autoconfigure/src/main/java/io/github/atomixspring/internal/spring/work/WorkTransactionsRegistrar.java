@@ -18,11 +18,9 @@ package io.github.atomixspring.internal.spring.work;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 
@@ -37,8 +35,8 @@ public final class WorkTransactionsRegistrar implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
-		if (Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean),
-				bean) instanceof AbstractPlatformTransactionManager manager) {
+		AbstractPlatformTransactionManager manager = WorkTransactions.managerOf(bean);
+		if (manager != null) {
 			this.listeners.add(WorkTransactions.of(manager));
 		}
 		return bean;
