@@ -54,8 +54,12 @@ public final class NodeProblem implements ProblemRegister.Source {
 	 * @param lifetime how long it is shown after it has occurred for the last time
 	 */
 	public NodeProblem(Atomix node, Log logger, Duration lifetime) {
-		this.register = ProblemRegister.of(node);
-		this.scheduler = Schedulers.of(node);
+		this(ProblemRegister.of(node), Schedulers.of(node), logger, lifetime);
+	}
+
+	public NodeProblem(ProblemRegister register, Scheduler scheduler, Log logger, Duration lifetime) {
+		this.register = register;
+		this.scheduler = scheduler;
 		this.logger = logger;
 		this.lifetime = TimeUnit.NANOSECONDS.convert(lifetime);
 		this.logThrottle = new LogThrottle(LOG_INTERVAL, this.scheduler::nanoTime);
@@ -66,12 +70,19 @@ public final class NodeProblem implements ProblemRegister.Source {
 	 * @param description what happens, and what to do about it
 	 */
 	public void report(String description) {
-		this.reported = this.scheduler.nanoTime();
-		this.text = description;
-		this.register.add(Topic.WARNINGS, this);
+		show(description);
 		if (this.logThrottle.isDue()) {
 			this.logger.warn(description);
 		}
+	}
+
+	/**
+	 * Notes that the problem has occurred, for a caller that logs it by itself.
+	 */
+	public void show(String description) {
+		this.reported = this.scheduler.nanoTime();
+		this.text = description;
+		this.register.add(Topic.WARNINGS, this);
 	}
 
 	/**

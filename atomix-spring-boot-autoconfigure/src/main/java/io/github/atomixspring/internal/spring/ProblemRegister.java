@@ -61,6 +61,13 @@ public final class ProblemRegister {
 	}
 
 	/**
+	 * Returns a register that nothing shows, for a part that does not know its node.
+	 */
+	public static ProblemRegister detached() {
+		return new ProblemRegister();
+	}
+
+	/**
 	 * Returns all problems of a node, the gravest first.
 	 * @param member the status of its member, or null for a client
 	 */

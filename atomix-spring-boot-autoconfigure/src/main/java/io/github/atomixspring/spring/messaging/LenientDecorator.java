@@ -42,11 +42,11 @@ final class LenientDecorator implements TaskDecorator {
 
 	private final TaskDecorator delegate;
 
-	private final @Nullable ProblemRegister problems;
+	private final ProblemRegister problems;
 
 	private volatile @Nullable String problem;
 
-	LenientDecorator(TaskDecorator delegate, @Nullable ProblemRegister problems) {
+	LenientDecorator(TaskDecorator delegate, ProblemRegister problems) {
 		this.delegate = delegate;
 		this.problems = problems;
 	}
@@ -90,9 +90,7 @@ final class LenientDecorator implements TaskDecorator {
 				+ this.delegate.getClass().getName() + ", which has failed with " + failure.getClass().getName()
 				+ ". Make it work outside of a request too";
 		this.problem = text;
-		if (this.problems != null) {
-			this.problems.add(ProblemRegister.Topic.WARNINGS, this.source);
-		}
+		this.problems.add(ProblemRegister.Topic.WARNINGS, this.source);
 		if (this.warnings.isDue()) {
 			logger.warn(text + ". This is logged at most once a minute", failure);
 		}

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeoutException;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver.Outcome;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
@@ -150,13 +151,13 @@ final class TaskAttempt<T> {
 	}
 
 	private void reportUntil(CompletableFuture<Void> ended) {
-		String problem = "Listener '" + this.setup.listener() + "' of task queue '" + this.setup.queue()
+		NodeProblem problem = this.setup.context().newProblem(logger, ChronoUnit.FOREVER.getDuration());
+		problem.report("Listener '" + this.setup.listener() + "' of task queue '" + this.setup.queue()
 				+ "' is still working on " + TaskNames.of(this.task) + ", although its timeout has passed. "
 				+ "Until the method ends, the task is not retried"
 				+ ((this.task.orderingKey() != null) ? ", and its ordering key is blocked" : "")
-				+ ". Give the method's blocking calls their own timeouts, or restart this instance";
-		logger.warn(problem);
-		ended.thenRun(this.setup.context().showWarning(problem)::close);
+				+ ". Give the method's blocking calls their own timeouts, or restart this instance");
+		ended.thenRun(problem::resolve);
 	}
 
 	private Conclusion conclude(CallOutcome called) {

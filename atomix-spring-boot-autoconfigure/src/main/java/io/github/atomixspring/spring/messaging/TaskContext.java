@@ -16,17 +16,19 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver;
 import io.github.atomixspring.internal.spring.work.WorkTransactionsRegistrar;
-import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.ForeignTokens;
+import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
@@ -44,17 +46,18 @@ import org.springframework.util.ClassUtils;
  * @param adviceSettles whether an advice that does not call the method settles the task
  */
 record TaskContext(Scheduler scheduler, TaskObservation.@Nullable Factory observations,
-		@Nullable TaskDecorator decorator, @Nullable TaskAttemptObserver observer, @Nullable ProblemRegister problems,
+		@Nullable TaskDecorator decorator, @Nullable TaskAttemptObserver observer, ProblemRegister problems,
 		boolean fenced, boolean adviceSettles, @Nullable WorkTransactionsRegistrar managers) {
 
-	static final TaskContext NONE = new TaskContext(Schedulers.fallback(), null, null, null, null, false, false, null);
+	static final TaskContext NONE = new TaskContext(Schedulers.fallback(), null, null, null, ProblemRegister.detached(),
+			false, false, null);
 
 	private static final boolean OBSERVATIONS_PRESENT = ClassUtils
 		.isPresent("io.micrometer.observation.ObservationRegistry", TaskContext.class.getClassLoader());
 
 	static TaskContext of(BeanFactory beans) {
 		Atomix node = beans.getBeanProvider(Atomix.class).getIfUnique();
-		ProblemRegister problems = (node != null) ? ProblemRegister.of(node) : null;
+		ProblemRegister problems = (node != null) ? ProblemRegister.of(node) : ProblemRegister.detached();
 		Environment environment = beans.getBeanProvider(Environment.class).getIfUnique(StandardEnvironment::new);
 		// Spring Boot combines them in the same way for its executor and its scheduler.
 		List<TaskDecorator> decorators = beans.getBeanProvider(TaskDecorator.class)
@@ -87,18 +90,8 @@ record TaskContext(Scheduler scheduler, TaskObservation.@Nullable Factory observ
 		}
 	}
 
-	/**
-	 * Shows a warning in the health of the node, until the result is closed.
-	 */
-	Registration showWarning(String text) {
-		ProblemRegister register = this.problems;
-		if (register == null) {
-			return () -> {
-			};
-		}
-		ProblemRegister.Source source = () -> text;
-		register.add(ProblemRegister.Topic.WARNINGS, source);
-		return () -> register.remove(ProblemRegister.Topic.WARNINGS, source);
+	NodeProblem newProblem(Log logger, Duration lifetime) {
+		return new NodeProblem(this.problems, Schedulers.fallback(), logger, lifetime);
 	}
 
 }

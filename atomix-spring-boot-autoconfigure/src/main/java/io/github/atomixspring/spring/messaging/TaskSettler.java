@@ -20,13 +20,13 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.StackTraceText;
+import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
@@ -41,6 +41,8 @@ import io.github.atomixspring.spring.messaging.TaskErrorHandler.Decision;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Decides what becomes of the tasks of one listener, by the {@link Conclusion} of their
@@ -98,6 +100,8 @@ final class TaskSettler<T> {
 
 	private final Supplier<TaskContext> context;
 
+	private final Supplier<NodeProblem> lockedRow;
+
 	TaskSettler(ListenerContainer listener, String queue, TaskListenerOptions<T> options, @Nullable TaskRetries retries,
 			TaskLimits limits, Supplier<TaskContext> context) {
 		this.listener = listener;
@@ -108,6 +112,7 @@ final class TaskSettler<T> {
 		this.maxAttempts = (retries != null) ? retries.maxAttempts() : options.maxDeliveries();
 		this.limits = limits;
 		this.context = context;
+		this.lockedRow = SingletonSupplier.of(() -> context.get().newProblem(logger, Duration.ofMinutes(1)));
 	}
 
 	ListenerTask<T> adopt(Task<T> task) {
@@ -236,7 +241,7 @@ final class TaskSettler<T> {
 				+ "idle transactions, as with idle_in_transaction_session_timeout";
 		if (this.skipWarnings.isDue(LOCKED_ROW)) {
 			logger.warn(problem + ". That is no attempt, and is logged at most once a minute");
-			this.scheduler.schedule(TimeUnit.MINUTES.toNanos(1), this.context.get().showWarning(problem)::close);
+			this.lockedRow.get().show(problem);
 		}
 	}
 
@@ -265,10 +270,7 @@ final class TaskSettler<T> {
 		}
 		else {
 			this.skippedTasks.add(task.id());
-			ProblemRegister problems = this.context.get().problems();
-			if (problems != null) {
-				problems.add(ProblemRegister.Topic.WARNINGS, this.skippedTasks);
-			}
+			this.context.get().problems().add(ProblemRegister.Topic.WARNINGS, this.skippedTasks);
 			String obstacle = (reason != null) ? reason.getClass().getName() : "";
 			this.postponements.setAside(task, obstacle, null);
 			if (this.skipWarnings.isDue(obstacle)) {

@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.github.atomixspring.internal.spring.ProblemRegister;
+import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
@@ -124,6 +126,8 @@ class LockedRowTests {
 		record.inTransaction(() -> {
 			record.insert();
 			awaitDone("once", 1);
+			await().untilAsserted(() -> assertThat(ProblemRegister.of(this.application.node()).text(Topic.WARNINGS))
+				.contains("'done:task:"));
 			return null;
 		});
 		awaitDone("once", 2);
