@@ -19,18 +19,15 @@ package io.github.atomixspring.spring.fencing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
-import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.internal.spring.fencing.FreshToken;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -130,19 +127,9 @@ public final class ForeignTokens {
 				+ remedy(table, LongStream.of(token));
 	}
 
-	// All tokens of a cluster come from one counter, so a new one is above the others.
 	private boolean isAboveAllIssued(long token) {
 		try {
-			Optional<LockHandle> probe = Waits.join(this.atomix.get()
-				.lock("atomix:fencing:" + Schedulers.of(this.atomix.get()).randomUuid())
-				.async()
-				.tryLock(TIMEOUT));
-			try {
-				return probe.isPresent() && token > probe.get().fencingToken();
-			}
-			finally {
-				probe.ifPresent(LockHandle::unlock);
-			}
+			return token > FreshToken.draw(this.atomix.get(), (lock) -> lock.tryLock(TIMEOUT));
 		}
 		catch (RuntimeException ex) {
 			logger.debug("The cluster does not tell whether it has issued the token " + token, ex);

@@ -23,14 +23,13 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.runtime.Waits;
-import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
+import io.github.atomixspring.internal.spring.fencing.FreshToken;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.internal.spring.guard.LeaderGuard;
 import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.internal.task.TaskTransfer;
-import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -186,12 +185,9 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 
 	// Tokens and IDs come from one counter, so a new token is below all future IDs.
 	private static ExactlyOnce.Unfinished unfinished(Atomix atomix, String queue) {
-		try (LockHandle probe = Waits
-			.join(atomix.lock("atomix:fencing:" + Schedulers.of(atomix).randomUuid()).async().tryLock())
-			.orElseThrow()) {
-			long oldest = ((TaskTransfer) atomix.taskQueueAdmin()).oldestId(queue);
-			return new ExactlyOnce.Unfinished(Math.min(oldest, probe.fencingToken()), probe.fencingToken());
-		}
+		long token = FreshToken.draw(atomix, AsyncDistributedLock::tryLock);
+		long oldest = ((TaskTransfer) atomix.taskQueueAdmin()).oldestId(queue);
+		return new ExactlyOnce.Unfinished(Math.min(oldest, token), token);
 	}
 
 	private boolean hasRetries() {
