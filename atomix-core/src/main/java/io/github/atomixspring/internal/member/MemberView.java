@@ -42,8 +42,8 @@ import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.registry.RegistryNodeStatus;
 import io.github.atomixspring.internal.runtime.Futures;
-import io.github.atomixspring.internal.runtime.PendingVote;
 import io.github.atomixspring.internal.runtime.Problems;
+import io.github.atomixspring.internal.runtime.ReadinessProblems;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
@@ -166,7 +166,7 @@ final class MemberView {
 		// flap.
 		boolean awaitsVote = current.provisional() && !Objects.requireNonNull(this.config.registry()).isStarting();
 		NodeState state = (awaitsVote) ? NodeState.JOINING : current.state();
-		Problems problems = new Problems().add((awaitsVote) ? PendingVote.PROBLEM : null)
+		Problems problems = new Problems().add((awaitsVote) ? ReadinessProblems.PENDING_VOTE : null)
 			.add(current.problem())
 			.add(this.headroom.problem())
 			.add(this.stall);

@@ -27,8 +27,8 @@ import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.Gossip;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
-import io.github.atomixspring.internal.runtime.Isolation;
 import io.github.atomixspring.internal.runtime.LogThrottle;
+import io.github.atomixspring.internal.runtime.ReadinessProblems;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -221,7 +221,7 @@ final class RegistryNodeReporter {
 		}
 		else if (record != null && unreachable) {
 			starting = false;
-			problem = Isolation.PROBLEM + ": its lease is being renewed" + missing(record, self)
+			problem = ReadinessProblems.ISOLATION + ": its lease is being renewed" + missing(record, self)
 					+ ". Instances must reach each other directly, so check firewalls, network policies, service meshes and the"
 					+ " addresses (atomix.registry.host, atomix.registry.port). On Cloud Run, App Runner, Azure Container Apps and"
 					+ " Heroku's Common Runtime they cannot. " + IsolatingPlatforms.REMEDY;

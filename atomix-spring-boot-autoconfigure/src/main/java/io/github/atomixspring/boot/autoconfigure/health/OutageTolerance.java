@@ -20,8 +20,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
-import io.github.atomixspring.internal.runtime.Isolation;
-import io.github.atomixspring.internal.runtime.PendingVote;
+import io.github.atomixspring.internal.runtime.ReadinessProblems;
 import io.github.atomixspring.session.SessionState;
 
 import org.springframework.boot.health.contributor.Health;
@@ -78,8 +77,7 @@ final class OutageTolerance {
 			this.hasJoined = true;
 		}
 		// The other instances can serve the requests of one that is cut off.
-		return this.hasJoined && !Isolation.isReportedBy(status.problem())
-				&& !PendingVote.isReportedBy(status.problem());
+		return this.hasJoined && !ReadinessProblems.include(status.problem());
 	}
 
 }

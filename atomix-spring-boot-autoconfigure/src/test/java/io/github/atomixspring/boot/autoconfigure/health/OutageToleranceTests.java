@@ -26,7 +26,7 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
-import io.github.atomixspring.internal.runtime.Isolation;
+import io.github.atomixspring.internal.runtime.ReadinessProblems;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -96,7 +96,7 @@ class OutageToleranceTests {
 	@Test
 	void nodeThatIsCutOffOrHasFailedIsNotUp() {
 		afterJoining((health) -> {
-			nodeIs(NodeState.RUNNING, Isolation.PROBLEM + ": its lease is being renewed");
+			nodeIs(NodeState.RUNNING, ReadinessProblems.ISOLATION + ": its lease is being renewed");
 			assertThat(statuses(health)).contains(Status.OUT_OF_SERVICE);
 			nodeIs(NodeState.FAILED, "The disk is broken");
 			assertThat(statuses(health)).contains(Status.DOWN);
