@@ -252,6 +252,7 @@ final class CacheLoads<K, E> {
 			});
 		}
 		catch (Exception | Error ex) {
+			// Through attempt, a CompletionException of the loader would be unwrapped.
 			return CompletableFuture.failedFuture(new LoaderException(ex));
 		}
 	}
