@@ -120,7 +120,7 @@ public final class ProblemRegister {
 	 */
 	public synchronized void add(Topic topic, Source source) {
 		Set<Source> known = sources(topic);
-		if (known.size() < MAX_SOURCES || known.removeIf((other) -> other.problem() == null)) {
+		if (known.size() < MAX_SOURCES || known.removeIf((other) -> !other.isPermanent() && other.problem() == null)) {
 			known.add(source);
 		}
 	}
@@ -165,6 +165,14 @@ public final class ProblemRegister {
 		 * Returns what is wrong and what to do about it, or null if nothing is.
 		 */
 		@Nullable String problem();
+
+		/**
+		 * Returns whether this source is added only once, and so must keep its place
+		 * while it has no problem.
+		 */
+		default boolean isPermanent() {
+			return false;
+		}
 
 		/**
 		 * Returns a source that does not keep its owner, and thus the node, in memory.

@@ -123,6 +123,11 @@ public final class CallsFromMemory implements ProblemRegister.Source {
 				+ sent.destination() + "', was not written to the outbox, because " + sent.reason();
 	}
 
+	@Override
+	public boolean isPermanent() {
+		return true;
+	}
+
 	/**
 	 * Returns how many calls the cluster has yet to confirm.
 	 */
