@@ -16,13 +16,14 @@ jobs:
           subjects=$(git log --no-merges --format=%s "origin/$GITHUB_BASE_REF..HEAD")
           ! grep -E '^.{73}' <<< "$subjects"
   build:
-    name: Java ${{ matrix.java }}
+    name: ${{ matrix.step }} on Java ${{ matrix.java }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
         java: [17, 25]
+        step: [quick_tests, slow_core, slow_modules, faults, jpa_tests, release, style]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -31,19 +32,20 @@ jobs:
           java-version: ${{ matrix.java }}
           cache: maven
       - run: sudo scripts/install-test-packages.sh
-      - run: .ci/run
+        if: matrix.step != 'release' && matrix.step != 'style'
+      - run: .ci/run ${{ matrix.step }}
         env:
           REQUIRE_TEST_DATABASES: true
       - uses: actions/upload-artifact@v4
         if: failure() || cancelled()
         with:
-          name: test-logs-java-${{ matrix.java }}
+          name: test-logs-${{ matrix.step }}-java-${{ matrix.java }}
           path: |
             **/target/surefire-reports/
             **/target/failsafe-reports/
             **/target/**/*.log
       - uses: actions/upload-artifact@v4
-        if: always()
+        if: always() && matrix.step == 'faults'
         with:
           name: fault-report-java-${{ matrix.java }}
           path: verification/atomix-faults/target/fault-report.html
