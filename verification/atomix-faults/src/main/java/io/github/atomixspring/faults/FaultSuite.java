@@ -125,6 +125,9 @@ public final class FaultSuite implements Callable<Integer> {
 			description = "The short cut: a few clusters to which several faults happen, in a few minutes.")
 	private boolean shortCut;
 
+	@Option(names = "--list", description = "Prints the names of the chosen rows instead of running them.")
+	private boolean list;
+
 	@Option(names = "--report", paramLabel = "FILE", description = "Writes a page of HTML.")
 	private @Nullable Path report;
 
@@ -177,6 +180,10 @@ public final class FaultSuite implements Callable<Integer> {
 		if (this.tasks < 1 || this.tasks % Parcels.BATCH != 0) {
 			throw new CommandLine.ParameterException(this.spec.commandLine(),
 					"--tasks must be a positive multiple of " + Parcels.BATCH + ", not " + this.tasks);
+		}
+		if (this.list) {
+			rounds().forEach((row) -> System.out.println(row.name()));
+			return 0;
 		}
 		Path work = WorkDirectory.create(this.directory.toAbsolutePath());
 		List<RoundResult> results = new ArrayList<>();
