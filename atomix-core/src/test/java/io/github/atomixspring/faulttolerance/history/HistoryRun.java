@@ -183,10 +183,15 @@ final class HistoryRun implements AutoCloseable {
 	}
 
 	/**
-	 * Judges the loads.
+	 * Lets the loads run until their histories are long enough, and judges them.
 	 * @param successes how often each must have succeeded at least
 	 */
 	void judge(int successes) throws Exception {
+		for (Load load : this.loads) {
+			while (load.progress().successes() < successes) {
+				load.awaitSuccesses(1);
+			}
+		}
 		for (Load load : this.loads) {
 			load.stop();
 		}
@@ -198,7 +203,6 @@ final class HistoryRun implements AutoCloseable {
 			Verdict verdict = load.judge();
 			System.out.println(load + "; " + verdict.status());
 			assertThat(verdict.status()).as(load + "\n" + verdict).isEqualTo(Verdict.Status.VALID);
-			assertThat(load.progress().successes()).isGreaterThan(successes);
 			assertThat(load.progress().unknownShare()).isLessThanOrEqualTo(0.1);
 			assertThat(load.progress().longestPause()).isLessThan(LONGEST_PAUSE);
 		}
