@@ -273,6 +273,7 @@
 								<param>io.github.atomixspring.internal.ratis.QuorumCheckTests</param>
 								<param>io.github.atomixspring.internal.runtime.LeaseClockTests</param>
 								<param>io.github.atomixspring.internal.session.DeliveriesTests</param>
+								<param>io.github.atomixspring.internal.session.FollowerReadsTests</param>
 								<param>io.github.atomixspring.internal.session.HeldAnswersTests</param>
 								<param>io.github.atomixspring.internal.session.LocalLeaseTests</param>
 								<param>io.github.atomixspring.internal.statemachine.InspectionTests</param>

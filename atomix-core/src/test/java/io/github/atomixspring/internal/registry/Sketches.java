@@ -63,6 +63,12 @@ final class Sketches {
 		return with(node, true, node.superseded());
 	}
 
+	static Gossip starting(Gossip node) {
+		return new Gossip(node.cluster(), node.peer(), node.revision(), node.level(), node.pauses(), node.leaving(),
+				node.connected(), node.lease(), node.log(), node.lead(), node.claim(), node.superseded(),
+				node.archive(), true);
+	}
+
 	static Gossip keeping(Gossip node, Gossip.@Nullable Position superseded) {
 		return with(node, node.leaving(), superseded);
 	}

@@ -219,6 +219,25 @@ class VoterChangesTests {
 		assertThat(String.join(", ", this.steps)).isEqualTo(expected);
 	}
 
+	// The application of "b*" is still starting.
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			a   | false | x*    | true  | ''
+			a   | true  | x*    | false | write a +x, add x
+			a   | true  | x* y  | false | write a +y, add y
+			a b | true  | b x*  | true  | ''
+			a b | true  | b* x* | false | write a b +x, add x
+			a b | true  | b- x* | false | write a b +x, add x
+			""")
+	void startingSpareGetsNoVoteWhileAStartedVoterStays(String voters, boolean leaderStarts, String answering,
+			boolean defers, String expected) {
+		given(this.context.config().isStarting()).willReturn(leaderStarts);
+		agree(voters, answering);
+		assertThat(lead().defersVotes()).isEqualTo(defers);
+		advance();
+		assertThat(String.join(", ", this.steps)).isEqualTo(expected);
+	}
+
 	@Test
 	void leavingLeaderAsksItsLoadingSuccessorAgainSoon() {
 		this.leaving = true;
@@ -425,10 +444,13 @@ class VoterChangesTests {
 	}
 
 	private Gossip gossip(String sketch) {
-		String peer = sketch.replaceAll("[-?]", "");
+		String peer = sketch.replaceAll("[-?*]", "");
 		Gossip gossip = (this.committed.contains(peer))
 				? Sketches.node(peer, Gossip.Log.VOTING, this.term, (sketch.endsWith("?")) ? JOINED - 1 : JOINED)
 				: Sketches.node(peer, Gossip.Log.WAITING, 0, -1);
+		if (sketch.endsWith("*")) {
+			return Sketches.starting(gossip);
+		}
 		return (sketch.endsWith("-")) ? Sketches.leaving(gossip) : gossip;
 	}
 

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
@@ -150,6 +151,62 @@ class HeldAnswersTests {
 		archived(5);
 		assertThat(answered(X, 6, 0)).isCompleted();
 		assertThat(answered(Y, 6, 0)).isNotDone();
+	}
+
+	@Test
+	void primitiveIsHeldUntilTheArchiveHasReachedItsBarrier() {
+		applied(5, 0, command(X, 5, 5));
+		archived(4);
+		assertThat(this.held.archived()).isEqualTo(4);
+		assertThat(this.held.holds(X)).isTrue();
+		assertThat(this.held.holds(Y)).isFalse();
+		archived(5);
+		assertThat(this.held.holds(X)).isFalse();
+	}
+
+	@Test
+	void heldCommandsAndQueriesCountAsCallsButEventsDoNot() {
+		changed(X, 5);
+		assertThat(this.held.hasCalls()).isFalse();
+		applied(5, 0, command(X, 5, 5), command(Y, 5, 5));
+		assertThat(this.held.commands()).isEqualTo(2);
+		assertThat(this.held.hasCalls()).isTrue();
+		archived(5);
+		assertThat(this.held.hasCalls()).isFalse();
+		answered(X, 6, 6);
+		assertThat(this.held.commands()).isZero();
+		assertThat(this.held.hasCalls()).isTrue();
+	}
+
+	@Test
+	void removedCallsAreNeverShownAndTheOthersStayHeld() {
+		PendingCommand removed = command(X, 5, 5);
+		PendingCommand kept = command(Y, 5, 5);
+		applied(5, 0, removed, kept);
+		CompletableFuture<Result> removedRead = answered(X, 5, 5);
+		CompletableFuture<Result> keptRead = answered(Y, 5, 5);
+		assertThat(this.held.removeCommands(removed::equals)).containsExactly(removed);
+		this.held.removeQueries((query) -> query.future == removedRead);
+		assertThat(this.held.oldest()).isSameAs(kept);
+		archived(5);
+		assertThat(List.of(removed.future, removedRead)).noneMatch(CompletableFuture::isDone);
+		assertThat(List.of(kept.future, keptRead)).allMatch(CompletableFuture::isDone);
+	}
+
+	@Test
+	void failureIsHeldUnlessTheArchiveHasCausedIt() {
+		PendingCommand command = command(X, 5, 5);
+		command.result = new Result.Failure(ErrorCode.ARCHIVE.code(), "The database is down");
+		assertThat(this.held.hold(command)).isFalse();
+		command.result = new Result.Failure(ErrorCode.LIMIT.code(), "The queue is full");
+		assertThat(this.held.hold(command)).isTrue();
+	}
+
+	@Test
+	void nextSessionInheritsNoHeldQuery() {
+		answered(X, 5, 5);
+		this.held.clear();
+		assertThat(this.held.hasCalls()).isFalse();
 	}
 
 	private int applied(long index, long overtaken, PendingCommand... answered) {

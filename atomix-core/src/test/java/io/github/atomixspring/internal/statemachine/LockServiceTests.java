@@ -145,6 +145,16 @@ class LockServiceTests {
 	}
 
 	@Test
+	void eachWaiterAddsToTheFootprint() {
+		long session = this.log.open("a", LONG_TIMEOUT);
+		this.log.submit(session, new LockMessages.Acquire(LOCK, 1, true, 0));
+		long withoutWaiters = this.log.state().footprint(LOCK);
+		this.log.submit(session, new LockMessages.Acquire(LOCK, 2, true, 0));
+		this.log.submit(session, new LockMessages.Acquire(LOCK, 3, true, 0));
+		assertThat(this.log.state().footprint(LOCK)).isEqualTo(withoutWaiters + 2 * Footprint.ENTRY);
+	}
+
+	@Test
 	void leaseThatEndsEarlyLeavesNoDeadline() {
 		long session = this.log.open("a", LONG_TIMEOUT);
 		for (Command end : List.of(new LockMessages.Release(LOCK, 1), new Command.Destroy(LOCK))) {
