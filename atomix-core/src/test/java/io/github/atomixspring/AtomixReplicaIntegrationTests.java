@@ -159,7 +159,8 @@ class AtomixReplicaIntegrationTests {
 					replica.atomicLong("n").incrementAndGet();
 				}
 			}
-			await().atMost(Duration.ofSeconds(30))
+			await().pollInterval(Duration.ofMillis(100))
+				.atMost(Duration.ofSeconds(30))
 				.untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet()).extracting(Thread::getName)
 					.noneMatch((name) -> name.contains(id)));
 		}

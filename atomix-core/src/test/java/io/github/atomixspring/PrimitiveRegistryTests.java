@@ -121,7 +121,7 @@ class PrimitiveRegistryTests {
 		this.registry.lock("awaited").async().tryLock().join().orElseThrow();
 		this.registry.lock("watched").addLostListener((name, token) -> {
 		});
-		Awaitility.await().until(() -> {
+		Awaitility.await().pollInterval(Duration.ofMillis(100)).until(() -> {
 			System.gc();
 			return this.registry.size() == used.size() + 3;
 		});

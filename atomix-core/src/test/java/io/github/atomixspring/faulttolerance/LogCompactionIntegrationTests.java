@@ -18,6 +18,7 @@ package io.github.atomixspring.faulttolerance;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -148,6 +149,7 @@ class LogCompactionIntegrationTests {
 		// No snapshot fits beside half of the reserve.
 		this.capacity = used() + 33 * MIB;
 		Awaitility.await()
+			.pollInterval(Duration.ofMillis(100))
 			.atMost(TestCluster.TIMEOUT)
 			.untilAsserted(() -> assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> write(1, 1))
 				.withCauseInstanceOf(InsufficientStorageException.class));

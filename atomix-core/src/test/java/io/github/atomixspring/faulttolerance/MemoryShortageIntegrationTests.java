@@ -99,6 +99,7 @@ class MemoryShortageIntegrationTests {
 				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().status(leader).problem() != null);
 			Awaitility.await()
+				.pollInterval(Duration.ofMillis(100))
 				.atMost(TestCluster.TIMEOUT)
 				.untilAsserted(
 						() -> assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> write(client, false))
@@ -129,6 +130,7 @@ class MemoryShortageIntegrationTests {
 			Command submit = new TaskMessages.Submit(PrimitiveId.of(PrimitiveType.TASK_QUEUE, "mails"), 0, false,
 					new byte[500_000]);
 			Awaitility.await()
+				.pollInterval(Duration.ofMillis(100))
 				.atMost(TestCluster.TIMEOUT)
 				.untilAsserted(() -> assertThatExceptionOfType(ExecutionException.class)
 					.isThrownBy(() -> client.submit(submit).get(60, TimeUnit.SECONDS))

@@ -99,7 +99,7 @@ class LockProxyTests {
 			use.accept(used);
 			kept.put(used, name);
 		});
-		await().untilAsserted(() -> {
+		await().pollInterval(Duration.ofMillis(100)).untilAsserted(() -> {
 			System.gc();
 			assertThat(List.copyOf(kept.values())).isEmpty();
 		});

@@ -313,7 +313,7 @@ class TopicProxyTests {
 			}, executor);
 			await().until(() -> this.messages.seen.size() == 3);
 			// The thread may not have begun to count when the message is there.
-			await().until(() -> {
+			await().pollInterval(Duration.ofMillis(100)).until(() -> {
 				this.cluster.advance(Duration.ofSeconds(2));
 				return late.isDone();
 			});

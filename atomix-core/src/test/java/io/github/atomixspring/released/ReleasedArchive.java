@@ -124,7 +124,7 @@ public record ReleasedArchive(Path directory) {
 	// The runs with the content are deleted once a snapshot covers them.
 	private static void provokeSnapshot(Atomix member, ClusterArchive archive) {
 		List<String> before = keys(archive);
-		await().atMost(TIMEOUT).pollInSameThread().until(() -> {
+		await().pollInterval(Duration.ofMillis(100)).atMost(TIMEOUT).pollInSameThread().until(() -> {
 			member.value("filler", byte[].class).set(new byte[FILLER_BYTES]);
 			member.value("filler", byte[].class).set(new byte[0]);
 			return keys(archive).stream().noneMatch(before::contains);

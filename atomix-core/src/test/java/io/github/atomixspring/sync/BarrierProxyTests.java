@@ -157,7 +157,7 @@ class BarrierProxyTests {
 	void blockingWaitThrowsWhatTheJdkThrows() throws Exception {
 		FutureTask<Integer> wait = new FutureTask<>(() -> this.barrier.await(Duration.ofSeconds(2)));
 		new Thread(wait).start();
-		await().until(() -> {
+		await().pollInterval(Duration.ofMillis(100)).until(() -> {
 			this.cluster.advance(Duration.ofSeconds(2));
 			return wait.isDone();
 		});

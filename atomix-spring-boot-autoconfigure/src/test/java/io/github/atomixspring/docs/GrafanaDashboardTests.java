@@ -165,7 +165,8 @@ class GrafanaDashboardTests {
 			Matcher metric = METRIC.matcher(expression);
 			assertThat(metric.find()).as(expression).isTrue();
 			// Those of a leader are gone during an election.
-			Set<String> labels = await().atMost(TIMEOUT)
+			Set<String> labels = await().pollInterval(Duration.ofMillis(100))
+				.atMost(TIMEOUT)
 				.pollDelay(Duration.ZERO)
 				.until(GrafanaDashboardTests::samples, (samples) -> samples.containsKey(metric.group()))
 				.get(metric.group());

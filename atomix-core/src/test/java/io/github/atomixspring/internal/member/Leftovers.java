@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.member;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -42,7 +43,7 @@ public final class Leftovers {
 	 */
 	static void assertNone(TestCluster cluster, String id) {
 		// What takes its time goes on after the end of a stop.
-		Awaitility.await().atMost(TestCluster.TIMEOUT).untilAsserted(() -> {
+		Awaitility.await().pollInterval(Duration.ofMillis(100)).atMost(TestCluster.TIMEOUT).untilAsserted(() -> {
 			assertThat(threads(id)).as(() -> "threads of " + id + ":\n" + stacks(id)).isEmpty();
 			assertThat(FreePorts.isFree(cluster.config(id).self().port())).as("port is free").isTrue();
 		});

@@ -244,7 +244,7 @@ class ReplacementIntegrationTests {
 	 * may say so too late for one start.
 	 */
 	private static Throwable refusal(TestCluster cluster, String id) {
-		return Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> {
+		return Awaitility.await().pollInterval(Duration.ofMillis(100)).atMost(TestCluster.TIMEOUT).until(() -> {
 			Throwable failure = catchThrowable(() -> cluster.start(id));
 			if (failure == null) {
 				cluster.stop(id);

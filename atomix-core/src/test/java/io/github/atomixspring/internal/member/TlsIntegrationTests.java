@@ -296,7 +296,8 @@ class TlsIntegrationTests {
 		await().until(() -> added.status().state(), (state) -> state == NodeState.RUNNING);
 		assertThat(added.atomicLong("n").incrementAndGet()).isEqualTo(1);
 		// The other one has to let it in, now that it may lead.
-		await().ignoreExceptions()
+		await().pollInterval(Duration.ofMillis(100))
+			.ignoreExceptions()
 			.until(() -> replica.transferLeadership("n2", TestCluster.TIMEOUT).isDone()
 					&& added.status().role() == Role.LEADER);
 		assertThat(replica.atomicLong("n").incrementAndGet()).isEqualTo(2);

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.ratis;
 
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 
 import io.github.atomixspring.internal.member.RaftMember;
 import io.github.atomixspring.internal.member.TestMembers;
@@ -34,7 +35,7 @@ class ClosedMemberIntegrationTests {
 	@Test
 	void stateOfAClosedMemberIsCollected() {
 		WeakReference<?> stateMachine = startAndClose();
-		await().atMost(TestCluster.TIMEOUT).until(() -> {
+		await().pollInterval(Duration.ofMillis(100)).atMost(TestCluster.TIMEOUT).until(() -> {
 			System.gc();
 			return stateMachine.get() == null;
 		});

@@ -106,7 +106,7 @@ class DevtoolsRestartTests {
 	}
 
 	private static void assertNoThreads(ClassLoader classLoader) {
-		await().atMost(Everything.TIMEOUT).untilAsserted(() -> {
+		await().pollInterval(Duration.ofMillis(100)).atMost(Everything.TIMEOUT).untilAsserted(() -> {
 			Set<Thread> alive = Thread.getAllStackTraces().keySet();
 			assertThat(alive).filteredOn((thread) -> thread.getContextClassLoader() == classLoader)
 				.extracting(Thread::getName)
@@ -140,7 +140,7 @@ class DevtoolsRestartTests {
 			}
 			assertThat(new Last(1)).isEqualTo(new Last(1));
 			try {
-				await().atMost(Duration.ofSeconds(30)).until(() -> {
+				await().pollInterval(Duration.ofMillis(100)).atMost(Duration.ofSeconds(30)).until(() -> {
 					System.gc();
 					return loaders.stream().allMatch((loader) -> loader.get() == null);
 				});

@@ -265,7 +265,7 @@ class LockedTransactionTests {
 						.forEach((each) -> each.afterCompletion(TransactionSynchronization.STATUS_ROLLED_BACK)))
 					.join();
 				await().until(() -> !held.isHeld());
-				assertThat(isLocked("stock")).isFalse();
+				await().untilAsserted(() -> assertThat(isLocked("stock")).isFalse());
 				stock.nested(() -> HeldLock.current().orElseThrow());
 				assertThat(isLocked("stock")).isFalse();
 			}

@@ -437,7 +437,7 @@ class CacheRulesTests {
 			// The garbage collector does this before it runs out of memory.
 			((SoftReference<?>) ReflectionTestUtils.getField(rules.covering("tea").changes.get("tea"), "softEntry"))
 				.clear();
-			await().until(() -> {
+			await().pollInterval(Duration.ofMillis(100)).until(() -> {
 				System.gc();
 				return value.refersTo(null);
 			});

@@ -310,8 +310,8 @@ class TaskAttemptTests {
 			cluster.replica().taskQueueAdmin().pause(this.name).join();
 			await().until(() -> meters.get("atomix.tasks.paused").tag("queue", this.name).gauge().value() == 1);
 			await().until(() -> meters.get("atomix.tasks.blocked.keys").tag("queue", this.name).gauge().value() == 2);
-			assertThat(output.getAll().lines())
-				.anyMatch((line) -> line.contains("'failed\\x{202e}\\'$1'") && line.contains("blocked"));
+			await().untilAsserted(() -> assertThat(output.getAll().lines())
+				.anyMatch((line) -> line.contains("'failed\\x{202e}\\'$1'") && line.contains("blocked")));
 		});
 	}
 

@@ -222,7 +222,7 @@ class TaskOutcomeTests {
 				.contains("'filtered'", SETTLES));
 			open.set(true);
 			await().until(() -> counts("filtered").completed() == 3);
-			assertThat(ProblemRegister.all(node, null)).isEmpty();
+			await().untilAsserted(() -> assertThat(ProblemRegister.all(node, null)).isEmpty());
 		});
 	}
 

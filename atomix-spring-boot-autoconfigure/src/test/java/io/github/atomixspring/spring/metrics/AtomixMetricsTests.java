@@ -209,7 +209,7 @@ class AtomixMetricsTests {
 	@Test
 	void metersOutliveACollectionOfGarbage() {
 		WeakReference<Object> garbage = new WeakReference<>(new Object());
-		await().atMost(TIMEOUT).until(() -> {
+		await().pollInterval(Duration.ofMillis(100)).atMost(TIMEOUT).until(() -> {
 			System.gc();
 			return garbage.get() == null;
 		});

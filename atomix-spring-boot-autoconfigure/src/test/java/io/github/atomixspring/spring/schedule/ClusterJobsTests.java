@@ -279,10 +279,11 @@ class ClusterJobsTests {
 		this.proceed.complete(null);
 		await().untilTrue(stopped);
 		assertThat(outcomes(jobs)).containsExactly(JobOutcome.SUCCEEDED);
-		await().until(() -> Thread.getAllStackTraces()
-			.keySet()
-			.stream()
-			.noneMatch((thread) -> thread.getName().contains(this.name)));
+		await().pollInterval(Duration.ofMillis(100))
+			.until(() -> Thread.getAllStackTraces()
+				.keySet()
+				.stream()
+				.noneMatch((thread) -> thread.getName().contains(this.name)));
 		jobs.start();
 		awaitOutcomes(jobs, JobOutcome.SUCCEEDED, JobOutcome.SUCCEEDED);
 	}
@@ -356,8 +357,8 @@ class ClusterJobsTests {
 		ClusterJobs shop = startIn("shop", nodes.get(1));
 		await().untilAsserted(() -> assertThat(List.of(problems(billing), problems(shop)))
 			.allSatisfy((problems) -> assertThat(problems.toString()).contains("'billing'", "'shop'")));
-		assertThat(output).containsOnlyOnce("applications 'billing' and 'shop'")
-			.containsOnlyOnce("applications 'shop' and 'billing'");
+		await().untilAsserted(() -> assertThat(output).containsOnlyOnce("applications 'billing' and 'shop'")
+			.containsOnlyOnce("applications 'shop' and 'billing'"));
 		shop.stop();
 		await().until(() -> problems(billing).isEmpty());
 	}

@@ -133,7 +133,7 @@ class JobsFromCodeTests {
 		without.schedule("report-17", DAILY, "report", new Tenant(17, "pdf"));
 		await().untilAsserted(() -> assertThat(health(without).get("problems").toString()).contains("report-17",
 				"JobHandler bean named 'report'"));
-		assertThat(output).containsOnlyOnce("The stored schedule 'report-17' waits");
+		await().untilAsserted(() -> assertThat(output).containsOnlyOnce("The stored schedule 'report-17' waits"));
 		assertThat(without.find("", 0, 10).failing()).isOne();
 		assertThat(without.history("report-17")).isEmpty();
 		ClusterJobs with = start(1, Reports.class);

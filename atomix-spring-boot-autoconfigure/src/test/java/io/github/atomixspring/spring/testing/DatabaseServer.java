@@ -195,7 +195,8 @@ public final class DatabaseServer implements AutoCloseable {
 	}
 
 	private static String awaitConnection(String url) {
-		await().atMost(Duration.ofMinutes(1))
+		await().pollInterval(Duration.ofMillis(100))
+			.atMost(Duration.ofMinutes(1))
 			.ignoreExceptions()
 			.untilAsserted(() -> DriverManager.getConnection(url).close());
 		return url;

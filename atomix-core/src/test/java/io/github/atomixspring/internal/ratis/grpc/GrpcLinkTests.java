@@ -265,7 +265,8 @@ class GrpcLinkTests {
 			recorder.next();
 			connector.close();
 			recorder.awaitClosed();
-			await().atMost(TestCluster.TIMEOUT)
+			await().pollInterval(Duration.ofMillis(100))
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> Thread.getAllStackTraces()
 					.keySet()
 					.stream()

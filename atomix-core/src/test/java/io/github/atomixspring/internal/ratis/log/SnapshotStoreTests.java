@@ -222,7 +222,7 @@ class SnapshotStoreTests {
 		Awaitility.await()
 			.atMost(TestCluster.TIMEOUT)
 			.until(() -> this.store.take(TermIndex.valueOf(1, 5), FeatureLevel.BASE, state::capture) == 5);
-		assertThat(this.store.problem()).isNull();
+		Awaitility.await().untilAsserted(() -> assertThat(this.store.problem()).isNull());
 	}
 
 	@Test

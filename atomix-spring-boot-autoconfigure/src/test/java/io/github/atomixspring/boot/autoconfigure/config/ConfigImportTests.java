@@ -262,7 +262,8 @@ class ConfigImportTests {
 			.contains("atomix.config.timeout")
 			.doesNotContain("\tat io.github.atomixspring");
 		// The threads of a connection end a little after it.
-		await().atMost(TIMEOUT)
+		await().pollInterval(Duration.ofMillis(100))
+			.atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
 				.noneMatch((thread) -> thread.getName().contains("-config")));
 	}

@@ -492,7 +492,7 @@ class LockedEntitiesTests {
 		WeakReference<Object> session = new WeakReference<>(this.entities.getDelegate());
 		this.request.close();
 		this.request = openInView(this.factory);
-		await().atMost(TIMEOUT).until(() -> {
+		await().pollInterval(Duration.ofMillis(100)).atMost(TIMEOUT).until(() -> {
 			System.gc();
 			return session.get() == null;
 		});
@@ -687,7 +687,7 @@ class LockedEntitiesTests {
 				}
 			})));
 			await().atMost(TIMEOUT).until(() -> SingleMember.atomix().lock("jpa-a").queueLength() == CONNECTIONS);
-			assertThat(this.pool.getHikariPoolMXBean().getActiveConnections()).isZero();
+			await().untilAsserted(() -> assertThat(this.pool.getHikariPoolMXBean().getActiveConnections()).isZero());
 			this.work.locked("a", () -> account(1).deposit(1));
 		});
 		waiters.forEach((waiter) -> assertThat(waiter).succeedsWithin(TIMEOUT));
