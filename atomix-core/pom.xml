@@ -227,7 +227,7 @@
 						<groupId>org.pitest</groupId>
 						<artifactId>pitest-maven</artifactId>
 						<configuration>
-							<maxSurviving>22</maxSurviving>
+							<maxSurviving>21</maxSurviving>
 							<targetClasses>
 								<param>io.github.atomixspring.internal.archive.DurabilityRules</param>
 								<param>io.github.atomixspring.internal.archive.OutageDetector</param>
