@@ -198,7 +198,7 @@ class RatisStateMachineTests {
 	/**
 	 * A gateway without memory.
 	 */
-	private static final class FullListener implements DivisionListener {
+	static final class FullListener implements DivisionListener {
 
 		private boolean full;
 
