@@ -43,8 +43,8 @@ final class BenchmarkOptions {
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
 			                           options after it change what it sets
 			  --tasks                  the same for the goals on tasks and young JVMs, with steps of 5 s
-			  --annotations            about 30 minutes: locks, limits and caches as an application calls them,
-			                           and crashes; with --release, twice as long, and also tasks and puts
+			  --annotations            about 20 minutes: locks, limits and caches as an application calls them,
+			                           and crashes; with --release, about an hour, and also tasks and puts
 			  --published              about 30 minutes: --tasks, and the other figures of
 			                           the recommended setup that the manual and the README show
 			  --round-trip-micros N    the round trip between all processes, in all steps; needs root unless 0,
@@ -86,9 +86,9 @@ final class BenchmarkOptions {
 			  --snapshot-entries N     the size of the state in a snapshot (default 1000000)
 			  --step-millis N          length of a step
 			  --warm-up-seconds MIN MAX
-			                           warm-up of each system; with --published or --annotations, 4 times as
+			                           warm-up of each system; with --published or --annotations, twice as
 			                           long for annotations, 2.15 times (3 with --annotations) for starter
-			                           and db-scheduler, 1.5 times for jdbc-locks, and half as long for redisson
+			                           and db-scheduler, and half as long for both kinds of redisson, jdbc-locks
 			                           and jobrunr
 			  --heap SIZE              -Xmx of each process (default 1g)
 			  --jvm-option OPTION      one more option for all processes; may be repeated
@@ -276,7 +276,7 @@ final class BenchmarkOptions {
 			.toList();
 		this.rounds = 5;
 		this.otherTrials = Map.of(Step.Kind.METHOD, 2, Step.Kind.CRASH, 5);
-		this.step = Duration.ofMillis(1500);
+		this.step = Duration.ofMillis(1200);
 		this.minWarmUp = Duration.ofSeconds(100);
 		this.maxWarmUp = this.minWarmUp;
 	}
@@ -284,6 +284,7 @@ final class BenchmarkOptions {
 	private void published() {
 		tasks();
 		this.published = true;
+		this.step = Duration.ofSeconds(3);
 		this.defaultSystems = List.of("redisson", "persistent", "db-scheduler", "starter",
 				"starter:" + NO_PREFETCH + ":-Dbenchmark.prefetch=0", "jobrunr", "without-starter", "with-starter");
 		Stream<Step> more = Stream.of(Step.PUT_ASYNC_256, Step.GET_1, Step.GET_32, Step.MIXED_1, Step.MIXED_32,
@@ -460,15 +461,14 @@ final class BenchmarkOptions {
 	}
 
 	/**
-	 * Shares out the time. Tasks and annotations pass through the most code, Redisson has
-	 * only one JVM to warm up, and JobRunr mostly waits for PostgreSQL.
+	 * Shares out the time. Tasks and annotations pass through the most code, whereas the
+	 * other systems leave most of the work to their servers.
 	 */
 	private int publishedWarmUpPercent(SystemType type) {
 		return switch (type) {
-			case ANNOTATIONS -> 400;
+			case ANNOTATIONS -> 200;
 			case STARTER, DB_SCHEDULER -> (this.annotations) ? 300 : 215;
-			case JDBC_LOCKS -> 150;
-			case REDISSON, JOBRUNR -> 50;
+			case REDISSON, REDISSON_REPLICATED, JDBC_LOCKS, JOBRUNR -> 50;
 			default -> 100;
 		};
 	}

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * A Redis server. It either forces each write to disk before it answers, or has a replica
- * and does so once a second.
+ * and does so once a second. The replica's URL then follows its own, after a comma.
  */
 final class RedisServer extends Server {
 
@@ -40,11 +40,16 @@ final class RedisServer extends Server {
 	@Override
 	String start(Path directory, int port) throws IOException {
 		start(directory, port, "Ready to accept connections", List.of());
-		if (this.replicated) {
-			start(Files.createDirectory(directory.resolve("replica")),
-					Topology.withFreePorts(List.of("replica")).port("replica"), "Finished with success",
-					List.of("--replicaof", Topology.HOST, Integer.toString(port)));
+		if (!this.replicated) {
+			return url(port);
 		}
+		int replica = Topology.withFreePorts(List.of("replica")).port("replica");
+		start(Files.createDirectory(directory.resolve("replica")), replica, "Finished with success",
+				List.of("--replicaof", Topology.HOST, Integer.toString(port)));
+		return url(port) + "," + url(replica);
+	}
+
+	private static String url(int port) {
 		return "redis://" + Topology.HOST + ":" + port;
 	}
 

@@ -30,6 +30,7 @@ import org.redisson.api.RedissonClient;
 import org.redisson.api.options.LocalCachedMapOptions;
 import org.redisson.client.codec.StringCodec;
 import org.redisson.config.Config;
+import org.redisson.config.ReadMode;
 
 /**
  * What a user of Redisson calls in place of our annotations.
@@ -43,7 +44,9 @@ final class RedissonMethodSystem extends MethodSystem {
 	RedissonMethodSystem(String self) {
 		super(self);
 		Config config = new Config().setCodec(StringCodec.INSTANCE);
-		config.useSingleServer().setAddress(Server.urlFromEnvironment());
+		// Only if Redisson knows of the replica does it wait until that has a lock.
+		String[] urls = Server.urlFromEnvironment().split(",");
+		config.useMasterSlaveServers().setMasterAddress(urls[0]).addSlaveAddress(urls[1]).setReadMode(ReadMode.MASTER);
 		this.redisson = Redisson.create(config);
 	}
 
