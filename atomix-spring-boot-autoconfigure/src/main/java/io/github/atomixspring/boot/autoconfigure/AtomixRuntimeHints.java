@@ -30,13 +30,15 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Makes known what is bound to properties before there are beans, how the empty text
- * becomes a declared primitive, and what is called by reflection.
+ * becomes a declared primitive, what is called by reflection, and the commit of the
+ * build.
  */
 class AtomixRuntimeHints implements RuntimeHintsRegistrar {
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		BindableRuntimeHintsRegistrar.forTypes(PrimitivesProperties.class).registerHints(hints, classLoader);
+		hints.resources().registerPattern("META-INF/atomix-core.commit");
 		VirtualThreads.registerHints(hints.reflection());
 		hints.reflection().registerType(AfterCommitCalls.class, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
 		NonTransactionalEvents.registerHints(hints.reflection(), classLoader);
