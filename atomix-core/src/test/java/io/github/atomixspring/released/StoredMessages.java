@@ -90,10 +90,9 @@ final class StoredMessages implements Stored {
 		answers.take("jobs", jobs::statistics);
 		answers.take("jobs to do", () -> {
 			List<String> done = new CopyOnWriteArrayList<>();
+			long pending = jobs.statistics().pending();
 			jobs.consume((task) -> done.add(task.value().code() + ", delivery " + task.deliveryCount()));
-			await().atMost(TIMEOUT)
-				.until(jobs::statistics,
-						(now) -> now.pending() == 0 && !done.isEmpty() && now.completed() == 1 + done.size());
+			await().atMost(TIMEOUT).until(jobs::statistics, (now) -> now.completed() == 1 + pending);
 			return done;
 		});
 		answers.take("jobs afterwards", jobs::statistics);
