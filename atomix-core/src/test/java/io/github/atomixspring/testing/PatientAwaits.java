@@ -24,15 +24,19 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Lets all tests wait for longer than the ten seconds of Awaitility where they do not say
- * how long: on a busy machine a node may take that to start. Found by JUnit itself.
+ * how long: on a busy machine a node may take that to start. They also poll more often,
+ * since most conditions hold long before its 100 ms are over. Found by JUnit itself.
  */
 public final class PatientAwaits implements BeforeAllCallback {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
 	@Override
 	public void beforeAll(ExtensionContext context) {
 		Awaitility.setDefaultTimeout(TIMEOUT);
+		Awaitility.setDefaultPollInterval(POLL_INTERVAL);
 	}
 
 }
