@@ -134,10 +134,8 @@ public class AtomixClusterHealthIndicator extends AbstractHealthIndicator {
 		if (leaderless.isEmpty()) {
 			return null;
 		}
-		return problem(status,
-				(status.partitions().size() > 1)
-						? "No leader of the partitions " + leaderless + ": a majority of the members is not reachable"
-						: "No leader: a majority of the members is not reachable");
+		String subject = (status.partitions().size() > 1) ? "No leader of the partitions " + leaderless : "No leader";
+		return problem(status, subject + ": a majority of the members is not reachable, or is still electing one");
 	}
 
 	private static String problem(NodeStatus status, String otherwise) {
