@@ -202,8 +202,12 @@ public final class ClusterBenchmark {
 		this.network.setRoundTrip(COUNTING_ROUND_TRIP);
 		for (Step step : steps(Step::isSingleCall)) {
 			for (Cluster cluster : clustersOf(step)) {
-				List<Double> counts = cluster.callOnEachInstance(step, COUNTING_TIME)
-					.stream()
+				List<Sample> samples = cluster.callOnEachInstance(step, COUNTING_TIME);
+				if (samples.stream().anyMatch((sample) -> sample.result().errors() > 0)) {
+					throw new IOException("Calls of " + cluster.system().name()
+							+ " have failed while the round trips of " + step + " were counted");
+				}
+				List<Double> counts = samples.stream()
 					.map((sample) -> sample.median() / COUNTING_ROUND_TRIP.toMillis())
 					.toList();
 				this.measurements.addRoundTrips(new Subject(cluster.system().name(), Place.ALL), step, counts);
