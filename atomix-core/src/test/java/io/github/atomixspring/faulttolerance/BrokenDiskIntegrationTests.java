@@ -193,7 +193,7 @@ class BrokenDiskIntegrationTests {
 			for (SmallDisk disk : this.disks.values()) {
 				disk.fill(0);
 			}
-			Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> {
+			Awaitility.await().pollInterval(Duration.ofMillis(100)).atMost(TestCluster.TIMEOUT).until(() -> {
 				Operations.addAndGet(session, "counter", 1);
 				return cluster.ids()
 					.stream()

@@ -72,7 +72,7 @@ class StorageShortageIntegrationTests {
 	}
 
 	private static void assertRefused(PrimitiveSession session, String... texts) {
-		Awaitility.await()
+		Awaitility.await().pollInterval(Duration.ofMillis(100))
 			.atMost(TestCluster.TIMEOUT)
 			.untilAsserted(() -> assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> add(session))
 				.withCauseInstanceOf(InsufficientStorageException.class)

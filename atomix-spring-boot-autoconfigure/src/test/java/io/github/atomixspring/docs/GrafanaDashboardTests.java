@@ -137,12 +137,12 @@ class GrafanaDashboardTests {
 		expressions()
 			.forEach((expression) -> METRIC.matcher(expression).results().forEach((found) -> used.add(found.group())));
 		assertThat(used).hasSizeGreaterThan(25);
-		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(samples().keySet()).containsAll(used));
+		await().pollInterval(Duration.ofMillis(100)).atMost(TIMEOUT).untilAsserted(() -> assertThat(samples().keySet()).containsAll(used));
 	}
 
 	@Test
 	void labelsAreThoseOfTheMeters() {
-		await().atMost(TIMEOUT).untilAsserted(() -> {
+		await().pollInterval(Duration.ofMillis(100)).atMost(TIMEOUT).untilAsserted(() -> {
 			Map<String, Set<String>> samples = samples();
 			for (String expression : expressions()) {
 				SELECTOR.matcher(expression)

@@ -23,6 +23,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -101,7 +102,7 @@ class WithoutDatabaseIntegrationTests {
 	void threeReplicasAndAClientShareEverything(CapturedOutput output) {
 		assertThat(this.instances).map((instance) -> instance.getBean(Atomix.class) instanceof AtomixReplica)
 			.containsExactly(true, true, true, false);
-		await().untilAsserted(() -> assertThat(callAll("GET", "/actuator/health/atomix"))
+		await().pollInterval(Duration.ofMillis(100)).untilAsserted(() -> assertThat(callAll("GET", "/actuator/health/atomix"))
 			.allMatch((health) -> health.contains("CONNECTED")));
 		assertCountsFrom(1, "/visits");
 		assertCountsFrom(1, "/likes/tea");

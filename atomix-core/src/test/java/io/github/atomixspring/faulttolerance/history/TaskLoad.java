@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.faulttolerance.history;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -126,7 +127,7 @@ final class TaskLoad extends Load {
 	 * @param wanted the tasks
 	 */
 	void awaitDone(Set<Long> wanted) {
-		Awaitility.await()
+		Awaitility.await().pollInterval(Duration.ofMillis(100))
 			.alias("the tasks " + wanted + " are done")
 			.atMost(TestCluster.TIMEOUT)
 			.until(() -> this.works.stream()

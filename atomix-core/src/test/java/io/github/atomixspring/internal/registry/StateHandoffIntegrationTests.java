@@ -20,6 +20,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -150,7 +151,7 @@ class StateHandoffIntegrationTests {
 			Fleet.eventually(() -> assertThat(log.lines()).anyMatch((line) -> line.contains("deleted")
 					&& line.contains(directory.toString()) && line.contains("atomix.storage.directory")));
 		}
-		Awaitility.await().atMost(TestCluster.TIMEOUT).ignoreExceptions().untilAsserted(() -> {
+		Awaitility.await().pollInterval(Duration.ofMillis(100)).atMost(TestCluster.TIMEOUT).ignoreExceptions().untilAsserted(() -> {
 			assertThat(directory.resolve("atomix.json")).exists();
 			assertThat(directory.resolve("atomix.lock")).exists();
 			assertThat(files(directory, "raft-meta.conf")).hasSize(1);

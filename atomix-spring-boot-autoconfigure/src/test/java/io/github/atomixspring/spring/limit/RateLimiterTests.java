@@ -102,7 +102,7 @@ class RateLimiterTests {
 			.allMatch(CompletableFuture::join);
 		IntStream.range(0, 20).forEach((i) -> limiter.giveBack(this.name));
 		AtomicLong elsewhere = new AtomicLong();
-		await().until(() -> elsewhere.addAndGet(permitted(20, 20)) >= 15);
+		await().pollInterval(Duration.ofMillis(100)).until(() -> elsewhere.addAndGet(permitted(20, 20)) >= 15);
 		assertThat(elsewhere).hasValue(15);
 		assertThat(limiter.tryAcquire(this.name, Duration.ZERO).join()).isFalse();
 	}
@@ -146,7 +146,7 @@ class RateLimiterTests {
 				Api api = context.getBean(Api.class);
 				assertThat(Flux.range(0, 30).flatMap((i) -> api.call(this.name)).count().block()).isEqualTo(3);
 				AtomicLong left = new AtomicLong();
-				await().until(() -> left.addAndGet(permitted(20, 20)) >= 17);
+				await().pollInterval(Duration.ofMillis(100)).until(() -> left.addAndGet(permitted(20, 20)) >= 17);
 				assertThat(left).hasValue(17);
 			});
 	}

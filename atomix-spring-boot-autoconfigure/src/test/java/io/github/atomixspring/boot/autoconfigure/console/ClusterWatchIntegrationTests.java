@@ -117,7 +117,7 @@ class ClusterWatchIntegrationTests {
 				() -> this.nodes.stream().filter((node) -> node.registryStatus().orElseThrow().voter()).count() == 3);
 		start(AtomixClient.builder().nodeId("client").registry(registry).build()).lock("stock").lock();
 		for (Atomix node : this.nodes) {
-			await().untilAsserted(() -> {
+			await().pollInterval(Duration.ofMillis(100)).untilAsserted(() -> {
 				ClusterView view = new ClusterWatch(node, null, () -> null).view("", 0, false);
 				assertThat(view.consensus().verdict().title()).as("%s", view).isEqualTo("Healthy");
 				assertThat(view.consensus().answering()).isEqualTo(3);

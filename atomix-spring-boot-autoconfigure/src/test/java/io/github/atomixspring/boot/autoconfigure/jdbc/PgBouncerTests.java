@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.boot.autoconfigure.jdbc;
 
+import java.time.Duration;
 import java.util.List;
 
 import javax.sql.DataSource;
@@ -98,7 +99,7 @@ class PgBouncerTests {
 							queue.submit("task", TaskOptions.now().afterCommit());
 							assertThat(rows(new JdbcTemplate(this.pool))).isOne();
 						});
-					await().until(() -> rows(this.otherClient) == 0);
+					await().pollInterval(Duration.ofMillis(100)).until(() -> rows(this.otherClient) == 0);
 					assertThat(queue.statistics().pending()).isOne();
 				});
 		}

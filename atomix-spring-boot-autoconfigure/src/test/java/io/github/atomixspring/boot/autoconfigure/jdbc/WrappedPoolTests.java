@@ -104,7 +104,7 @@ class WrappedPoolTests {
 		runner(wrapper(() -> connect("SET SCHEMA " + schema.get()))).run((context) -> {
 			write(context, "first");
 			schema.set(after);
-			Awaitility.await().atMost(Duration.ofSeconds(30)).ignoreException(RegistryException.class).until(() -> {
+			Awaitility.await().pollInterval(Duration.ofMillis(100)).atMost(Duration.ofSeconds(30)).ignoreException(RegistryException.class).until(() -> {
 				write(context, UUID.randomUUID().toString());
 				return !clusters(this.pool, after).isEmpty();
 			});
