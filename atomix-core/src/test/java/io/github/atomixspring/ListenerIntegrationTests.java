@@ -17,6 +17,7 @@
 package io.github.atomixspring;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,7 +76,8 @@ class ListenerIntegrationTests {
 			leader.map("m", String.class, String.class).put("k" + i, "v" + i);
 		}
 		leader.takeSnapshot().join();
-		Awaitility.await().atMost(TIMEOUT).until(() -> {
+		// The purge may delete a file while the directory is being read.
+		Awaitility.await().atMost(TIMEOUT).ignoreException(UncheckedIOException.class).until(() -> {
 			leader.map("m", String.class, String.class).put("more", "v");
 			return firstLogEntry(leader) > 1;
 		});

@@ -146,10 +146,12 @@ class SemaphoreContractIntegrationTests extends AbstractContractTests {
 				CompletableFuture.allOf(races.toArray(CompletableFuture[]::new)).get(1, TimeUnit.MINUTES);
 			}
 		});
-		await().atMost(Duration.ofSeconds(30)).until(() -> semaphore().availablePermits() == PERMITS);
-		assertThat(semaphore().queueLength()).isZero();
-		assertThat(semaphore().heldPermits()).isZero();
-		assertThat(otherSemaphore().heldPermits()).isZero();
+		await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+			assertThat(semaphore().availablePermits()).isEqualTo(PERMITS);
+			assertThat(semaphore().queueLength()).isZero();
+			assertThat(semaphore().heldPermits()).isZero();
+			assertThat(otherSemaphore().heldPermits()).isZero();
+		});
 	}
 
 	private static CompletableFuture<?> race(DistributedSemaphore semaphore, int number) {

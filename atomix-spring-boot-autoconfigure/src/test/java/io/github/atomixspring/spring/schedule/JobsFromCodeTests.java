@@ -195,6 +195,7 @@ class JobsFromCodeTests {
 		jobs.schedule("healthy", TOMORROW, "report", new Tenant(1, "pdf"));
 		MeterRegistry meters = meters(jobs);
 		await().until(() -> jobs.find("", 0, 1).jobs().get(0).consecutiveFailures() > 12);
+		await().until(() -> meters.get("atomix.jobs.runs").tag("outcome", "failed").timer().count() > 0);
 		assertThat(jobs.find("REPORT", 1, 5)).satisfies((page) -> {
 			assertThat(page.jobs()).extracting(JobStatus::name).containsExactly("healthy");
 			assertThat(List.of(page.total(), page.failing())).containsExactly(2, 1);

@@ -87,7 +87,10 @@ class SnapshotStoreTests {
 	}
 
 	private void awaitDurable(long index) {
-		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> this.store.durableIndex() == index);
+		// The index advances before the write has ended.
+		Awaitility.await()
+			.atMost(TestCluster.TIMEOUT)
+			.until(() -> this.store.durableIndex() == index && !this.store.isWriting());
 	}
 
 	@Test
