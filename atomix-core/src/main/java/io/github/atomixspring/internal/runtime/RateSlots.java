@@ -151,17 +151,18 @@ public record RateSlots(List<Slot> list) {
 	}
 
 	/**
-	 * Removes the newest permits, so that the others come back when they would have.
+	 * Removes one permit from the first slot whose timer matches, or else from the last.
 	 */
-	public RateSlots withoutNewest(long permits) {
-		List<Slot> slots = new ArrayList<>();
-		long kept = total() - permits;
-		for (Slot slot : this.list) {
-			if (kept > 0) {
-				slots.add(new Slot(slot.timer(), (int) Math.min(slot.permits(), kept)));
+	public RateSlots withoutOne(IntPredicate timer) {
+		List<Slot> slots = new ArrayList<>(this.list);
+		for (int i = 0; i < slots.size(); i++) {
+			Slot slot = slots.get(i);
+			if (i == slots.size() - 1 || timer.test(slot.timer())) {
+				slots.set(i, new Slot(slot.timer(), slot.permits() - 1));
+				break;
 			}
-			kept -= slot.permits();
 		}
+		slots.removeIf((slot) -> slot.permits() <= 0);
 		return new RateSlots(slots);
 	}
 

@@ -39,11 +39,12 @@ class RateSlotsTests {
 	}
 
 	@Test
-	void returnedPermitsComeOffTheNewestSlots() {
+	void returnedPermitComesOffTheFirstMatchingSlotOrTheLast() {
 		RateSlots older = RateSlots.decode(null).plus(2, 1, 2);
 		RateSlots slots = older.plus(2, 2, 2).plus(1, 3, 2);
-		assertThat(slots.withoutNewest(2)).isEqualTo(older.plus(1, 2, 2));
-		assertThat(slots.withoutNewest(6).list()).isEmpty();
+		assertThat(slots.withoutOne((timer) -> timer >= 2)).isEqualTo(older.plus(1, 2, 1).plus(1, 3, 1));
+		assertThat(slots.withoutOne((timer) -> false)).isEqualTo(older.plus(2, 2, 2));
+		assertThat(RateSlots.decode(null).withoutOne((timer) -> true).list()).isEmpty();
 	}
 
 	@Test

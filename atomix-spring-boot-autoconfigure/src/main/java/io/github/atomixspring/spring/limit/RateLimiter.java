@@ -213,11 +213,13 @@ public final class RateLimiter {
 	private void giveBack(Stock stock, long fetched) {
 		synchronized (this.stocks) {
 			if (stock.returned == null) {
-				stock.returned = new ReturnedPermits(this.window, stock.key, this.period, this.scheduler,
-						() -> forgetRejection(stock));
+				stock.returned = new ReturnedPermits(this.window, stock.key, this.period, this.blockSize,
+						this.scheduler, () -> forgetRejection(stock));
 			}
 			stock.granted--;
-			stock.returned.add(fetched);
+			if (!stock.returned.add(fetched)) {
+				forgetRejection(stock);
+			}
 		}
 	}
 
@@ -304,7 +306,8 @@ public final class RateLimiter {
 
 	private void refill(String name, Stock stock) {
 		ReturnedPermits returned = stock.returned;
-		CompletableFuture<Void> ready = (returned != null) ? returned.sent() : CompletableFuture.completedFuture(null);
+		CompletableFuture<Void> ready = (returned != null) ? returned.sendSurplus()
+				: CompletableFuture.completedFuture(null);
 		ready.thenCompose((nothing) -> take(name, stock)).whenComplete((block, ex) -> {
 			if (ex != null) {
 				fail(stock, AtomixException.unwrap(ex));

@@ -17,6 +17,7 @@
 package io.github.atomixspring.spring.limit;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * The permits of one name that calls have given back. They serve the next calls for a
  * moment, so that a flood of rejected calls causes few writes. Then they go back to the
  * cluster: here, other instances could not use them, and they could pass in one burst
- * with the permits of the next period.
+ * with the permits of the next period. One block stays while calls keep returning
+ * permits, since the rate allows for that.
  */
 final class ReturnedPermits {
 
@@ -46,11 +48,18 @@ final class ReturnedPermits {
 	/** When each permit was fetched. The cluster counts it for one period from then. */
 	private final Queue<Long> permits = new ArrayDeque<>(1);
 
+	/** The permits that only wait to be sent. */
+	private final List<Long> surplus = new ArrayList<>();
+
 	private final SlidingWindow window;
 
 	private final long key;
 
 	private final long period;
+
+	private final long hold;
+
+	private final int blockSize;
 
 	private final Scheduler scheduler;
 
@@ -60,20 +69,32 @@ final class ReturnedPermits {
 
 	private boolean scheduled;
 
-	ReturnedPermits(SlidingWindow window, long key, long period, Scheduler scheduler, Runnable beforeSending) {
+	private long lastAdded;
+
+	ReturnedPermits(SlidingWindow window, long key, long period, int blockSize, Scheduler scheduler,
+			Runnable beforeSending) {
 		this.window = window;
 		this.key = key;
 		this.period = period;
+		this.hold = Math.min(MAX_HOLD, period / HOLDS_PER_PERIOD);
+		this.blockSize = blockSize;
 		this.scheduler = scheduler;
 		this.beforeSending = beforeSending;
 	}
 
-	synchronized void add(long fetched) {
-		this.permits.add(fetched);
+	/**
+	 * Adds a permit.
+	 * @return false if it has to go back to the cluster before a call can use it
+	 */
+	synchronized boolean add(long fetched) {
+		this.lastAdded = this.scheduler.nanoTime();
+		boolean usable = this.permits.size() < this.blockSize || this.lastAdded - fetched < this.hold;
+		((usable) ? this.permits : this.surplus).add(fetched);
 		if (!this.scheduled) {
 			this.scheduled = true;
-			this.scheduler.schedule(Math.min(MAX_HOLD, this.period / HOLDS_PER_PERIOD), this::sendAll);
+			this.scheduler.schedule(this.hold, this::endHold);
 		}
+		return usable;
 	}
 
 	/**
@@ -89,9 +110,19 @@ final class ReturnedPermits {
 	}
 
 	/**
-	 * Returns what completes when the permits that are on their way have arrived.
+	 * Sends the permits that no call can use here.
+	 * @return completes when all permits that are on their way have arrived
 	 */
-	synchronized CompletableFuture<Void> sent() {
+	synchronized CompletableFuture<Void> sendSurplus() {
+		List<Long> batch = this.surplus.stream().filter(this::isValid).toList();
+		this.surplus.clear();
+		if (!batch.isEmpty()) {
+			this.sent = this.sent.thenCompose((earlier) -> send(batch, ATTEMPTS)).exceptionally((ex) -> {
+				// The write may have been applied. The session reports the outage.
+				logger.debug(batch.size() + " unused permits may count until their period ends", ex);
+				return null;
+			});
+		}
 		return this.sent;
 	}
 
@@ -99,19 +130,19 @@ final class ReturnedPermits {
 		return this.scheduler.nanoTime() - fetched < this.period;
 	}
 
-	private void sendAll() {
+	private void endHold() {
 		this.beforeSending.run();
 		synchronized (this) {
-			List<Long> batch = this.permits.stream().filter(this::isValid).toList();
-			this.permits.clear();
-			this.scheduled = false;
-			if (!batch.isEmpty()) {
-				this.sent = this.sent.thenCompose((earlier) -> send(batch, ATTEMPTS)).exceptionally((ex) -> {
-					// The write may have been applied. The session reports the outage.
-					logger.debug(batch.size() + " unused permits may count until their period ends", ex);
-					return null;
-				});
+			this.permits.removeIf((fetched) -> !isValid(fetched));
+			int kept = (this.scheduler.nanoTime() - this.lastAdded < MAX_HOLD) ? this.blockSize : 0;
+			while (this.permits.size() > kept) {
+				this.surplus.add(this.permits.remove());
 			}
+			this.scheduled = !this.permits.isEmpty();
+			if (this.scheduled) {
+				this.scheduler.schedule(this.hold, this::endHold);
+			}
+			sendSurplus();
 		}
 	}
 
@@ -122,7 +153,7 @@ final class ReturnedPermits {
 			}
 			return CompletableFuture.completedFuture(null);
 		}
-		return this.window.giveBack(this.key, () -> batch.stream().filter(this::isValid).count())
+		return this.window.giveBack(this.key, batch)
 			.thenCompose(
 					(accepted) -> (accepted) ? CompletableFuture.completedFuture(null) : send(batch, attempts - 1));
 	}

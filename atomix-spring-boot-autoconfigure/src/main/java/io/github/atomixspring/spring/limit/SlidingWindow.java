@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.PermitSource;
@@ -166,14 +165,33 @@ final class SlidingWindow {
 
 	/**
 	 * Tries once to take unused permits off the count of a name.
-	 * @param permits is asked after the read, so that it can leave out expired permits
+	 * @param fetched when each permit was requested, in monotonic time
 	 * @return false if the name has no entry, or another node has just changed it
 	 */
-	CompletableFuture<Boolean> giveBack(long key, LongSupplier permits) {
-		return map().get(key)
-			.thenCompose((stored) -> (stored != null)
-					? write(key, stored, RateSlots.decode(stored).withoutNewest(permits.getAsLong()))
-					: CompletableFuture.completedFuture(false));
+	CompletableFuture<Boolean> giveBack(long key, List<Long> fetched) {
+		return map().get(key).thenCompose((stored) -> {
+			if (stored == null) {
+				return CompletableFuture.completedFuture(false);
+			}
+			RateSlots slots = RateSlots.decode(stored);
+			CompletableFuture<Map<Integer, Duration>> timers = (slots.list().size() > 1)
+					? this.timers.running(slots.timers()) : CompletableFuture.completedFuture(Map.of());
+			return timers.thenCompose((running) -> write(key, stored, without(fetched, slots, running)));
+		});
+	}
+
+	// Each permit must leave its own slot. If it left a newer one, a permit that was used
+	// would come back early, and if it left an older one, late.
+	private RateSlots without(List<Long> fetched, RateSlots slots, Map<Integer, Duration> running) {
+		long now = Schedulers.of(this.atomix).nanoTime();
+		RateSlots rest = slots;
+		for (long time : fetched) {
+			long left = this.rate.period().minusNanos(now - time).toMillis();
+			if (left > 0) {
+				rest = rest.withoutOne((timer) -> running.getOrDefault(timer, Duration.ZERO).toMillis() >= left);
+			}
+		}
+		return rest;
 	}
 
 	private CompletableFuture<Boolean> write(long key, byte @Nullable [] stored, RateSlots slots) {

@@ -113,7 +113,7 @@ final class WindowTimers {
 	 * Finds out which timers still run.
 	 * @param ids the ids of timers
 	 * @return the time that each running one has left. That is an estimate by wall
-	 * clocks, on which no permit depends
+	 * clocks, which only serves for advice and to find the slot of a returned permit
 	 */
 	CompletableFuture<Map<Integer, Duration>> running(List<Integer> ids) {
 		return this.map.get().getAll(ids.stream().map(this::key).toList()).thenApply((found) -> {

@@ -137,6 +137,54 @@ class RateLimiterTests {
 	}
 
 	@Test
+	void returningAnOldPermitDoesNotBringBackANewerOneEarly() {
+		Rate rate = Rate.of(2, Duration.ofSeconds(2));
+		RateLimiter other = new RateLimiter(SingleMember.atomix(), rate);
+		List<RateReservation> old = reserveForASecond(new RateLimiter(SingleMember.atomix(), rate), 1);
+		long start = System.nanoTime();
+		acquire(other, 1);
+		old.forEach(RateReservation::giveBack);
+		acquire(other, 2);
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(rate.period());
+	}
+
+	@Test
+	void oldPermitsThatAreReturnedAddAtMostOneBlockToAPeriod() {
+		Rate rate = Rate.of(3, Duration.ofSeconds(2));
+		RateLimiter limiter = new RateLimiter(SingleMember.atomix(), rate);
+		List<RateReservation> old = reserveForASecond(limiter, 3);
+		long start = System.nanoTime();
+		old.forEach(RateReservation::giveBack);
+		acquire(limiter, rate.limit() + rate.blockSize() + 1);
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(rate.period());
+	}
+
+	@Test
+	void oldPermitsThatAreReturnedServeTheNextCallsWithoutAWait() {
+		RateLimiter limiter = new RateLimiter(SingleMember.atomix(), Rate.of(3, Duration.ofHours(1)));
+		List<RateReservation> old = reserveForASecond(limiter, 3);
+		assertThat(limiter.tryAcquire(this.name, Duration.ZERO).join()).isFalse();
+		old.forEach(RateReservation::giveBack);
+		assertThat(Stream.generate(() -> limiter.tryAcquire(this.name, Duration.ZERO).join()).limit(4))
+			.containsExactly(true, true, true, false);
+	}
+
+	private List<RateReservation> reserveForASecond(RateLimiter limiter, int permits) {
+		List<RateReservation> reservations = Stream.generate(() -> limiter.reserve(this.name, Duration.ZERO).join())
+			.limit(permits)
+			.toList();
+		long start = System.nanoTime();
+		await().until(() -> System.nanoTime() - start > Duration.ofSeconds(1).toNanos());
+		return reservations;
+	}
+
+	private void acquire(RateLimiter limiter, int permits) {
+		for (int i = 0; i < permits; i++) {
+			assertThat(limiter.tryAcquire(this.name, Duration.ofMinutes(1)).join()).isTrue();
+		}
+	}
+
+	@Test
 	void concurrentCallsThatATotalRejectsUseUpNoQuota() {
 		SharedNode.contextRunner()
 			.withConfiguration(AutoConfigurations.of(AtomixLimitsAutoConfiguration.class))
