@@ -90,7 +90,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 	private volatile List<String> annotated = List.of();
 
 	AtomixCacheManager(Builder builder) {
-		this.directory = new CacheDirectory(builder.atomix, builder.prefix);
+		this.directory = new CacheDirectory(builder.atomix, builder.prefix, builder.defaults.timeToLive());
 		this.configured = new SettingNames("atomix.cache.caches", builder.caches.keySet());
 		this.atomix = builder.atomix;
 		this.prefix = builder.prefix;
@@ -166,12 +166,10 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 
 	private AtomixCache create(String name, AtomixCacheOptions options) {
 		return this.caches.computeIfAbsent(name, (key) -> {
+			boolean declared = this.known.containsKey(name) || this.annotated.contains(name);
 			SharedStore store = new SharedStore(name, this.atomix, this.prefix + name, complete(name, options),
-					this.outage, this.budget);
+					this.outage, this.budget, (declared) ? null : this.directory.listing(name));
 			this.configured.used(name);
-			if (!this.known.containsKey(name) && !this.annotated.contains(name)) {
-				this.directory.add(name);
-			}
 			boolean immediate = this.immediatePuts.contains(name);
 			Settings settings = new Settings(immediate, () -> isTransactionAware() && !immediate, this.outage == null,
 					options.loadTimeout(), store.counters());

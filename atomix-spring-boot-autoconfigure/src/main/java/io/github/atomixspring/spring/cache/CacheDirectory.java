@@ -18,9 +18,11 @@ package io.github.atomixspring.spring.cache;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.MarkedPrimitives;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.DistributedMap;
@@ -28,28 +30,53 @@ import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The names of the shared caches that only code has asked for, so that other instances
  * can clear them. The names of the maps would not do, since a map with data may have the
- * same prefix.
+ * same prefix. A name expires after its entries, because code can make up names without
+ * end.
  */
-record CacheDirectory(Atomix atomix, String prefix) {
+record CacheDirectory(Atomix atomix, String prefix, @Nullable Duration timeToLive) {
 
 	private static final Log logger = LogFactory.getLog(CacheDirectory.class);
 
 	private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
-	void add(String name) {
-		CacheLoads.attempt(() -> map().async().put(name, "")).whenComplete((previous, ex) -> {
-			if (ex != null && SharedStore.isUnanswered(AtomixException.unwrap(ex))) {
-				DelayedTasks.schedule(Schedulers.of(this.atomix), RETRY_DELAY, () -> add(name));
+	private static final Duration RENEWAL_INTERVAL = Duration.ofHours(1);
+
+	/** Covers the renewal interval, and a long load or transaction. */
+	private static final Duration MARGIN = Duration.ofDays(1);
+
+	/**
+	 * Returns what keeps a cache listed, if it is run whenever one of its keys is used.
+	 */
+	Runnable listing(String name) {
+		Scheduler clock = Schedulers.of(this.atomix);
+		AtomicLong renewal = new AtomicLong(clock.nanoTime());
+		return () -> {
+			long due = renewal.get();
+			long now = clock.nanoTime();
+			if (now - due >= 0 && renewal.compareAndSet(due, now + RENEWAL_INTERVAL.toNanos())) {
+				add(name);
 			}
-			else if (ex != null && this.atomix.isRunning()) {
-				logger.warn("resetCaches() on other instances may not reach cache '" + name
-						+ "'. List it under 'atomix.cache.caches'", ex);
-			}
-		});
+		};
+	}
+
+	private void add(String name) {
+		CacheLoads
+			.attempt(() -> (this.timeToLive != null) ? map().async().put(name, "", this.timeToLive.plus(MARGIN))
+					: map().async().put(name, ""))
+			.whenComplete((previous, ex) -> {
+				if (ex != null && SharedStore.isUnanswered(AtomixException.unwrap(ex))) {
+					DelayedTasks.schedule(Schedulers.of(this.atomix), RETRY_DELAY, () -> add(name));
+				}
+				else if (ex != null && this.atomix.isRunning()) {
+					logger.warn("resetCaches() on other instances may not reach cache '" + name
+							+ "'. List it under 'atomix.cache.caches'", ex);
+				}
+			});
 	}
 
 	List<String> names(boolean failFast) {

@@ -77,14 +77,19 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 
 	private final boolean allowNullValues;
 
+	private final @Nullable Runnable listing;
+
 	/**
 	 * Creates a store.
 	 * @param outage notices that the cluster does not answer the caches of this node, or
 	 * null to fail at once while the node is not connected
 	 * @param budget the heap that all caches of the manager share
+	 * @param listing keeps the cache in the {@link CacheDirectory}, or null if all
+	 * instances know it
 	 */
 	SharedStore(String name, Atomix atomix, String mapName, AtomixCacheOptions options, @Nullable CacheOutage outage,
-			CacheBudget budget) {
+			CacheBudget budget, @Nullable Runnable listing) {
+		this.listing = listing;
 		this.allowNullValues = options.allowNullValues();
 		this.name = name;
 		this.atomix = atomix;
@@ -106,13 +111,20 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	@Override
 	public Key key(Object key) {
 		Assert.notNull(key, "'key' must not be null");
-		return new Key(key, this.keys.encode(key));
+		return use(key, this.keys.encode(key));
 	}
 
 	@Override
 	public @Nullable Key keyIfStorable(Object key) {
 		byte[] bytes = this.keys.encodeIfStorable(key);
-		return (bytes != null) ? new Key(key, bytes) : null;
+		return (bytes != null) ? use(key, bytes) : null;
+	}
+
+	private Key use(Object key, byte[] bytes) {
+		if (this.listing != null) {
+			this.listing.run();
+		}
+		return new Key(key, bytes);
 	}
 
 	@Override

@@ -49,6 +49,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.AdditionalAnswers;
+import org.mockito.Answers;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -71,6 +73,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.BDDMockito.willReturn;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.only;
 
 /**
  * Tests the cases of {@link CacheRules} that {@link CacheModelTests} does not play.
@@ -338,6 +344,21 @@ class CacheRulesTests {
 		assertThat(one.cached("tea")).isNull();
 		assertThat(one.manager().getCache("stock").get("tea")).isNull();
 		assertThat(data.get("tea")).isEqualTo("paid");
+	}
+
+	@Test
+	void onlyCachesInUseAreListedAndTheirNamesExpire() {
+		DistributedMap<String, String> names = mock(Answers.RETURNS_DEEP_STUBS);
+		Atomix node = mock(Atomix.class, AdditionalAnswers.delegatesTo(cluster.node()));
+		willReturn(names).given(node).map("cache-names:" + this.group, String.class, String.class);
+		CacheManager manager = AtomixCacheManager.builder(node)
+			.prefix(this.group)
+			.defaults(AtomixCacheOptions.defaults().withTimeToLive(Duration.ofHours(1)))
+			.build();
+		manager.getCache("monday").clear();
+		manager.getCache("tuesday").put("tea", 1);
+		manager.getCache("tuesday").put("tea", 2);
+		then(names.async()).should(only()).put("tuesday", "", Duration.ofHours(25));
 	}
 
 	@ParameterizedTest
