@@ -107,7 +107,10 @@ class LogCompactionIntegrationTests {
 	}
 
 	private void awaitUsedBelow(long bytes) {
-		Awaitility.await().pollInterval(Duration.ofMillis(100)).atMost(TestCluster.TIMEOUT).untilAsserted(() -> assertThat(used()).isLessThan(bytes));
+		Awaitility.await()
+			.pollInterval(Duration.ofMillis(100))
+			.atMost(TestCluster.TIMEOUT)
+			.untilAsserted(() -> assertThat(used()).isLessThan(bytes));
 	}
 
 	@Test

@@ -72,7 +72,8 @@ class StorageShortageIntegrationTests {
 	}
 
 	private static void assertRefused(PrimitiveSession session, String... texts) {
-		Awaitility.await().pollInterval(Duration.ofMillis(100))
+		Awaitility.await()
+			.pollInterval(Duration.ofMillis(100))
 			.atMost(TestCluster.TIMEOUT)
 			.untilAsserted(() -> assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> add(session))
 				.withCauseInstanceOf(InsufficientStorageException.class)

@@ -111,7 +111,8 @@ class GroupPartitionsTests {
 		PartitionTable last = PartitionTable.of(members, 10_000, 1);
 		await().atMost(Duration.ofMinutes(1)).until(() -> partitions.table().equals(last));
 		released.complete(null);
-		await().pollInterval(Duration.ofMillis(100)).atMost(Duration.ofMinutes(1))
+		await().pollInterval(Duration.ofMillis(100))
+			.atMost(Duration.ofMinutes(1))
 			.until(() -> List.copyOf(replayed).equals(last.partitions().stream().map(Partition::members).toList()));
 		assertThat(this.events).as("events that do not follow from those before").isEmpty();
 		assertThat(versions).hasSizeLessThan(20);

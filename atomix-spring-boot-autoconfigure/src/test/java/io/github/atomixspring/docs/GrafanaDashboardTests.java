@@ -137,7 +137,9 @@ class GrafanaDashboardTests {
 		expressions()
 			.forEach((expression) -> METRIC.matcher(expression).results().forEach((found) -> used.add(found.group())));
 		assertThat(used).hasSizeGreaterThan(25);
-		await().pollInterval(Duration.ofMillis(100)).atMost(TIMEOUT).untilAsserted(() -> assertThat(samples().keySet()).containsAll(used));
+		await().pollInterval(Duration.ofMillis(100))
+			.atMost(TIMEOUT)
+			.untilAsserted(() -> assertThat(samples().keySet()).containsAll(used));
 	}
 
 	@Test

@@ -102,8 +102,9 @@ class WithoutDatabaseIntegrationTests {
 	void threeReplicasAndAClientShareEverything(CapturedOutput output) {
 		assertThat(this.instances).map((instance) -> instance.getBean(Atomix.class) instanceof AtomixReplica)
 			.containsExactly(true, true, true, false);
-		await().pollInterval(Duration.ofMillis(100)).untilAsserted(() -> assertThat(callAll("GET", "/actuator/health/atomix"))
-			.allMatch((health) -> health.contains("CONNECTED")));
+		await().pollInterval(Duration.ofMillis(100))
+			.untilAsserted(() -> assertThat(callAll("GET", "/actuator/health/atomix"))
+				.allMatch((health) -> health.contains("CONNECTED")));
 		assertCountsFrom(1, "/visits");
 		assertCountsFrom(1, "/likes/tea");
 		String coupon = call(0, "GET", "/coupons/tea").join().body();

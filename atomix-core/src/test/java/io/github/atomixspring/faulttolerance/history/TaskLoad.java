@@ -127,7 +127,8 @@ final class TaskLoad extends Load {
 	 * @param wanted the tasks
 	 */
 	void awaitDone(Set<Long> wanted) {
-		Awaitility.await().pollInterval(Duration.ofMillis(100))
+		Awaitility.await()
+			.pollInterval(Duration.ofMillis(100))
 			.alias("the tasks " + wanted + " are done")
 			.atMost(TestCluster.TIMEOUT)
 			.until(() -> this.works.stream()

@@ -151,13 +151,17 @@ class StateHandoffIntegrationTests {
 			Fleet.eventually(() -> assertThat(log.lines()).anyMatch((line) -> line.contains("deleted")
 					&& line.contains(directory.toString()) && line.contains("atomix.storage.directory")));
 		}
-		Awaitility.await().pollInterval(Duration.ofMillis(100)).atMost(TestCluster.TIMEOUT).ignoreExceptions().untilAsserted(() -> {
-			assertThat(directory.resolve("atomix.json")).exists();
-			assertThat(directory.resolve("atomix.lock")).exists();
-			assertThat(files(directory, "raft-meta.conf")).hasSize(1);
-			assertThat(new GroupDirectory(copyOfGroup(directory)).end().index()).isGreaterThanOrEqualTo(last);
-			assertThat(files(directory, "snapshot\\.\\d+_\\d+")).isNotEmpty();
-		});
+		Awaitility.await()
+			.pollInterval(Duration.ofMillis(100))
+			.atMost(TestCluster.TIMEOUT)
+			.ignoreExceptions()
+			.untilAsserted(() -> {
+				assertThat(directory.resolve("atomix.json")).exists();
+				assertThat(directory.resolve("atomix.lock")).exists();
+				assertThat(files(directory, "raft-meta.conf")).hasSize(1);
+				assertThat(new GroupDirectory(copyOfGroup(directory)).end().index()).isGreaterThanOrEqualTo(last);
+				assertThat(files(directory, "snapshot\\.\\d+_\\d+")).isNotEmpty();
+			});
 		map(node).put(ENTRIES, "after");
 		assertThat(map(node).size()).isEqualTo(ENTRIES + 1);
 		this.fleet.awaitCalm();

@@ -150,7 +150,9 @@ class AnnotatedJobsTests {
 	void endpointAndHealthNameAllJobs() {
 		ClusterJobs jobs = start(cluster.node(), 1001, note("manual"), MANUAL);
 		JobsEndpoint endpoint = new JobsEndpoint(jobs);
-		await().pollInterval(Duration.ofMillis(100)).atMost(TIMEOUT).until(() -> endpoint.page(null, null, 0).total() == 1001);
+		await().pollInterval(Duration.ofMillis(100))
+			.atMost(TIMEOUT)
+			.until(() -> endpoint.page(null, null, 0).total() == 1001);
 		assertThat(endpoint.page(null, null, null).jobs()).hasSize(1001);
 		jobs.jobs().stream().limit(101).map(JobInfo::name).forEach(jobs::pause);
 		await().untilAsserted(() -> assertThat(details(jobs).get("paused")).asInstanceOf(InstanceOfAssertFactories.LIST)

@@ -79,7 +79,9 @@ class StoredSchedulesIntegrationTests extends AbstractJobProcessesTests {
 		ask(0, "delete 0 " + DELETED);
 		String lastPart = "change " + INSTANCES * part + " " + SCHEDULES;
 		this.instances.get(0).send(lastPart);
-		await().pollInterval(Duration.ofMillis(100)).atMost(TIMEOUT).until(() -> lines("change").count() > INSTANCES * part);
+		await().pollInterval(Duration.ofMillis(100))
+			.atMost(TIMEOUT)
+			.until(() -> lines("change").count() > INSTANCES * part);
 		killAll();
 		startAll();
 		ask(0, lastPart);

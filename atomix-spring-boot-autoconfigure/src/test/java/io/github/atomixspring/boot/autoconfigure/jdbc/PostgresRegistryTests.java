@@ -207,7 +207,8 @@ class PostgresRegistryTests {
 		requireStandby("missing");
 		CompletableFuture<Void> write = CompletableFuture.runAsync((toArchive)
 				? () -> new JdbcClusterArchive(this.pool).put(this.cluster, "key", new byte[1]) : this::create);
-		await().pollInterval(Duration.ofMillis(100)).atMost(TIMEOUT)
+		await().pollInterval(Duration.ofMillis(100))
+			.atMost(TIMEOUT)
 			.until(() -> write.isDone()
 					|| !this.operator.queryForList("SELECT pg_cancel_backend(pid)" + WAITING).isEmpty());
 		assertThat(write).failsWithin(TIMEOUT)
@@ -283,7 +284,8 @@ class PostgresRegistryTests {
 	private void requireStandby(String names) {
 		this.operator.execute("ALTER SYSTEM SET synchronous_standby_names = '" + names + "'");
 		this.operator.execute("SELECT pg_reload_conf()");
-		await().pollInterval(Duration.ofMillis(100)).atMost(TIMEOUT)
+		await().pollInterval(Duration.ofMillis(100))
+			.atMost(TIMEOUT)
 			.until(() -> names.equals(this.operator.queryForObject("SHOW synchronous_standby_names", String.class)));
 		if (names.equals("missing")) {
 			// Commits only wait once the checkpointer has read the setting.

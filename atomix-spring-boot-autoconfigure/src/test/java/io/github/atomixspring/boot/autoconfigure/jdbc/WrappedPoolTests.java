@@ -104,10 +104,14 @@ class WrappedPoolTests {
 		runner(wrapper(() -> connect("SET SCHEMA " + schema.get()))).run((context) -> {
 			write(context, "first");
 			schema.set(after);
-			Awaitility.await().pollInterval(Duration.ofMillis(100)).atMost(Duration.ofSeconds(30)).ignoreException(RegistryException.class).until(() -> {
-				write(context, UUID.randomUUID().toString());
-				return !clusters(this.pool, after).isEmpty();
-			});
+			Awaitility.await()
+				.pollInterval(Duration.ofMillis(100))
+				.atMost(Duration.ofSeconds(30))
+				.ignoreException(RegistryException.class)
+				.until(() -> {
+					write(context, UUID.randomUUID().toString());
+					return !clusters(this.pool, after).isEmpty();
+				});
 		});
 	}
 
