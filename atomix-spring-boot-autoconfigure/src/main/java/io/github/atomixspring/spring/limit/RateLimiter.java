@@ -196,8 +196,9 @@ public final class RateLimiter {
 
 	/**
 	 * Gives back an unused permit, as {@link RateReservation#giveBack()} does. It counts
-	 * as being as old as the last permit that this limiter has granted for the name, so
-	 * prefer {@link #reserve} if you hold permits for long.
+	 * as being as old as the last permit that this limiter has granted for the name, and
+	 * further ones as the oldest that they can be. So prefer {@link #reserve} if you hold
+	 * several permits, or hold them for long.
 	 * @param name the name of the limit that granted the permit
 	 */
 	public void giveBack(String name) {
@@ -206,6 +207,7 @@ public final class RateLimiter {
 			Stock stock = this.stocks.get(key);
 			if (stock != null && stock.granted > 0) {
 				giveBack(stock, stock.lastGrantFetched);
+				stock.lastGrantFetched = stock.oldestGrantFetched;
 			}
 		}
 	}
@@ -242,6 +244,13 @@ public final class RateLimiter {
 	}
 
 	private RateReservation grant(Stock stock, long fetched) {
+		if (stock.granted <= 0 || fetched - stock.oldestGrantFetched >= this.period) {
+			stock.granted = 0;
+			stock.oldestGrantFetched = fetched;
+		}
+		else if (fetched - stock.oldestGrantFetched < 0) {
+			stock.oldestGrantFetched = fetched;
+		}
 		stock.granted++;
 		stock.lastGrantFetched = fetched;
 		return new RateReservation(RateDecision.PERMITTED, () -> giveBack(stock, fetched));
@@ -413,8 +422,10 @@ public final class RateLimiter {
 		/** When the block was requested. */
 		private long fetched;
 
-		/** The permits that calls have got, and not given back. */
+		/** The permits that calls have got within one period, and not given back. */
 		private long granted;
+
+		private long oldestGrantFetched;
 
 		private long lastGrantFetched;
 

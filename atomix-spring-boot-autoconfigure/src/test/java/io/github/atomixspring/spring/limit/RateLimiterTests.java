@@ -149,6 +149,20 @@ class RateLimiterTests {
 	}
 
 	@Test
+	void permitsThatAreReturnedByNameDoNotAllCountAsTheNewest() {
+		Rate rate = Rate.of(6, Duration.ofSeconds(2));
+		RateLimiter limiter = new RateLimiter(SingleMember.atomix(), rate);
+		RateLimiter other = new RateLimiter(SingleMember.atomix(), rate);
+		reserveForASecond(limiter, 2);
+		long start = System.nanoTime();
+		acquire(limiter, 1);
+		acquire(other, 3);
+		IntStream.range(0, 3).forEach((i) -> limiter.giveBack(this.name));
+		acquire(other, 4);
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(rate.period());
+	}
+
+	@Test
 	void oldPermitsThatAreReturnedAddAtMostOneBlockToAPeriod() {
 		Rate rate = Rate.of(3, Duration.ofSeconds(2));
 		RateLimiter limiter = new RateLimiter(SingleMember.atomix(), rate);
