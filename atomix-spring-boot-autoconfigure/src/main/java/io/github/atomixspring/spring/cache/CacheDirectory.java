@@ -54,6 +54,7 @@ record CacheDirectory(Atomix atomix, String prefix, @Nullable Duration timeToLiv
 	 */
 	Runnable listing(String name) {
 		Scheduler clock = Schedulers.of(this.atomix);
+		// An Interval would need a lock, which each cache hit would take.
 		AtomicLong renewal = new AtomicLong(clock.nanoTime());
 		return () -> {
 			long due = renewal.get();

@@ -196,9 +196,9 @@ public final class RateLimiter {
 
 	/**
 	 * Gives back an unused permit, as {@link RateReservation#giveBack()} does. It counts
-	 * as being as old as the last permit that this limiter has granted for the name, and
-	 * further ones as the oldest that they can be. So prefer {@link #reserve} if you hold
-	 * several permits, or hold them for long.
+	 * as being as old as the last permit that this limiter has granted for the name. If
+	 * you give back several in a row, the others count as older, and may have expired. So
+	 * prefer {@link #reserve} if you hold several permits, or hold them for long.
 	 * @param name the name of the limit that granted the permit
 	 */
 	public void giveBack(String name) {

@@ -46,9 +46,10 @@ public final class RateReservation {
 
 	/**
 	 * Gives the permit back, without waiting for the cluster. This instance can use it
-	 * again at once, and the others after about 100 ms. The call has no effect if there
-	 * is no permit, if it was already given back, or if its period has ended. If the
-	 * cluster is unreachable, the permit may count as used.
+	 * again at once, and the others after about 100 ms, unless calls on this instance
+	 * keep taking and returning it. The call has no effect if there is no permit, if it
+	 * was already given back, or if its period has ended. If the cluster is unreachable,
+	 * the permit may count as used.
 	 */
 	public void giveBack() {
 		Runnable action = this.undo.getAndSet(null);

@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The permits that the cluster has handed out. A name has one entry with its
  * {@link RateSlots}, which expires one period after its last permit. Earlier permits come
- * back by {@link WindowTimers}. So the only clock is the replicated time, which never
- * runs faster than real time.
+ * back by {@link WindowTimers}. So they expire in replicated time, which never runs
+ * faster than real time. Wall clocks only choose the slot of a returned permit.
  * <p>
  * Permits are normally taken with one command. Where that is not possible, the node reads
  * the entry and changes it by compare-and-set, as earlier releases do.
