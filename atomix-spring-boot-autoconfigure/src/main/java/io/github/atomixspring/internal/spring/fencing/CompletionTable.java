@@ -17,8 +17,6 @@
 package io.github.atomixspring.internal.spring.fencing;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,17 +46,7 @@ final class CompletionTable {
 	/**
 	 * Greater than any position, so that no release deletes the record of partial work.
 	 */
-	private static final long BEGUN = Long.MAX_VALUE;
-
-	/**
-	 * On PostgreSQL, exchanges the current role with the one that has begun the record,
-	 * if the method has changed it. Its role may have no right to the table.
-	 */
-	private static final String SWAP_ROLES = "SELECT SET_CONFIG('atomix.role', CURRENT_SETTING('role'), TRUE),"
-			+ " SET_CONFIG('role', R, TRUE) FROM CURRENT_SETTING('atomix.role', TRUE) AS R"
-			+ " WHERE R NOT IN ('', CURRENT_SETTING('role'))";
-
-	private static final String REMEMBER_ROLE = " RETURNING LENGTH(SET_CONFIG('atomix.role', CURRENT_SETTING('role'), TRUE))";
+	static final long BEGUN = Long.MAX_VALUE;
 
 	private static final long MAX_RESERVATION_SECONDS = Duration.ofDays(1).toSeconds();
 
@@ -87,8 +75,8 @@ final class CompletionTable {
 	 */
 	boolean begin(Connection connection, String table, String id) throws SQLException {
 		String row = this.prefix + id;
-		return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS,
-				(timeout) -> this.database.insert(connection, table, timeout, row, BEGUN, REMEMBER_ROLE));
+		return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS, (timeout) -> this.database
+			.insert(connection, table, timeout, row, BEGUN, PostgresCompletion.REMEMBER_ROLE));
 	}
 
 	/**
@@ -101,20 +89,7 @@ final class CompletionTable {
 					"UPDATE " + table + " SET TOKEN = ? WHERE NAME = ? AND TOKEN = " + BEGUN, position,
 					this.prefix + id) > 0;
 		}
-		// At SERIALIZABLE, the predicate lock of an UPDATE would fail unrelated tasks.
-		String sql = "INSERT INTO " + table + " AS F (NAME, TOKEN, WRITTEN_AT) VALUES (?, " + BEGUN
-				+ ", 0) ON CONFLICT (NAME) DO UPDATE SET TOKEN = ? WHERE F.TOKEN = " + BEGUN
-				+ " RETURNING F.WRITTEN_AT";
-		try (PreparedStatement statements = connection
-			.prepareStatement(String.join("; ", SWAP_ROLES, sql, SWAP_ROLES))) {
-			statements.setString(1, this.prefix + id);
-			statements.setLong(2, position);
-			statements.execute();
-			statements.getMoreResults();
-			try (ResultSet row = statements.getResultSet()) {
-				return row.next() && row.getLong(1) > 0;
-			}
-		}
+		return new PostgresCompletion(connection, table, this.prefix + id, position).write();
 	}
 
 	boolean isDone(Connection connection, String id) throws SQLException {

@@ -112,7 +112,7 @@ class ExactlyOnceTests {
 	/**
 	 * Lets each call write a row of its own, and then the first one do something.
 	 */
-	private void firstCall(Booking ending) {
+	void firstCall(Booking ending) {
 		booking = (task) -> {
 			String label = "call " + (this.calls.size() + 1);
 			this.calls.add(label);
@@ -123,10 +123,19 @@ class ExactlyOnceTests {
 		};
 	}
 
-	private void submitAndAwait(String queue) {
+	void submitAndAwait(String queue) {
 		long completed = queue(queue).statistics().completed();
 		queue(queue).submit("transfer");
 		await().until(() -> queue(queue).statistics().completed() > completed);
+	}
+
+	/**
+	 * Restores a backup, and waits until its tasks are done again.
+	 */
+	void restoreAndAwait(String queue, Path backup) {
+		long completed = queue(queue).statistics().completed();
+		this.application.node().forceRestore(backup).join();
+		await().until(() -> queue(queue).statistics().completed() == completed);
 	}
 
 	@ParameterizedTest
@@ -209,9 +218,7 @@ class ExactlyOnceTests {
 		AtomicReference<Path> backup = new AtomicReference<>();
 		firstCall((task) -> backup.set(this.application.backUp()));
 		submitAndAwait(queue);
-		long completed = queue(queue).statistics().completed();
-		this.application.node().forceRestore(backup.get()).join();
-		await().until(() -> queue(queue).statistics().completed() == completed);
+		restoreAndAwait(queue, backup.get());
 		assertThat(this.application.entries()).containsExactly("call 1");
 	}
 

@@ -16,14 +16,19 @@
 
 package io.github.atomixspring.internal.spring.work;
 
+import java.nio.file.Path;
 import java.sql.Connection;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Tests {@code exactlyOnce} with a PostgreSQL server of this machine.
@@ -67,6 +72,58 @@ class PostgresExactlyOnceTests extends ExactlyOnceTests {
 		});
 		assertThat(record.exists()).isTrue();
 		assertThat(this.application.jdbc().queryForObject("SELECT who FROM signed", String.class)).isEqualTo("clerk");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "SET TRANSACTION READ ONLY", "SET LOCAL SESSION AUTHORIZATION pg_monitor",
+			"RESET ALL; SET LOCAL ROLE pg_monitor" })
+	void methodMayGiveUpTheRightToWrite(String sql) {
+		AtomicReference<Path> backup = new AtomicReference<>();
+		firstCall((task) -> {
+			backup.set(this.application.backUp());
+			this.application.entities().flush();
+			this.application.jdbc().execute(sql);
+		});
+		submitAndAwait("transactional");
+		restoreAndAwait("transactional", backup.get());
+		assertThat(this.calls).containsExactly("call 1");
+		assertThat(this.application.entries()).containsExactly("call 1");
+	}
+
+	@Test
+	void readOnlyTransactionWhoseCommitFailsIsRepeated() {
+		this.application.jdbc().execute("CREATE TABLE seat (id INT UNIQUE INITIALLY DEFERRED)");
+		firstCall((task) -> {
+			this.application.entities().flush();
+			this.application.jdbc().execute("INSERT INTO seat VALUES (1), (1); SET TRANSACTION READ ONLY");
+		});
+		submitAndAwait("transactional");
+		assertThat(this.application.entries()).containsExactly("call 2");
+	}
+
+	@Test
+	void readOnlyTransactionAfterARollbackIsNotDone() {
+		CompletionRecord record = newRecord(1);
+		assertThatRuntimeException().isThrownBy(() -> record.inTransaction(() -> {
+			record.insert();
+			this.application.jdbc().execute("ROLLBACK");
+			return this.application.jdbc().update("SET TRANSACTION READ ONLY");
+		})).withStackTraceContaining("The database has rolled back");
+		assertThat(record.exists()).isFalse();
+	}
+
+	@Test
+	void missingUpdatePrivilegeCommitsNothing() {
+		this.application.jdbc().execute("CREATE ROLE intern; GRANT SELECT, INSERT ON ATOMIX_FENCE, entry TO intern");
+		CompletionRecord record = newRecord(1);
+		assertThatRuntimeException().isThrownBy(() -> record.inTransaction(() -> {
+			this.application.jdbc().execute("SET LOCAL ROLE intern");
+			record.insert();
+			this.calls.add("call 1");
+			return this.application.jdbc().update("INSERT INTO entry VALUES ('call 1')");
+		})).withStackTraceContaining("permission denied for table atomix_fence");
+		assertThat(this.calls).containsExactly("call 1");
+		assertThat(this.application.entries()).isEmpty();
 	}
 
 	@Test
