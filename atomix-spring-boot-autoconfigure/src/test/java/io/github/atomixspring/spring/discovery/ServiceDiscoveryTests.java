@@ -280,6 +280,8 @@ class ServiceDiscoveryTests {
 			cable.mend();
 			this.member.awaitInstances("orders", "orders:localhost:2");
 			node.awaitInstances("orders", "orders:localhost:2");
+			// The withdrawn instance can only leave once its queued join is answered.
+			this.member.awaitInstances("prices");
 			assertThat(this.member.client.getServices()).containsExactly("orders");
 			node.close();
 		}
