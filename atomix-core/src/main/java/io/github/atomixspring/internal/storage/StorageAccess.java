@@ -53,7 +53,19 @@ final class StorageAccess {
 		create(directory);
 		checkContent(directory);
 		if (DurableFiles.isPosix(directory)) {
-			restrictToOwner(directory);
+			Files.setPosixFilePermissions(directory, DurableFiles.DIRECTORY);
+			restrictToOwner(directory, StorageDirectory.LOCK_FILE);
+		}
+	}
+
+	/**
+	 * Restricts the permissions of the data. The caller must hold the lock, since a
+	 * running node renames and deletes these files.
+	 */
+	static void restrictData(Path directory) throws IOException {
+		if (DurableFiles.isPosix(directory)) {
+			restrictToOwner(directory, StorageDirectory.METADATA_FILE, StorageDirectory.RAFT_DIRECTORY,
+					StorageDirectory.REMOVED_DIRECTORY);
 		}
 	}
 
@@ -110,11 +122,9 @@ final class StorageAccess {
 		}
 	}
 
-	private static void restrictToOwner(Path directory) throws IOException {
-		Files.setPosixFilePermissions(directory, DurableFiles.DIRECTORY);
-		for (String own : List.of(StorageDirectory.METADATA_FILE, StorageDirectory.LOCK_FILE,
-				StorageDirectory.RAFT_DIRECTORY, StorageDirectory.REMOVED_DIRECTORY)) {
-			Path path = directory.resolve(own);
+	private static void restrictToOwner(Path directory, String... names) throws IOException {
+		for (String name : names) {
+			Path path = directory.resolve(name);
 			if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
 				Files.walkFileTree(path, new OwnerOnlyVisitor());
 			}

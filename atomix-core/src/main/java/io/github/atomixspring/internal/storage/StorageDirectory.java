@@ -104,6 +104,7 @@ public final class StorageDirectory implements AutoCloseable {
 		try {
 			StorageAccess.prepare(directory);
 			channel = lock(directory);
+			StorageAccess.restrictData(directory);
 			NodeMetadata metadata = read(directory);
 			if (metadata == null) {
 				checkEmpty(directory);

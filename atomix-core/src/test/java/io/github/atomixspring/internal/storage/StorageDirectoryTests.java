@@ -233,6 +233,17 @@ class StorageDirectoryTests {
 	}
 
 	@Test
+	@EnabledOnOs(OS.LINUX)
+	void theLogOfALockedDirectoryIsNotTouched() throws IOException {
+		try (StorageDirectory storage = open()) {
+			Path log = Files.createDirectories(storage.groupDirectory(CLUSTER_ID));
+			Files.setPosixFilePermissions(log, PosixFilePermissions.fromString("rwxr-xr-x"));
+			assertThatExceptionOfType(StorageLockedException.class).isThrownBy(this::open);
+			assertThat(permissions(log)).isEqualTo("rwxr-xr-x");
+		}
+	}
+
+	@Test
 	void aDirectoryLockedByAnotherProcessNamesIt() throws Exception {
 		open().close();
 		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
