@@ -23,6 +23,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
+import io.github.atomixspring.internal.runtime.SqlDialect;
+
 /**
  * Marks a begun completion record as done on PostgreSQL, where a method can change the
  * role of its transaction, or give up the right to write.
@@ -44,8 +46,6 @@ record PostgresCompletion(Connection connection, String table, String row, long 
 
 	private static final String READ_ONLY_TRANSACTION = "25006";
 
-	private static final String INSUFFICIENT_PRIVILEGE = "42501";
-
 	/**
 	 * Marks the record in its transaction. If that can no longer write, this commits it,
 	 * and marks the record afterward. Whoever meets the record in between finds it begun,
@@ -59,7 +59,7 @@ record PostgresCompletion(Connection connection, String table, String row, long 
 			return markBetween(List.of(SAVEPOINT, SWAP_ROLES, probe, "RELEASE " + SAVEPOINT), SWAP_ROLES);
 		}
 		catch (SQLException ex) {
-			if (!READ_ONLY_TRANSACTION.equals(ex.getSQLState()) && !INSUFFICIENT_PRIVILEGE.equals(ex.getSQLState())) {
+			if (!READ_ONLY_TRANSACTION.equals(ex.getSQLState()) && !SqlDialect.POSTGRESQL.isMissingRight(ex)) {
 				throw ex;
 			}
 			rollBackProbe(ex);
