@@ -42,6 +42,10 @@ record PostgresCompletion(Connection connection, String table, String row, long 
 			+ " SET_CONFIG('role', R, TRUE) FROM CURRENT_SETTING('atomix.role', TRUE) AS R"
 			+ " WHERE R NOT IN ('', CURRENT_SETTING('role'))";
 
+	/** Returns to the user who has logged in, until the transaction ends. */
+	private static final String LOGIN_USER = "SELECT SET_CONFIG('session_authorization', USENAME, TRUE)"
+			+ " FROM PG_STAT_ACTIVITY WHERE PID = PG_BACKEND_PID() AND USENAME <> SESSION_USER";
+
 	private static final String SAVEPOINT = "SAVEPOINT ATOMIX_COMPLETION";
 
 	private static final String READ_ONLY_TRANSACTION = "25006";
@@ -62,17 +66,31 @@ record PostgresCompletion(Connection connection, String table, String row, long 
 			if (!READ_ONLY_TRANSACTION.equals(ex.getSQLState()) && !SqlDialect.POSTGRESQL.isMissingRight(ex)) {
 				throw ex;
 			}
-			rollBackProbe(ex);
-			return markBetween(List.of("COMMIT", "START TRANSACTION READ WRITE"), "COMMIT");
+			rollBackToSavepoint(ex);
+			return commitAndMark();
 		}
 	}
 
-	private void rollBackProbe(SQLException refusal) throws SQLException {
+	private boolean commitAndMark() throws SQLException {
+		try {
+			return markBetween(List.of("COMMIT", "START TRANSACTION READ WRITE", SAVEPOINT), "COMMIT");
+		}
+		catch (SQLException ex) {
+			if (!SqlDialect.POSTGRESQL.isMissingRight(ex)) {
+				throw ex;
+			}
+			// A user or role that is set without LOCAL outlasts the commit.
+			rollBackToSavepoint(ex);
+			return markBetween(List.of(LOGIN_USER, "SET LOCAL ROLE NONE"), "COMMIT");
+		}
+	}
+
+	private void rollBackToSavepoint(SQLException refusal) throws SQLException {
 		try (Statement statement = this.connection.createStatement()) {
 			statement.execute("ROLLBACK TO " + SAVEPOINT);
 		}
 		catch (SQLException ex) {
-			// The savepoint is gone if the database has refused the mark, not the probe.
+			// The database has refused a statement outside the savepoint.
 			refusal.addSuppressed(ex);
 			throw refusal;
 		}

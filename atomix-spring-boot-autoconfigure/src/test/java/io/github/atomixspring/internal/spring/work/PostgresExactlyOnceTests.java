@@ -27,6 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
@@ -88,6 +92,30 @@ class PostgresExactlyOnceTests extends ExactlyOnceTests {
 		restoreAndAwait("transactional", backup.get());
 		assertThat(this.calls).containsExactly("call 1");
 		assertThat(this.application.entries()).containsExactly("call 1");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "SET SESSION AUTHORIZATION pg_monitor", "RESET ALL; SET ROLE pg_monitor",
+			"SET ROLE pg_monitor; SET TRANSACTION READ ONLY" })
+	void methodMayChangeItsUserBeyondTheCommit(String sql) throws Throwable {
+		JdbcTemplate jdbc = this.application.jdbc();
+		AtomicReference<String> userAfterward = new AtomicReference<>();
+		CompletionRecord record = newRecord(1);
+		record.inTransaction(() -> {
+			record.insert();
+			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public void afterCompletion(int status) {
+					userAfterward.set(jdbc.queryForObject("SELECT CURRENT_USER", String.class));
+					jdbc.execute("RESET SESSION AUTHORIZATION; RESET ROLE; COMMIT");
+				}
+
+			});
+			return jdbc.update(sql);
+		});
+		assertThat(record.exists()).isTrue();
+		assertThat(userAfterward).hasValue("pg_monitor");
 	}
 
 	@Test
