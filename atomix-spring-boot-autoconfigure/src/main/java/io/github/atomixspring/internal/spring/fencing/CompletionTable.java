@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 import io.github.atomixspring.internal.runtime.SqlDialect;
@@ -71,25 +72,23 @@ final class CompletionTable {
 
 	/**
 	 * Writes a record as begun, in the transaction of a connection.
-	 * @return false if it is committed already
+	 * @return nothing if it is committed already
 	 */
-	boolean begin(Connection connection, String table, String id) throws SQLException {
+	Optional<Completion> begin(Connection connection, String id) throws SQLException {
+		String table = this.database.qualifiedNameFor(connection);
 		String row = this.prefix + id;
-		return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS, (timeout) -> this.database
-			.insert(connection, table, timeout, row, BEGUN, PostgresCompletion.REMEMBER_ROLE));
+		return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS, (timeout) -> {
+			if (this.database.dialect() == SqlDialect.POSTGRESQL) {
+				return PostgresCompletion.begin(this.database, connection, table, timeout, row);
+			}
+			return this.database.insert(connection, table, timeout, row, BEGUN) ? Optional.of(update(table, row))
+					: Optional.empty();
+		});
 	}
 
-	/**
-	 * Marks a begun record as done.
-	 * @return false if the database has rolled it back
-	 */
-	boolean complete(Connection connection, String table, String id, long position) throws SQLException {
-		if (this.database.dialect() != SqlDialect.POSTGRESQL) {
-			return this.database.execute(connection, 0,
-					"UPDATE " + table + " SET TOKEN = ? WHERE NAME = ? AND TOKEN = " + BEGUN, position,
-					this.prefix + id) > 0;
-		}
-		return new PostgresCompletion(connection, table, this.prefix + id, position).write();
+	private Completion update(String table, String row) {
+		return (connection, position) -> this.database.execute(connection, 0,
+				"UPDATE " + table + " SET TOKEN = ? WHERE NAME = ? AND TOKEN = " + BEGUN, position, row) > 0;
 	}
 
 	boolean isDone(Connection connection, String id) throws SQLException {
@@ -167,6 +166,19 @@ final class CompletionTable {
 	private long query(Connection connection, String column, String condition, Object... values) throws SQLException {
 		return this.database.execute(connection, FenceDatabase.MAX_WAIT_SECONDS,
 				"SELECT " + column + " FROM " + this.database.nameFor(connection) + " WHERE " + condition, values);
+	}
+
+	/**
+	 * The last write of a transaction that has begun a record.
+	 */
+	interface Completion {
+
+		/**
+		 * Marks the record as done.
+		 * @return false if the database has rolled it back
+		 */
+		boolean write(Connection connection, long position) throws SQLException;
+
 	}
 
 	/**

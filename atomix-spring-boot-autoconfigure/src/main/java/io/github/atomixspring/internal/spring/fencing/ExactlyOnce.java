@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,6 +31,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.fencing.CompletionTable.Completion;
 import io.github.atomixspring.internal.spring.fencing.CompletionTable.Horizons;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
 import io.github.atomixspring.internal.spring.work.Grant;
@@ -255,8 +257,8 @@ public final class ExactlyOnce {
 		}
 
 		private boolean begin(Connection connection) throws SQLException {
-			String table = ExactlyOnce.this.database.qualifiedNameFor(connection);
-			if (!this.source.table.begin(connection, table, this.id)) {
+			Optional<Completion> completion = this.source.table.begin(connection, this.id);
+			if (completion.isEmpty()) {
 				if (this.source.table.isPartial(connection, this.id)) {
 					throw new WorkInDoubtException(this, "an earlier attempt has committed only a part of it. "
 							+ "A statement has ended its transaction early, as TRUNCATE does on MySQL and MariaDB");
@@ -264,7 +266,7 @@ public final class ExactlyOnce {
 				logger.info(ExactlyOnce.this.method + " is not called for " + this + ", which is already committed");
 				return false;
 			}
-			ExactlyOnce.this.transactions.endWith(() -> complete(table));
+			ExactlyOnce.this.transactions.endWith(() -> complete(completion.get()));
 			if (this.position < Objects.requireNonNull(this.horizon)) {
 				throw new WorkInDoubtException(this, "it may have been done already. "
 						+ "Completion records of its age have been deleted after atomix.fencing.retention");
@@ -272,10 +274,10 @@ public final class ExactlyOnce {
 			return true;
 		}
 
-		private void complete(String table) {
+		private void complete(Completion completion) {
 			Assert.state(
 					onConnectionOfTransaction("Completing " + this,
-							(connection) -> this.source.table.complete(connection, table, this.id, this.position)),
+							(connection) -> completion.write(connection, this.position)),
 					() -> "The database has rolled back the transaction of " + ExactlyOnce.this.method
 							+ ", and the application has swallowed that failure");
 		}

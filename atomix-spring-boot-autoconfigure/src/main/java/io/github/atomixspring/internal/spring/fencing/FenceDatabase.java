@@ -283,28 +283,25 @@ public final class FenceDatabase {
 	 * @return false if the row exists
 	 */
 	public boolean insert(Connection connection, int timeout, String row, long token) throws SQLException {
-		return insert(connection, nameFor(connection), timeout, row, token, "");
+		return insert(connection, nameFor(connection), timeout, row, token);
 	}
 
-	/**
-	 * Inserts a row into a named table.
-	 * @param returning a clause for PostgreSQL that returns a positive number, or empty
-	 */
-	boolean insert(Connection connection, String name, int timeout, String row, long token, String returning)
-			throws SQLException {
-		// On PostgreSQL, a statement that fails would abort the transaction.
-		boolean postgres = dialect() == SqlDialect.POSTGRESQL;
-		String sql = "INSERT INTO " + name + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, " + epochSeconds() + ")"
-				+ (postgres ? " ON CONFLICT (NAME) DO NOTHING" + returning : "");
+	boolean insert(Connection connection, String name, int timeout, String row, long token) throws SQLException {
 		try {
-			return execute(connection, timeout, sql, row, token) > 0;
+			return execute(connection, timeout, insertInto(name), row, token) > 0;
 		}
 		catch (SQLException ex) {
-			if (!postgres && dialect().isDuplicateKey(ex)) {
+			if (dialect() != SqlDialect.POSTGRESQL && dialect().isDuplicateKey(ex)) {
 				return false;
 			}
 			throw ex;
 		}
+	}
+
+	// Takes a name and a token. On PostgreSQL, a failure would abort the transaction.
+	String insertInto(String name) {
+		return "INSERT INTO " + name + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, " + epochSeconds() + ")"
+				+ ((dialect() == SqlDialect.POSTGRESQL) ? " ON CONFLICT (NAME) DO NOTHING" : "");
 	}
 
 	public String epochSeconds() {

@@ -18,21 +18,28 @@ package io.github.atomixspring.internal.spring.work;
 
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Tests {@code exactlyOnce} with a PostgreSQL server of this machine.
@@ -75,6 +82,9 @@ class PostgresExactlyOnceTests extends ExactlyOnceTests {
 			return this.application.jdbc().update("INSERT INTO signed VALUES (NULL)");
 		});
 		assertThat(record.exists()).isTrue();
+		this.application.jdbc().execute("DELETE FROM ATOMIX_FENCE");
+		assertThat(this.application.jdbc().queryForObject("SELECT who FROM signed", String.class)).isEqualTo("clerk");
+		attempt("SET LOCAL SESSION AUTHORIZATION clerk", "DELETE FROM signed", "INSERT INTO signed VALUES (NULL)");
 		assertThat(this.application.jdbc().queryForObject("SELECT who FROM signed", String.class)).isEqualTo("clerk");
 	}
 
@@ -130,14 +140,82 @@ class PostgresExactlyOnceTests extends ExactlyOnceTests {
 	}
 
 	@Test
-	void readOnlyTransactionAfterARollbackIsNotDone() {
+	void readOnlyTransactionAfterARollbackCommitsNothing() throws Throwable {
+		assertThatRuntimeException()
+			.isThrownBy(() -> attempt("ROLLBACK", "INSERT INTO entry VALUES ('rest')", "SET TRANSACTION READ ONLY"))
+			.withStackTraceContaining("The database has rolled back");
+		assertThat(this.application.entries()).isEmpty();
+		attempt();
+	}
+
+	@ParameterizedTest
+	@ValueSource(
+			strings = { "preferQueryMode=simple", "autosave=always", "autosave=conservative", "prepareThreshold=0" })
+	void readOnlyTransactionWorksWithOtherDriverSettings(String setting) throws Throwable {
+		connectWith(setting, () -> {
+			this.application.jdbc().execute("CREATE TABLE IF NOT EXISTS berth (id INT UNIQUE INITIALLY DEFERRED)");
+			assertThatRuntimeException()
+				.isThrownBy(() -> attempt("INSERT INTO berth VALUES (1), (1)", "SET TRANSACTION READ ONLY"))
+				.withStackTraceContaining("berth_id_key");
+			attempt("SET LOCAL ROLE pg_monitor", "SET TRANSACTION READ ONLY");
+		});
+		assertThat(newRecord(1).exists()).isTrue();
+	}
+
+	@Test
+	void recordIsMarkedWithTheRoleOfThePool() throws Throwable {
+		this.application.jdbc().execute("""
+				CREATE ROLE shop;
+				CREATE ROLE gate LOGIN NOINHERIT IN ROLE shop, pg_monitor;
+				GRANT ALL ON SCHEMA public TO shop;
+				GRANT ALL ON ATOMIX_FENCE TO shop""");
+		connectWith("user=gate&options=-c%20role=shop",
+				() -> attempt("SET ROLE pg_monitor", "SET TRANSACTION READ ONLY"));
+		assertThat(newRecord(1).exists()).isTrue();
+	}
+
+	@Test
+	void methodMayChangeToAUserWhoCanOnlyInsert() throws Throwable {
+		this.application.jdbc().execute("CREATE ROLE appender; GRANT INSERT ON ATOMIX_FENCE TO appender");
+		attempt("SET LOCAL SESSION AUTHORIZATION appender");
+		assertThat(newRecord(1).exists()).isTrue();
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void markThatFailsAfterTheCommitNeitherFailsNorRepeatsTheWork(CapturedOutput output) throws Throwable {
+		this.application.jdbc().execute("""
+				CREATE ROLE trainee LOGIN;
+				GRANT ALL ON SCHEMA public TO trainee;
+				GRANT SELECT, INSERT ON ATOMIX_FENCE, entry TO trainee""");
+		connectWith("user=trainee", () -> attempt("INSERT INTO entry VALUES ('work')", "SET TRANSACTION READ ONLY"));
+		assertThat(this.application.entries()).containsExactly("work");
+		assertThat(output).contains("could not be marked as done");
+		assertThatThrownBy(this::attempt).isInstanceOf(WorkInDoubtException.class);
+	}
+
+	/**
+	 * Runs statements as the work of the first task, which must not be done yet.
+	 */
+	private void attempt(String... statements) throws Throwable {
 		CompletionRecord record = newRecord(1);
-		assertThatRuntimeException().isThrownBy(() -> record.inTransaction(() -> {
-			record.insert();
-			this.application.jdbc().execute("ROLLBACK");
-			return this.application.jdbc().update("SET TRANSACTION READ ONLY");
-		})).withStackTraceContaining("The database has rolled back");
-		assertThat(record.exists()).isFalse();
+		record.inTransaction(() -> {
+			assertThat(record.insert()).isTrue();
+			List.of(statements).forEach(this.application.jdbc()::execute);
+			return null;
+		});
+	}
+
+	private void connectWith(String settings, Executable test) throws Throwable {
+		WorkApplication usual = this.application;
+		String url = ((HikariDataSource) usual.jdbc().getDataSource()).getJdbcUrl();
+		try (WorkApplication other = new WorkApplication(url + "&" + settings, false)) {
+			this.application = other;
+			test.execute();
+		}
+		finally {
+			this.application = usual;
+		}
 	}
 
 	@Test
