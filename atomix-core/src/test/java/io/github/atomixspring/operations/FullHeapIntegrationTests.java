@@ -214,6 +214,8 @@ class FullHeapIntegrationTests {
 	@Test
 	void sessionsHaveALimit() throws Exception {
 		AtomixClient started = start("G1");
+		// The bare link does not wait for its welcome, so the leader must already serve.
+		assertThat(started.atomicLong("n").get()).isZero();
 		Openings openings = new Openings();
 		try (ClientConnector connector = Connectors.client("many", List.of(this.member), null)) {
 			Link link = connector.connect(openings);
@@ -222,10 +224,13 @@ class FullHeapIntegrationTests {
 				link.send(new ClientFrame.Open("token-" + i, "many", TimeUnit.MINUTES.toMillis(10), 0));
 				int least = i - 500;
 				if (i % 500 == 0) {
-					Awaitility.await().atMost(TIMEOUT).until(() -> openings.opened.get() >= least);
+					Awaitility.await()
+						.atMost(TIMEOUT)
+						.until(() -> openings.opened.get() >= least || openings.busy.isDone());
 				}
 			}
 			assertThat(openings.busy.get(60, TimeUnit.SECONDS)).contains("Too many sessions");
+			assertThat(openings.opened).hasValueGreaterThanOrEqualTo(99_500);
 		}
 		System.out.println(">> sessions: " + openings.opened.get());
 		assertThat(started.atomicLong("n").incrementAndGet()).isOne();
@@ -252,6 +257,9 @@ class FullHeapIntegrationTests {
 			}
 			else if (frame instanceof ServerFrame.Busy refusal) {
 				this.busy.complete(refusal.reason());
+			}
+			else if (frame instanceof ServerFrame.Redirect || frame instanceof ServerFrame.Rejected) {
+				this.busy.complete(frame.toString());
 			}
 		}
 
