@@ -18,7 +18,10 @@ package io.github.atomixspring.faults;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -77,7 +80,7 @@ final class BlueGreen {
 
 			long begin = System.nanoTime();
 			voters.forEach(Host::stop);
-			loadSlowly(stage, strike, spares, before.lastIndex(), () -> voters.stream().noneMatch(Host::isAlive));
+			loadSlowly(stage, strike, spares, before, () -> voters.stream().noneMatch(Host::isAlive));
 			delayApplying(spares, 0);
 			strike.awaitEnd(voters, Departures.GRACE);
 			stage.figures()
@@ -101,23 +104,30 @@ final class BlueGreen {
 		}
 	}
 
-	private static void loadSlowly(Stage stage, Strike strike, List<Host> spares, long entries,
+	private static void loadSlowly(Stage stage, Strike strike, List<Host> spares, NodeView before,
 			BooleanSupplier votersEnded) throws IOException {
 		long begin = System.nanoTime();
 		long stops = throttle(spares, Departures.GRACE,
 				() -> votersEnded.getAsBoolean() || !Pods.all(spares, NodeView::isSpare));
 		stage.figures().time("time until a successor votes", Clock.since(begin));
-		stops += throttle(spares, LOADING, votersEnded);
-		Duration time = Clock.since(begin);
+		// A successor can close its log for a takeover before the last voter has ended.
+		Map<Host, NodeView> lastViews = new HashMap<>();
+		stops += throttle(spares, LOADING, () -> {
+			spares.forEach((host) -> host.view()
+				.filter((view) -> !view.isSpare() && view.epoch() == before.epoch() && view.lastIndex() >= 0
+						&& view.appliedIndex() >= 0)
+				.ifPresent((view) -> lastViews.put(host, view)));
+			return votersEnded.getAsBoolean();
+		});
 		strike.prove(stops > 0, "%s were found stopped %d times".formatted(spares, stops));
 		Host successor = spares.stream()
-			.filter(stage.cluster().voters()::contains)
+			.filter(lastViews::containsKey)
 			.findFirst()
 			.orElseThrow(() -> new IOException("None of " + spares + " has become a voter"));
-		NodeView view = strike.awaitNews(successor);
-		strike.prove(
-				time.compareTo(IDLE_TIMEOUT) > 0 && view.lastIndex() >= entries && view.appliedIndex() >= 0
-						&& view.appliedIndex() < entries,
+		NodeView view = Objects.requireNonNull(lastViews.get(successor));
+		Duration time = Duration.ofNanos(view.time() - begin);
+		long entries = before.lastIndex();
+		strike.prove(time.compareTo(IDLE_TIMEOUT) > 0 && view.lastIndex() >= entries && view.appliedIndex() < entries,
 				"after %d ms, %s had %d entries, and had applied %d of the %d from before".formatted(time.toMillis(),
 						successor, view.lastIndex(), view.appliedIndex(), entries));
 	}
