@@ -54,6 +54,8 @@ final class CompletionTable {
 	/** Much longer than any instance caches the horizon. */
 	private static final int HORIZON_NOTICE_SECONDS = 600;
 
+	private final CompletionPipeline pipeline = new CompletionPipeline();
+
 	private final FenceDatabase database;
 
 	private final String prefix;
@@ -79,7 +81,7 @@ final class CompletionTable {
 		String row = this.prefix + id;
 		return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS, (timeout) -> {
 			if (this.database.dialect() == SqlDialect.POSTGRESQL) {
-				return PostgresCompletion.begin(this.database, connection, table, timeout, row);
+				return PostgresCompletion.begin(this.database, connection, table, timeout, row).map(this.pipeline::of);
 			}
 			return this.database.insert(connection, table, timeout, row, BEGUN) ? Optional.of(update(table, row))
 					: Optional.empty();

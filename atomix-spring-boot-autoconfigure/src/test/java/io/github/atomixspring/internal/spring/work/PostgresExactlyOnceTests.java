@@ -90,7 +90,7 @@ class PostgresExactlyOnceTests extends ExactlyOnceTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "SET TRANSACTION READ ONLY", "SET LOCAL SESSION AUTHORIZATION pg_monitor",
-			"RESET ALL; SET LOCAL ROLE pg_monitor" })
+			"RESET ALL; SET LOCAL ROLE pg_monitor", "RESET ALL; SET LOCAL ROLE pg_monitor; SET TRANSACTION READ ONLY" })
 	void methodMayGiveUpTheRightToWrite(String sql) {
 		AtomicReference<Path> backup = new AtomicReference<>();
 		firstCall((task) -> {
@@ -194,6 +194,32 @@ class PostgresExactlyOnceTests extends ExactlyOnceTests {
 		assertThatThrownBy(this::attempt).isInstanceOf(WorkInDoubtException.class);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "SELECT 1", "SET LOCAL ROLE pg_monitor", "SET TRANSACTION READ ONLY",
+			"SELECT SET_CONFIG('session_authorization', 'pg_monitor', TRUE)" })
+	void recordIsMarkedBehindAnSqlFirewall(String sql) throws Throwable {
+		connectTo("jdbc:wrap-jdbc:filters=wall:" + currentUrl(), () -> {
+			assertThatRuntimeException().isThrownBy(() -> attempt("ROLLBACK", "INSERT INTO entry VALUES ('rest')", sql))
+				.withStackTraceContaining("The database has rolled back");
+			attempt("INSERT INTO entry VALUES ('work')", sql);
+		});
+		assertThat(newRecord(1).exists()).isTrue();
+		assertThat(this.application.entries()).containsExactly("work");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "SELECT 1", "SET TRANSACTION READ ONLY" })
+	void attemptAfterARollbackDoesNotAdoptTheRecordOfAnother(String sql) throws Throwable {
+		attempt();
+		String row = this.application.jdbc()
+			.queryForObject("DELETE FROM ATOMIX_FENCE WHERE NAME LIKE 'done:%:1' RETURNING NAME", String.class);
+		String otherAttempt = "INSERT INTO ATOMIX_FENCE VALUES ('" + row + "', " + Long.MAX_VALUE + ", 1); COMMIT";
+		assertThatRuntimeException()
+			.isThrownBy(() -> attempt("ROLLBACK", otherAttempt, "INSERT INTO entry VALUES ('rest')", sql))
+			.withStackTraceContaining("The database has rolled back");
+		assertThat(this.application.entries()).isEmpty();
+	}
+
 	/**
 	 * Runs statements as the work of the first task, which must not be done yet.
 	 */
@@ -207,9 +233,16 @@ class PostgresExactlyOnceTests extends ExactlyOnceTests {
 	}
 
 	private void connectWith(String settings, Executable test) throws Throwable {
+		connectTo(currentUrl() + "&" + settings, test);
+	}
+
+	private String currentUrl() {
+		return ((HikariDataSource) this.application.jdbc().getDataSource()).getJdbcUrl();
+	}
+
+	private void connectTo(String url, Executable test) throws Throwable {
 		WorkApplication usual = this.application;
-		String url = ((HikariDataSource) usual.jdbc().getDataSource()).getJdbcUrl();
-		try (WorkApplication other = new WorkApplication(url + "&" + settings, false)) {
+		try (WorkApplication other = new WorkApplication(url, false)) {
 			this.application = other;
 			test.execute();
 		}
@@ -232,8 +265,9 @@ class PostgresExactlyOnceTests extends ExactlyOnceTests {
 		assertThat(this.application.entries()).isEmpty();
 	}
 
-	@Test
-	void recordTakesNoPredicateLock() throws Throwable {
+	@ParameterizedTest
+	@ValueSource(strings = { "READ WRITE", "READ ONLY" })
+	void recordTakesNoPredicateLock(String mode) throws Throwable {
 		CompletionRecord record = newRecord(1);
 		// The locks of a committed transaction stay while an overlapping one is open.
 		try (Connection other = this.application.jdbc().getDataSource().getConnection()) {
@@ -243,7 +277,8 @@ class PostgresExactlyOnceTests extends ExactlyOnceTests {
 			record.inTransaction(() -> {
 				this.application.jdbc().execute("SET TRANSACTION ISOLATION LEVEL SERIALIZABLE");
 				this.application.entries();
-				return record.insert();
+				record.insert();
+				return this.application.jdbc().update("SET TRANSACTION " + mode);
 			});
 			assertThat(this.application.jdbc()
 				.queryForList("SELECT relation::regclass::text FROM pg_locks WHERE mode = 'SIReadLock'", String.class))
