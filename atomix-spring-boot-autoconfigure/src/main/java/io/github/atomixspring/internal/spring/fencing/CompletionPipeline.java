@@ -17,12 +17,12 @@
 package io.github.atomixspring.internal.spring.fencing;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 
+import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.runtime.StatementRunner;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -57,17 +57,18 @@ final class CompletionPipeline {
 	private volatile boolean refused;
 
 	CompletionTable.Completion of(PostgresCompletion begun) {
-		return (connection, position) -> this.refused ? begun.write(connection, position)
+		return (connection, position) -> (this.refused || begun.done()) ? begun.write(connection, position)
 				: write(begun, connection, position);
 	}
 
 	private boolean write(PostgresCompletion begun, Connection connection, long position) throws SQLException {
+		StatementRunner runner = new StatementRunner(connection, SqlDialect.POSTGRESQL);
 		try {
-			return send(begun, connection, position);
+			return send(begun, runner, position);
 		}
 		catch (SQLException ex) {
 			if (READ_ONLY_TRANSACTION.equals(ex.getSQLState())) {
-				rollBackProbe(connection);
+				rollBackProbe(runner);
 				return begun.write(connection, position);
 			}
 			// The failures of the database and of its driver have a state.
@@ -81,29 +82,27 @@ final class CompletionPipeline {
 		}
 	}
 
-	private static boolean send(PostgresCompletion begun, Connection connection, long position) throws SQLException {
+	private static boolean send(PostgresCompletion begun, StatementRunner runner, long position) throws SQLException {
 		// A savepoint in which no row is written uses up no transaction ID.
 		List<String> probe = List.of(SAVEPOINT, SWITCH_TO_WRITER,
 				"INSERT INTO " + begun.table() + " (NAME) SELECT '' WHERE FALSE", "RELEASE " + SAVEPOINT);
-		try (PreparedStatement statements = connection
-			.prepareStatement(String.join("; ", probe) + "; " + begun.mark() + "; " + SWITCH_BACK)) {
-			statements.setString(1, begun.writer().user());
-			statements.setString(2, begun.writer().role());
-			statements.setString(3, begun.row());
-			statements.setLong(4, position);
+		String sql = String.join("; ", probe) + "; " + begun.mark() + "; " + SWITCH_BACK;
+		List<?> values = List.of(begun.writer().user(), begun.writer().role(), begun.row(), position,
+				begun.writtenAt());
+		return runner.run(sql, 0, values, (statements) -> {
 			statements.execute();
 			for (int i = 0; i < probe.size(); i++) {
 				statements.getMoreResults();
 			}
 			try (ResultSet result = statements.getResultSet()) {
-				return result.next() && result.getLong(1) == begun.writtenAt();
+				return result.next() && result.getLong(1) == position;
 			}
-		}
+		});
 	}
 
-	private static void rollBackProbe(Connection connection) throws SQLException {
-		try (Statement statement = connection.createStatement()) {
-			statement.execute("ROLLBACK TO " + SAVEPOINT);
+	private static void rollBackProbe(StatementRunner runner) throws SQLException {
+		try {
+			runner.execute("ROLLBACK TO " + SAVEPOINT, 0, List.of(), null);
 		}
 		catch (SQLException ex) {
 			// With autosave, the driver has already rolled back to its own savepoint.

@@ -30,7 +30,8 @@ import io.github.atomixspring.internal.spring.fencing.ExactlyOnce.Unfinished;
 /**
  * The completion records of one task queue or job, in the fence table. The token of a
  * record is the <em>position</em> of its work: the ID of a task, or the time of a tick.
- * Until the last write of its transaction, it is {@link #BEGUN}.
+ * Until the last write of its transaction, it is {@link #BEGUN}, with
+ * {@linkplain PostgresCompletion#begin one exception}.
  * <p>
  * A record is only deleted when it is older than the retention, and the cluster has no
  * work left at or before its position. An older backup can bring such work back. So a
@@ -73,15 +74,16 @@ final class CompletionTable {
 	}
 
 	/**
-	 * Writes a record as begun, in the transaction of a connection.
+	 * Writes a record in the transaction of a connection.
 	 * @return nothing if it is committed already
 	 */
-	Optional<Completion> begin(Connection connection, String id) throws SQLException {
+	Optional<Completion> begin(Connection connection, String id, long position) throws SQLException {
 		String table = this.database.qualifiedNameFor(connection);
 		String row = this.prefix + id;
 		return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS, (timeout) -> {
 			if (this.database.dialect() == SqlDialect.POSTGRESQL) {
-				return PostgresCompletion.begin(this.database, connection, table, timeout, row).map(this.pipeline::of);
+				return PostgresCompletion.begin(this.database, connection, table, timeout, row, position)
+					.map(this.pipeline::of);
 			}
 			return this.database.insert(connection, table, timeout, row, BEGUN) ? Optional.of(update(table, row))
 					: Optional.empty();

@@ -257,7 +257,7 @@ public final class ExactlyOnce {
 		}
 
 		private boolean begin(Connection connection) throws SQLException {
-			Optional<Completion> completion = this.source.table.begin(connection, this.id);
+			Optional<Completion> completion = this.source.table.begin(connection, this.id, this.position);
 			if (completion.isEmpty()) {
 				if (this.source.table.isPartial(connection, this.id)) {
 					throw new WorkInDoubtException(this, "an earlier attempt has committed only a part of it. "

@@ -288,7 +288,7 @@ public final class FenceDatabase {
 
 	boolean insert(Connection connection, String name, int timeout, String row, long token) throws SQLException {
 		try {
-			return execute(connection, timeout, insertInto(name), row, token) > 0;
+			return execute(connection, timeout, insertInto(name, "?"), row, token) > 0;
 		}
 		catch (SQLException ex) {
 			if (dialect() != SqlDialect.POSTGRESQL && dialect().isDuplicateKey(ex)) {
@@ -298,9 +298,9 @@ public final class FenceDatabase {
 		}
 	}
 
-	// Takes a name and a token. On PostgreSQL, a failure would abort the transaction.
-	String insertInto(String name) {
-		return "INSERT INTO " + name + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, " + epochSeconds() + ")"
+	// Takes the name of a row. On PostgreSQL, a failure would abort the transaction.
+	String insertInto(String name, String tokenSql) {
+		return "INSERT INTO " + name + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, " + tokenSql + ", " + epochSeconds() + ")"
 				+ ((dialect() == SqlDialect.POSTGRESQL) ? " ON CONFLICT (NAME) DO NOTHING" : "");
 	}
 

@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.runtime.SqlDialect;
 import io.github.atomixspring.internal.runtime.StatementRunner;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Marks a begun completion record as done on PostgreSQL, where a method can change the
@@ -34,35 +35,40 @@ import org.apache.commons.logging.LogFactory;
  *
  * @param writer who has begun the record
  * @param writtenAt when that was, which tells the record from that of a later attempt
+ * @param done whether it was written as done at once
  */
-record PostgresCompletion(String table, String row, Identity writer, long writtenAt) {
+record PostgresCompletion(String table, String row, Identity writer, long writtenAt, boolean done) {
 
 	private static final Log logger = LogFactory.getLog(PostgresCompletion.class);
 
 	/**
-	 * Writes a record as begun.
+	 * Writes a record as begun. Under row-level security it is written as done, since the
+	 * method can lose the right to update it by changing any setting, such as a tenant
+	 * ID.
 	 * @return nothing if it is committed already
 	 */
 	static Optional<PostgresCompletion> begin(FenceDatabase database, Connection connection, String table, int timeout,
-			String row) throws SQLException {
-		String sql = database.insertInto(table) + " RETURNING " + Identity.COLUMNS
-				+ ", WRITTEN_AT, SET_CONFIG('atomix.begun', 'on', TRUE)";
+			String row, long position) throws SQLException {
+		String token = "CASE WHEN ROW_SECURITY_ACTIVE(CAST(? AS TEXT)) THEN ? ELSE " + CompletionTable.BEGUN + " END";
+		String sql = database.insertInto(table, token) + " RETURNING " + Identity.COLUMNS
+				+ ", WRITTEN_AT, TOKEN, SET_CONFIG('atomix.begun', 'on', TRUE)";
 		return new StatementRunner(connection, SqlDialect.POSTGRESQL)
-			.execute(sql, timeout, List.of(row, CompletionTable.BEGUN),
-					(begun) -> new PostgresCompletion(table, row, Identity.of(begun), begun.getLong(3)))
+			.execute(sql, timeout, List.of(row, table, position),
+					(begun) -> new PostgresCompletion(table, row, Identity.of(begun), begun.getLong(3),
+							begun.getLong(4) == position))
 			.stream()
 			.findFirst();
 	}
 
 	/**
-	 * Returns the statement that marks the record. It takes the name of the row and the
-	 * position, and returns when the row was written.
+	 * Returns the statement that marks the record. It takes the name of the row, the
+	 * position and {@link #writtenAt}, and returns the position if it has succeeded.
 	 */
 	String mark() {
 		// At SERIALIZABLE, the predicate lock of an UPDATE would fail unrelated tasks.
 		return "INSERT INTO " + this.table + " AS F (NAME, TOKEN, WRITTEN_AT) VALUES (?, " + CompletionTable.BEGUN
 				+ ", 0) ON CONFLICT (NAME) DO UPDATE SET TOKEN = ? WHERE F.TOKEN = " + CompletionTable.BEGUN
-				+ " RETURNING F.WRITTEN_AT";
+				+ " AND F.WRITTEN_AT = ? RETURNING F.TOKEN";
 	}
 
 	/**
@@ -71,13 +77,19 @@ record PostgresCompletion(String table, String row, Identity writer, long writte
 	 */
 	boolean write(Connection connection, long position) throws SQLException {
 		StatementRunner runner = new StatementRunner(connection, SqlDialect.POSTGRESQL);
+		if (this.done) {
+			// After a swallowed failure, any statement is refused, but not the commit.
+			execute(runner, "SELECT 1");
+			return true;
+		}
 		Transaction transaction = Transaction.current(runner);
 		if (!transaction.readOnly()) {
-			return findsRecord(runner, transaction, mark(), position);
+			return runAsWriter(runner, transaction, mark(), position);
 		}
 		// This query is the last resort, since it takes a predicate lock.
-		if (!transaction.hasBegunRecord() && !findsRecord(runner, transaction,
-				"SELECT WRITTEN_AT FROM " + this.table + " WHERE NAME = ? AND TOKEN = ?", CompletionTable.BEGUN)) {
+		if (!transaction.hasBegunRecord() && !runAsWriter(runner, transaction,
+				"SELECT TOKEN FROM " + this.table + " WHERE NAME = ? AND TOKEN = ? AND WRITTEN_AT = ?",
+				CompletionTable.BEGUN)) {
 			return false;
 		}
 		commitAndMark(runner, position);
@@ -92,26 +104,38 @@ record PostgresCompletion(String table, String row, Identity writer, long writte
 		execute(runner, "COMMIT");
 		try {
 			execute(runner, "SET TRANSACTION READ WRITE");
-			findsRecord(runner, Transaction.current(runner), mark(), position);
+			boolean marked = runAsWriter(runner, Transaction.current(runner), mark(), position);
 			execute(runner, "COMMIT");
+			if (!marked) {
+				warnOfUnmarkedRecord(null);
+			}
 		}
 		catch (SQLException ex) {
 			// An exception would tell the application that its work was rolled back.
-			logger.warn("The work of an exactlyOnce method is committed, but its row '" + this.row + "' in "
-					+ this.table + " could not be marked as done. If that work is delivered again, it fails "
-					+ "without being repeated. To avoid this, do not make the transaction read-only", ex);
+			warnOfUnmarkedRecord(ex);
 			execute(runner, "ROLLBACK");
 		}
 	}
 
-	private boolean findsRecord(StatementRunner runner, Transaction transaction, String sql, long token)
+	private void warnOfUnmarkedRecord(@Nullable SQLException cause) {
+		logger.warn("The work of an exactlyOnce method is committed, but its row '" + this.row + "' in " + this.table
+				+ " could not be marked as done. If that work is delivered again, it fails "
+				+ "without being repeated. To avoid this, do not make the transaction read-only", cause);
+	}
+
+	/**
+	 * Runs a statement on the record, as the user and the role that have begun it.
+	 * @return whether the record then has the given token
+	 */
+	private boolean runAsWriter(StatementRunner runner, Transaction transaction, String sql, long token)
 			throws SQLException {
 		// The user or the role of the method may have no right to the table.
 		transaction.identity().switchTo(this.writer, runner);
-		List<Long> found = runner.execute(sql, 0, List.of(this.row, token), (result) -> result.getLong(1));
+		List<Long> found = runner.execute(sql, 0, List.of(this.row, token, this.writtenAt),
+				(result) -> result.getLong(1));
 		// Deferred triggers must see the user and the role of the method.
 		this.writer.switchTo(transaction.identity(), runner);
-		return found.contains(this.writtenAt);
+		return found.contains(token);
 	}
 
 	private static void execute(StatementRunner runner, String sql, Object... values) throws SQLException {

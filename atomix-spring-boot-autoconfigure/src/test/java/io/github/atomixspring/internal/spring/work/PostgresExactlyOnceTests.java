@@ -40,6 +40,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests {@code exactlyOnce} with a PostgreSQL server of this machine.
@@ -218,6 +219,58 @@ class PostgresExactlyOnceTests extends ExactlyOnceTests {
 			.isThrownBy(() -> attempt("ROLLBACK", otherAttempt, "INSERT INTO entry VALUES ('rest')", sql))
 			.withStackTraceContaining("The database has rolled back");
 		assertThat(this.application.entries()).isEmpty();
+	}
+
+	@Test
+	void methodMayChangeASettingThatRowLevelSecurityReads() throws Throwable {
+		this.application.jdbc().execute("""
+				CREATE ROLE lodger LOGIN;
+				GRANT ALL ON SCHEMA public TO lodger;
+				GRANT ALL ON ATOMIX_FENCE, entry TO lodger;
+				ALTER TABLE ATOMIX_FENCE ENABLE ROW LEVEL SECURITY;
+				CREATE POLICY no_tenant ON ATOMIX_FENCE
+				USING (COALESCE(CURRENT_SETTING('shop.tenant', TRUE), '') = '')""");
+		try {
+			connectWith("user=lodger", () -> {
+				CompletionRecord record = newRecord(1);
+				assertThatRuntimeException().isThrownBy(() -> record.inTransaction(() -> {
+					record.insert();
+					return catchThrowable(() -> this.application.jdbc().execute("SELECT 1 / 0"));
+				})).withStackTraceContaining("current transaction is aborted");
+				attempt("SET LOCAL shop.tenant = 'a'", "INSERT INTO entry VALUES ('work')");
+				assertThat(record.inTransaction(record::insert)).isEqualTo(false);
+			});
+		}
+		finally {
+			this.application.jdbc()
+				.execute("DROP POLICY no_tenant ON ATOMIX_FENCE; ALTER TABLE ATOMIX_FENCE DISABLE ROW LEVEL SECURITY");
+		}
+		assertThat(newRecord(1).exists()).isTrue();
+		assertThat(this.application.entries()).containsExactly("work");
+	}
+
+	@Test
+	void triggerMayRewriteTheTimeOfARecord() throws Throwable {
+		this.application.jdbc().execute("""
+				CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql
+				AS 'BEGIN NEW.WRITTEN_AT = NEW.WRITTEN_AT + 1; RETURN NEW; END';
+				CREATE TRIGGER touching BEFORE INSERT OR UPDATE ON ATOMIX_FENCE
+				FOR EACH ROW EXECUTE FUNCTION touch()""");
+		try {
+			attempt();
+		}
+		finally {
+			this.application.jdbc().execute("DROP FUNCTION touch CASCADE");
+		}
+		assertThat(newRecord(1).exists()).isTrue();
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void readOnlyTransactionThatHasDeletedItsRecordIsReported(CapturedOutput output) throws Throwable {
+		attempt("DELETE FROM ATOMIX_FENCE WHERE NAME LIKE 'done:%'", "SET TRANSACTION READ ONLY");
+		assertThat(output).contains("could not be marked as done");
+		assertThatThrownBy(this::attempt).isInstanceOf(WorkInDoubtException.class);
 	}
 
 	/**
