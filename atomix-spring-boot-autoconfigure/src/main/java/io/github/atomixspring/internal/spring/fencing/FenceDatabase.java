@@ -298,8 +298,12 @@ public final class FenceDatabase {
 		}
 	}
 
-	// Takes the name of a row. On PostgreSQL, a failure would abort the transaction.
+	/**
+	 * Returns a statement that takes the name of a row, and then the parameters of the
+	 * expression for its token.
+	 */
 	String insertInto(String name, String tokenSql) {
+		// On PostgreSQL, a duplicate key would abort the transaction.
 		return "INSERT INTO " + name + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, " + tokenSql + ", " + epochSeconds() + ")"
 				+ ((dialect() == SqlDialect.POSTGRESQL) ? " ON CONFLICT (NAME) DO NOTHING" : "");
 	}
