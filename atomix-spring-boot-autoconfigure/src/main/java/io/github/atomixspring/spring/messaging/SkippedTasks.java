@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SkippedTasks implements ProblemRegister.Source {
 
-	static final String REMEDY = "If the advice is meant to filter out tasks, let it call Task.complete(), or set "
-			+ "atomix.listeners.advice-settles-tasks=true";
-
 	private static final long MIN_DURATION = TimeUnit.SECONDS.toNanos(10);
 
 	private static final int MIN_SKIPS = 5;
@@ -56,24 +53,37 @@ final class SkippedTasks implements ProblemRegister.Source {
 
 	private long skips;
 
+	private boolean lastWasUnanswered;
+
 	SkippedTasks(String queue, boolean exactlyOnce, LongSupplier clock) {
 		this.queue = queue;
 		this.exactlyOnce = exactlyOnce;
 		this.clock = clock;
 	}
 
-	String cause() {
+	/**
+	 * Says why a task was skipped, and what to do about it.
+	 * @param unanswered whether the advice has failed for lack of an answer from the
+	 * cluster
+	 */
+	String explain(boolean unanswered) {
+		if (unanswered) {
+			return "the cluster has not answered in time for a lock, a limit or another advice of the listener. "
+					+ "If that lasts, check the health and the load of the cluster";
+		}
 		return (this.exactlyOnce ? "the completion record of exactlyOnce could not be written, or " : "")
-				+ "an advice has not let the call reach the listener's method";
+				+ "an advice has not let the call reach the listener's method. If the advice is meant to filter out "
+				+ "tasks, let it call Task.complete(), or set atomix.listeners.advice-settles-tasks=true";
 	}
 
-	synchronized void add(long task) {
+	synchronized void add(long task, boolean unanswered) {
 		if (isOver()) {
 			this.tasks.clear();
 			this.first = this.clock.getAsLong();
 			this.skips = 0;
 		}
 		this.last = this.clock.getAsLong();
+		this.lastWasUnanswered = unanswered;
 		this.skips++;
 		if (this.tasks.size() < MAX_TASKS) {
 			this.tasks.add(task);
@@ -93,8 +103,8 @@ final class SkippedTasks implements ProblemRegister.Source {
 		if (isOver() || this.skips < MIN_SKIPS || this.last - this.first < MIN_DURATION) {
 			return null;
 		}
-		return "Tasks of the queue '" + this.queue + "' are postponed again and again, because " + cause()
-				+ ". The log shows any exception. " + REMEDY;
+		return "Tasks of the queue '" + this.queue + "' are postponed again and again, because "
+				+ explain(this.lastWasUnanswered) + ". The log shows any exception";
 	}
 
 }

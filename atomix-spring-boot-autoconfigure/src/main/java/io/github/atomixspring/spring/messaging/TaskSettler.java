@@ -269,15 +269,15 @@ final class TaskSettler<T> {
 			this.skippedTasks.remove(task.id());
 		}
 		else {
-			this.skippedTasks.add(task.id());
+			boolean unanswered = reason != null && mayBeOutage(reason);
+			this.skippedTasks.add(task.id(), unanswered);
 			this.context.get().problems().add(ProblemRegister.Topic.WARNINGS, this.skippedTasks);
 			String obstacle = (reason != null) ? reason.getClass().getName() : "";
 			this.postponements.setAside(task, obstacle, null);
 			if (this.skipWarnings.isDue(obstacle)) {
-				logger.warn(
-						this.listener + " postpones " + TaskNames.of(task) + ", because " + this.skippedTasks.cause()
-								+ ". That is no attempt, and is logged at most once a minute. " + SkippedTasks.REMEDY,
-						reason);
+				logger.warn(this.listener + " postpones " + TaskNames.of(task) + ", because "
+						+ this.skippedTasks.explain(unanswered)
+						+ ". The task has used no attempt. This is logged at most once a minute", reason);
 			}
 		}
 	}

@@ -35,22 +35,32 @@ class SkippedTasksTests {
 	@Test
 	void problemBeginsWhenSkippingLastsAndEndsWhenTheTaskStaysAway() {
 		for (; this.seconds < 10; this.seconds++) {
-			this.skipped.add(1);
+			this.skipped.add(1, false);
 			assertThat(this.skipped.problem()).isNull();
 		}
-		this.skipped.add(1);
+		this.skipped.add(1, false);
 		this.skipped.remove(2);
 		assertThat(this.skipped.problem()).contains("'events'");
 		this.seconds += 61;
 		assertThat(this.skipped.problem()).isNull();
-		this.skipped.add(3);
+		this.skipped.add(3, false);
 		assertThat(this.skipped.problem()).isNull();
+	}
+
+	@Test
+	void problemNamesTheLatestCause() {
+		for (; this.seconds <= 10; this.seconds++) {
+			this.skipped.add(1, true);
+		}
+		assertThat(this.skipped.problem()).contains("has not answered").doesNotContain("advice-settles-tasks");
+		this.skipped.add(1, false);
+		assertThat(this.skipped.problem()).contains("advice-settles-tasks").doesNotContain("has not answered");
 	}
 
 	@Test
 	void tasksThatRunAfterOneSkipAreNoProblem() {
 		for (; this.seconds < 30; this.seconds++) {
-			this.skipped.add(this.seconds);
+			this.skipped.add(this.seconds, false);
 			assertThat(this.skipped.problem()).isNull();
 			this.skipped.remove(this.seconds);
 		}

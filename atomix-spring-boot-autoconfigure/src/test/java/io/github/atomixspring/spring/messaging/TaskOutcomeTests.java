@@ -45,6 +45,7 @@ import io.github.atomixspring.messaging.TaskQueueSummary;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
@@ -189,6 +190,25 @@ class TaskOutcomeTests {
 			case 1 -> throw new IllegalStateException("The circuit is open");
 			default -> invocation.proceed();
 		}).run((context) -> awaitCalls("a1"));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void adviceThatGetsNoAnswerFromTheClusterIsNotTakenForAFilter(CapturedOutput output) {
+		AtomicBoolean answers = new AtomicBoolean();
+		submit("unanswered", "a");
+		advised("unanswered", (invocation) -> {
+			if (!answers.getAndSet(true)) {
+				throw new UnavailableException("The wait for the lock has ended", null);
+			}
+			return invocation.proceed();
+		}).run((context) -> awaitCalls("a1"));
+		await().untilAsserted(
+				() -> assertThat(output.getAll().lines()).filteredOn((line) -> line.contains("'unanswered' postpones"))
+					.singleElement()
+					.asString()
+					.contains("the cluster has not answered in time")
+					.doesNotContain(SETTLES));
 	}
 
 	@Test
