@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
@@ -147,12 +148,23 @@ final class Requests<E> {
 	 */
 	Optional<E> await(LongFunction<Command> command, @Nullable Duration timeout,
 			Function<Command, CompletableFuture<Result>> sender) throws InterruptedException {
+		return await(command, timeout, sender, (wait) -> {
+		});
+	}
+
+	/**
+	 * Does the same, and passes the wait to the caller before it blocks.
+	 */
+	Optional<E> await(LongFunction<Command> command, @Nullable Duration timeout,
+			Function<Command, CompletableFuture<Result>> sender, Consumer<Wait<E>> onBegin)
+			throws InterruptedException {
 		Durations.checkPositive(timeout, "timeout");
 		if (Thread.interrupted()) {
 			throw new InterruptedException();
 		}
 		Question question = new Question(command, sender);
 		Wait<E> wait = begin(question, timeout);
+		onBegin.accept(wait);
 		try {
 			return this.session.awaitInterruptibly(outcome(wait, question));
 		}

@@ -28,22 +28,26 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.ReceiptMessages;
 import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
+import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TopicMessages;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.runtime.BoundedPublisher;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link DistributedTopic} over the session of its node.
  *
  * @param <T> the type of the messages
  */
-final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<T> {
+final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<T>, BoundedPublisher<T> {
 
 	private final Encoding<T> encoding;
 
@@ -92,6 +96,26 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 		Objects.requireNonNull(timeout, "'timeout' must not be null");
 		checkOpen();
 		return this.requests.await(request(message), timeout).isPresent();
+	}
+
+	@Override
+	public boolean publishAndAwait(T message, Duration timeout, @Nullable Duration maxWait, Runnable onSlow)
+			throws InterruptedException {
+		checkOpen();
+		CompletableFuture<Result> accepted = new CompletableFuture<>();
+		Optional<Integer> received = this.requests.await(request(message), timeout, (command) -> {
+			CompletableFuture<Result> answer = session().submit(command);
+			answer.thenAccept(accepted::complete);
+			return answer;
+		}, (wait) -> {
+			if (maxWait != null) {
+				accepted.thenRun(() -> this.requests.waits().limit(wait, maxWait));
+			}
+			if (!Waits.atMost(SLOW, wait.outcome().handle((end, ex) -> true))) {
+				onSlow.run();
+			}
+		});
+		return received.isPresent() || (maxWait != null && accepted.isDone());
 	}
 
 	@Override

@@ -42,7 +42,7 @@ import org.springframework.util.ClassUtils;
  * Wraps a local {@link CacheManager}, such as Caffeine's, and sends its evictions to all
  * instances. Each instance keeps its own values, but once {@code evict}, {@code clear} or
  * {@code put} has returned, no instance returns the old value. In a transaction, this
- * applies once it has committed.
+ * applies once it has committed. {@link #setMaxWait} relaxes this promise.
  * <p>
  * Annotations need a {@link CoherentCacheResolver} or a {@link CoherentCacheRouting},
  * which the auto-configuration gives them.
@@ -105,6 +105,9 @@ import org.springframework.util.ClassUtils;
  * <li>Another instance does not confirm an eviction within
  * {@code atomix.cache.local.timeout}: The call throws {@code UnknownOutcomeException},
  * and the cache is cleared on all instances.
+ * <li>An eviction waits for more than half a second: An {@code EntityManager} outside a
+ * transaction, as with open-in-view, returns its connection to the pool, as it does for
+ * {@code @Locked}. A transaction keeps its connection.
  * </ul>
  *
  * <h2>Several cache managers</h2>
@@ -184,6 +187,19 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 	 */
 	public void setLoadTimeouts(Function<String, @Nullable Duration> loadTimeouts) {
 		this.loadTimeouts = loadTimeouts;
+	}
+
+	/**
+	 * Limits how long an eviction waits for the other instances once the cluster has
+	 * accepted it. The call then returns normally. An instance that has not confirmed the
+	 * eviction may return the old value until it catches up. If it is cut off, that lasts
+	 * at most for its session timeout.
+	 * @param maxWait the limit, which must be positive, or null for none, which is the
+	 * default
+	 */
+	public void setMaxWait(@Nullable Duration maxWait) {
+		Assert.isTrue(maxWait == null || maxWait.toMillis() > 0, () -> "'maxWait' must be positive, not " + maxWait);
+		this.evictions.setMaxWait(maxWait);
 	}
 
 	void setAnnotated(Supplier<List<String>> names) {

@@ -23,17 +23,21 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.BoundedPublisher;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.messaging.LeasedSubscription;
 import io.github.atomixspring.messaging.TopicListener;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -59,6 +63,8 @@ final class Evictions {
 
 	private static final Duration START_TIMEOUT = Duration.ofSeconds(3);
 
+	private static final Duration LONG_WAIT = Duration.ofSeconds(1);
+
 	private final Scheduler scheduler;
 
 	private final Session session;
@@ -83,6 +89,10 @@ final class Evictions {
 
 	private final LongAdder failures = new LongAdder();
 
+	private final AtomicBoolean warnedOfLongWait = new AtomicBoolean();
+
+	private volatile @Nullable Duration maxWait;
+
 	private volatile @Nullable CacheErrorHandler errorHandler;
 
 	private volatile @Nullable RetryingRegistration<Registration> registration;
@@ -98,6 +108,10 @@ final class Evictions {
 		this.topic = atomix.topic(topic, Eviction.class);
 		this.timeout = timeout;
 		this.caches = caches;
+	}
+
+	void setMaxWait(@Nullable Duration maxWait) {
+		this.maxWait = maxWait;
 	}
 
 	void start() {
@@ -146,7 +160,8 @@ final class Evictions {
 	}
 
 	/**
-	 * Evicts on the other nodes, and waits until none of them answers the old value.
+	 * Evicts on the other nodes, and waits until none of them answers the old value, or
+	 * for {@code maxWait}.
 	 * @param cache the name of the cache
 	 * @param keys the keys, or null for all
 	 * @param strict whether to fail if the cluster is unavailable
@@ -169,7 +184,7 @@ final class Evictions {
 
 	private boolean publish(Eviction eviction, boolean strict) {
 		try {
-			if (this.topic.publishAndAwait(eviction, this.timeout)) {
+			if (publishAndAwait(eviction)) {
 				return true;
 			}
 		}
@@ -193,6 +208,41 @@ final class Evictions {
 					null);
 		}
 		return false;
+	}
+
+	@SuppressWarnings("unchecked")
+	private boolean publishAndAwait(Eviction eviction) throws InterruptedException {
+		if (!(this.topic instanceof BoundedPublisher)) {
+			return this.topic.publishAndAwait(eviction, this.timeout);
+		}
+		Duration limit = this.maxWait;
+		long began = this.scheduler.nanoTime();
+		try {
+			boolean done = ((BoundedPublisher<Eviction>) this.topic).publishAndAwait(eviction, this.timeout, limit,
+					LockedEntities::releaseConnections);
+			if (limit == null && (done || isCurrent())) {
+				warnIfLong(eviction.cache(), Duration.ofNanos(this.scheduler.nanoTime() - began));
+			}
+			return done;
+		}
+		catch (LimitExceededException ex) {
+			if (limit == null) {
+				throw ex;
+			}
+			// The topic is full of evictions that a dead instance has not confirmed.
+			this.topic.publish(eviction);
+			return true;
+		}
+	}
+
+	private void warnIfLong(String cache, Duration waited) {
+		if (waited.compareTo(LONG_WAIT) > 0 && !this.warnedOfLongWait.getAndSet(true)) {
+			logger.warn("An eviction from cache '" + cache + "' has waited " + waited.toMillis()
+					+ " ms for the other instances, as it does after one of them has crashed. A transaction keeps its "
+					+ "database connection meanwhile, which can empty the pool. To limit the wait, set "
+					+ "'atomix.cache.local.max-wait', for example to 250ms, or call setMaxWait on your own "
+					+ "CoherentCacheManager. This is logged once");
+		}
 	}
 
 	private void failed(String cache) {

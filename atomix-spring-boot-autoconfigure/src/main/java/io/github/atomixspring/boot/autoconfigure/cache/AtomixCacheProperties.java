@@ -214,10 +214,17 @@ public class AtomixCacheProperties {
 		private String topic = "cache-evictions";
 
 		/**
-		 * Maximum time that an eviction waits for the other instances to confirm it. An
-		 * instance that has crashed delays it by its session timeout.
+		 * Time after which an eviction that is still waiting fails. It should be longer
+		 * than the session timeout.
 		 */
 		private Duration timeout = Duration.ofSeconds(30);
+
+		/**
+		 * Time after which an eviction that the cluster has accepted returns normally,
+		 * even if an instance has not confirmed it. By default it waits for all
+		 * instances.
+		 */
+		private @Nullable Duration maxWait;
 
 		public boolean isEnabled() {
 			return this.enabled;
@@ -241,6 +248,14 @@ public class AtomixCacheProperties {
 
 		public void setTimeout(Duration timeout) {
 			this.timeout = timeout;
+		}
+
+		public @Nullable Duration getMaxWait() {
+			return this.maxWait;
+		}
+
+		public void setMaxWait(@Nullable Duration maxWait) {
+			this.maxWait = maxWait;
 		}
 
 	}

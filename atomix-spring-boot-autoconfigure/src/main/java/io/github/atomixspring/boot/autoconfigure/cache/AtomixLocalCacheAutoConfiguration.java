@@ -102,8 +102,13 @@ public final class AtomixLocalCacheAutoConfiguration {
 				throw new InvalidConfigurationPropertyValueException("atomix.cache.local.timeout", local.getTimeout(),
 						"It must be positive, and should be longer than 'atomix.session.timeout'.");
 			}
+			if (local.getMaxWait() != null && local.getMaxWait().toMillis() <= 0) {
+				throw new InvalidConfigurationPropertyValueException("atomix.cache.local.max-wait", local.getMaxWait(),
+						"It must be at least 1ms. Use a value such as 250ms, or remove it to wait for all instances.");
+			}
 			CoherentCacheManager manager = new CoherentCacheManager(atomix, target.getValue(), local.getTopic(),
 					local.getTimeout());
+			manager.setMaxWait(local.getMaxWait());
 			manager.setImmediatePuts(properties.cachesWithImmediatePuts());
 			// The default of shared caches would fail calls that have always worked.
 			Duration forAll = Binder.get(environment).bind("atomix.cache.load-timeout", Duration.class).orElse(null);

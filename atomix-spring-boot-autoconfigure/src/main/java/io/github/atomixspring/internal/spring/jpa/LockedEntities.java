@@ -82,10 +82,20 @@ public final class LockedEntities {
 	 */
 	public Registration beforeWait() {
 		if (this.enabled) {
-			BoundEntityManager.all().forEach(BoundEntityManager::releaseConnection);
+			releaseConnections();
 		}
 		acquiring.set(true);
 		return acquiring::remove;
+	}
+
+	/**
+	 * Returns the connections of this thread's persistence contexts to their pools,
+	 * unless they are in a transaction.
+	 */
+	public static void releaseConnections() {
+		if (JPA) {
+			BoundEntityManager.all().forEach(BoundEntityManager::releaseConnection);
+		}
 	}
 
 	/**

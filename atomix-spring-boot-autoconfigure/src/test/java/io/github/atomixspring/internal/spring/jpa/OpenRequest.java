@@ -34,18 +34,18 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * A request with open-in-view, on a persistence unit and a database of its own.
  */
-final class OpenRequest implements AutoCloseable {
+public final class OpenRequest implements AutoCloseable {
 
 	final JdbcTemplate otherHolder = new JdbcTemplate(
 			new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"));
 
 	final EntityManagerFactory factory;
 
-	final EntityManager entities;
+	public final EntityManager entities;
 
 	private final Registration binding;
 
-	OpenRequest(Class<?> model) {
+	public OpenRequest(Class<?> model) {
 		this.factory = Bank.unit(this.otherHolder.getDataSource(), model, "create-only").getObject();
 		this.binding = LockedEntitiesTests.openInView(this.factory);
 		this.entities = EntityManagerFactoryUtils.getTransactionalEntityManager(this.factory);
@@ -55,7 +55,7 @@ final class OpenRequest implements AutoCloseable {
 		new LockedEntities("The test", true).refresh(Grant.FIRST, new Object[0], false).close();
 	}
 
-	void save(Runnable change) {
+	public void save(Runnable change) {
 		new TransactionTemplate(new JpaTransactionManager(this.factory)).executeWithoutResult((status) -> change.run());
 	}
 
