@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -33,6 +34,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.NotLeadingException;
+import io.github.atomixspring.cluster.RestoreOption;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.member.MemberChange;
@@ -499,22 +501,28 @@ public final class AtomixReplica extends AbstractNode {
 	 * unknown
 	 */
 	public CompletableFuture<Void> restore(Path source) {
-		return restore(source, false);
+		return restore(source, Set.of());
 	}
 
 	/**
 	 * Restores a backup into the cluster, and replaces all data that the cluster has.
 	 * @param source the file
-	 * @return as for {@link #restore}
+	 * @return as for {@link #restore(Path)}
 	 */
 	public CompletableFuture<Void> forceRestore(Path source) {
-		return restore(source, true);
+		return restore(source, Set.of(RestoreOption.FORCE));
 	}
 
-	private CompletableFuture<Void> restore(Path source, boolean forced) {
+	/**
+	 * Restores a backup into the cluster, with options.
+	 * @param source the file
+	 * @return as for {@link #restore(Path)}
+	 */
+	public CompletableFuture<Void> restore(Path source, Set<RestoreOption> options) {
 		Objects.requireNonNull(source, "'source' must not be null");
+		Set<RestoreOption> copy = Set.copyOf(Objects.requireNonNull(options, "'options' must not be null"));
 		return asLeader(this.member.backups(),
-				(backups) -> backups.restore(source, forced).thenCompose((restored) -> whenConnected()));
+				(backups) -> backups.restore(source, copy).thenCompose((restored) -> whenConnected()));
 	}
 
 	/**

@@ -216,6 +216,10 @@ final class PrimitiveTable {
 		return this.marks;
 	}
 
+	boolean hasCacheEntries() {
+		return this.marks.caches().stream().anyMatch((map) -> !find(map).isEmpty());
+	}
+
 	void clearCaches() {
 		for (PrimitiveId map : this.marks.caches()) {
 			if (this.services.get(map) instanceof MapService service) {

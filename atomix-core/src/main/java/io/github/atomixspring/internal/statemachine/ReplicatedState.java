@@ -291,11 +291,15 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Empties the caches of a state from an archive that may lack some of their
-	 * evictions.
+	 * Empties the caches of a state from an archive or a backup, which may lack some of
+	 * their evictions.
 	 */
 	public void clearCaches() {
 		this.primitives.clearCaches();
+	}
+
+	public boolean hasCacheEntries() {
+		return this.primitives.hasCacheEntries();
 	}
 
 	/**

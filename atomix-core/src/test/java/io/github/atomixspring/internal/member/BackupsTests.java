@@ -21,12 +21,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.BackupException;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.cluster.RestoreOption;
 import io.github.atomixspring.internal.net.calls.RestoreProgress;
 import io.github.atomixspring.internal.peer.CapturedState;
 import io.github.atomixspring.internal.protocol.Command;
@@ -88,7 +90,7 @@ class BackupsTests {
 
 	@Test
 	void allPartitionsGetTheirPart() {
-		this.backups.restore(this.file, false).join();
+		this.backups.restore(this.file, Set.of()).join();
 		assertThat(this.leaders.states).allMatch((state) -> state.primitiveCount() == 1);
 	}
 
@@ -133,12 +135,14 @@ class BackupsTests {
 		assertThat(this.leaders.states.stream().map(ReplicatedState::primitiveCount)).containsExactly(1, 0, 0);
 		assertThat(this.leaders.states).noneMatch(BackupsTests::hasPiecesOfABackup);
 		this.leaders.failure = null;
-		this.backups.restore(this.file, true).join();
+		this.backups.restore(this.file, Set.of(RestoreOption.FORCE)).join();
 		assertThat(this.leaders.states).allMatch((state) -> state.primitiveCount() == 1);
 	}
 
 	private @Nullable Throwable failure(boolean forced) {
-		Throwable failure = this.backups.restore(this.file, forced).handle((done, ex) -> ex).join();
+		Throwable failure = this.backups.restore(this.file, forced ? Set.of(RestoreOption.FORCE) : Set.of())
+			.handle((done, ex) -> ex)
+			.join();
 		return (failure instanceof CompletionException) ? failure.getCause() : failure;
 	}
 

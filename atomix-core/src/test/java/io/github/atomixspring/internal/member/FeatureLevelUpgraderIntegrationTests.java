@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -124,7 +125,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		assertNotRestored(backup, "'n3' does not answer", "level 2");
 		start("n3", NEWER);
 		awaitMember("n3");
-		leader().backups().orElseThrow().restore(backup, false).join();
+		leader().backups().orElseThrow().restore(backup, Set.of()).join();
 		assertThat(this.nodes.keySet()).allSatisfy((id) -> assertThat(format(id)).isEqualTo(3));
 		assertSameDigests();
 		assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine(0).level()).isEqualTo(2));
@@ -260,7 +261,7 @@ class FeatureLevelUpgraderIntegrationTests {
 	private void assertNotRestored(Path backup, String... texts) {
 		Awaitility.await()
 			.atMost(TIMEOUT)
-			.untilAsserted(() -> assertThat(failure(leader().backups().orElseThrow().restore(backup, false)))
+			.untilAsserted(() -> assertThat(failure(leader().backups().orElseThrow().restore(backup, Set.of())))
 				.isInstanceOf(BackupException.class)
 				.hasMessageContainingAll((CharSequence[]) texts));
 	}

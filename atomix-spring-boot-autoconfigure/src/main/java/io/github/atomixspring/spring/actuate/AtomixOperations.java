@@ -19,9 +19,11 @@ package io.github.atomixspring.spring.actuate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -37,6 +39,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NotLeadingException;
+import io.github.atomixspring.cluster.RestoreOption;
 import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.election.AsyncDistributedLeaderElection;
 import io.github.atomixspring.internal.runtime.DaemonThreads;
@@ -85,7 +88,7 @@ class AtomixOperations {
 				case TAKE_SNAPSHOT -> done(operation, takeSnapshot(replica()));
 				case VERIFY_DIGESTS -> verifyDigests(replica());
 				case BACKUP -> done(operation, backup(replica(), backupFile(arguments.name())));
-				case RESTORE -> done(operation, restore(replica(), backupFile(arguments.name()), arguments.force()));
+				case RESTORE -> done(operation, restore(replica(), arguments));
 				case FORCE_TAKEOVER -> done(operation, forceTakeover(replica()));
 				case ANOINT -> done(operation, anoint(arguments.name(), arguments.member()));
 			};
@@ -236,10 +239,19 @@ class AtomixOperations {
 				+ " on this node";
 	}
 
-	private String restore(AtomixReplica replica, Path file, boolean force)
+	private String restore(AtomixReplica replica, OperationArguments arguments)
 			throws ExecutionException, TimeoutException, InterruptedException {
-		await(force ? replica.forceRestore(file) : replica.restore(file));
-		return "The cluster was restored from " + file + "; all sessions have ended";
+		Path file = backupFile(arguments.name());
+		Set<RestoreOption> options = EnumSet.noneOf(RestoreOption.class);
+		if (arguments.force()) {
+			options.add(RestoreOption.FORCE);
+		}
+		if (arguments.clearCaches()) {
+			options.add(RestoreOption.CLEAR_CACHES);
+		}
+		await(replica.restore(file, options));
+		return "The cluster was restored from " + file + "; all sessions have ended" + (arguments.clearCaches() ? ""
+				: ". If you use shared caches, clear them: without 'clearCaches', they may be stale");
 	}
 
 	private String forceTakeover(AtomixReplica replica)

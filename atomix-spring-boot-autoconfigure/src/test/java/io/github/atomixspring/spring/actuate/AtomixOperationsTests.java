@@ -109,7 +109,8 @@ class AtomixOperationsTests {
 	}
 
 	private AtomixOperationDescriptor anoint(String node) {
-		return this.operations.perform(AtomixOperation.ANOINT, new OperationArguments("jobs", null, node, false, null));
+		return this.operations.perform(AtomixOperation.ANOINT,
+				new OperationArguments("jobs", null, node, false, null, false));
 	}
 
 	@Test
@@ -123,11 +124,11 @@ class AtomixOperationsTests {
 	@Test
 	void leadershipOfOnePartitionIsTransferred() {
 		AtomixOperationDescriptor first = this.operations.perform(AtomixOperation.TRANSFER_LEADERSHIP,
-				new OperationArguments(null, null, "n1", false, 0));
+				new OperationArguments(null, null, "n1", false, 0, false));
 		assertThat(first.outcome()).isEqualTo(Outcome.DONE);
 		assertThat(first.message()).isEqualTo("Member 'n1' leads partition 0");
 		AtomixOperationDescriptor absent = this.operations.perform(AtomixOperation.TRANSFER_LEADERSHIP,
-				new OperationArguments(null, null, "n1", false, 1));
+				new OperationArguments(null, null, "n1", false, 1, false));
 		assertThat(absent.outcome()).isEqualTo(Outcome.INVALID);
 		assertThat(absent.message()).contains("no partition 1");
 	}
@@ -160,7 +161,7 @@ class AtomixOperationsTests {
 		assertThat(stranger.outcome()).isEqualTo(Outcome.REFUSED);
 		assertThat(stranger.message()).contains("'n9'", "[n1]");
 		AtomixOperationDescriptor last = this.operations.perform(AtomixOperation.REMOVE_MEMBER,
-				new OperationArguments(null, null, "n1", true, null));
+				new OperationArguments(null, null, "n1", true, null, false));
 		assertThat(last.outcome()).isEqualTo(Outcome.REFUSED);
 		assertThat(last.message()).contains("'n1'", "only member");
 	}
@@ -190,7 +191,7 @@ class AtomixOperationsTests {
 		assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
 		assertThat(refused.message()).contains("restore with force");
 		assertThat(this.operations
-			.perform(AtomixOperation.RESTORE, new OperationArguments("b-1.bin", null, null, true, null))
+			.perform(AtomixOperation.RESTORE, new OperationArguments("b-1.bin", null, null, true, null, false))
 			.outcome()).isEqualTo(Outcome.DONE);
 		assertThat(this.replica.atomicLong("kept").get()).isEqualTo(42);
 		for (String name : Arrays.asList(null, "", "../b-1.bin", "a/b", ".hidden", "a\u0000b")) {
@@ -263,11 +264,11 @@ class AtomixOperationsTests {
 	}
 
 	private static OperationArguments named(@Nullable String name, @Nullable Long token) {
-		return new OperationArguments(name, token, null, false, null);
+		return new OperationArguments(name, token, null, false, null, false);
 	}
 
 	private static OperationArguments ofMember(String member) {
-		return new OperationArguments(null, null, member, false, null);
+		return new OperationArguments(null, null, member, false, null, false);
 	}
 
 }
