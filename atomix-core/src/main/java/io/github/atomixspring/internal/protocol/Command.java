@@ -47,6 +47,11 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 		MapMessages.MarkAsCache, Command.MarkAsBestEffort, MapMessages.TakePermits {
 
 	/**
+	 * The greatest size of an encoded command: a value of 1 MiB and what is around it.
+	 */
+	int MAX_BYTES = (1 << 20) + (8 << 10);
+
+	/**
 	 * Returns the primitive the command is for.
 	 */
 	PrimitiveId target();

@@ -25,6 +25,13 @@ public final class Texts {
 	}
 
 	/**
+	 * Returns whether a text has half a surrogate pair, and so cannot be encoded.
+	 */
+	public static boolean hasUnpairedSurrogate(String text) {
+		return text.codePoints().anyMatch((point) -> Character.getType(point) == Character.SURROGATE);
+	}
+
+	/**
 	 * Returns the beginning of a text, without splitting a surrogate pair: half of one
 	 * cannot be encoded, so the message with it could not be sent.
 	 * @param maxLength how many {@code char} values the result may have

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.task.CallerContext;
@@ -74,9 +75,6 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	 */
 	private static final int DEFAULT_MAX_BYTES_IN_FLIGHT = 16 << 20;
 
-	// A value of 1 MiB and what is around it.
-	private static final int DEFAULT_MAX_COMMAND_BYTES = (1 << 20) + (8 << 10);
-
 	/**
 	 * Checks the components.
 	 */
@@ -99,7 +97,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	 */
 	public static SessionConfig of(String cluster, String node, Scheduler scheduler) {
 		return new SessionConfig(cluster, node, DEFAULT_TIMEOUT, DEFAULT_OPERATION_TIMEOUT, DEFAULT_CLOSE_TIMEOUT, 2,
-				DEFAULT_MAX_BYTES_IN_FLIGHT, DEFAULT_MAX_COMMAND_BYTES, null, 1, scheduler, ArchiveLimits.DEFAULTS,
+				DEFAULT_MAX_BYTES_IN_FLIGHT, Command.MAX_BYTES, null, 1, scheduler, ArchiveLimits.DEFAULTS,
 				new CallerContext());
 	}
 

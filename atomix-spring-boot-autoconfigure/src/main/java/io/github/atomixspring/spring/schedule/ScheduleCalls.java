@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.outbox.AfterCommitCalls;
 import io.github.atomixspring.internal.task.OutboxCall;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.transaction.Transaction;
 import org.apache.commons.logging.Log;
@@ -84,7 +85,14 @@ final class ScheduleCalls {
 	 * @param afterCommit whether the caller asks to wait for its commit
 	 */
 	void save(String job, StoredSchedule schedule, boolean afterCommit) {
-		OutboxCall call = new OutboxCall(DESTINATION, job, codec.get().encode(schedule), 0, this.node.wallMillis());
+		byte[] content = codec.get().encode(schedule);
+		// Its row would wait for room forever, and hold up all other schedules.
+		if (content.length > StoredSchedule.MAX_BYTES) {
+			throw new LimitExceededException(
+					"The schedule '" + job + "' has " + content.length + " bytes; the limit is "
+							+ StoredSchedule.MAX_BYTES + ". Shorten its cron expression or the name of its handler");
+		}
+		OutboxCall call = new OutboxCall(DESTINATION, job, content, 0, this.node.wallMillis());
 		if (!defer(call, afterCommit)) {
 			overtake(call);
 			this.store.transact((cluster) -> apply(call, cluster)).run();

@@ -31,6 +31,11 @@ record StoredSchedule(String handler, String argument, JobSettings settings) {
 	static final int MAX_ARGUMENT_BYTES = 4096;
 
 	/**
+	 * A transaction has 1 MiB, and writes the handler and the times of a schedule twice.
+	 */
+	static final int MAX_BYTES = 510 * 1024;
+
+	/**
 	 * Lower than that of other jobs, because all histories are held in the heap.
 	 */
 	static final int MAX_HISTORY_SIZE = 10;
