@@ -87,7 +87,7 @@ public final class JdbcClusterArchive implements ClusterArchive {
 	public static final String DEFAULT_TABLE = "ATOMIX_ARCHIVE";
 
 	static final JdbcTable.Definition DEFINITION = new JdbcTable.Definition("archive", DEFAULT_TABLE, "schema-archive-",
-			"SELECT, INSERT, DELETE");
+			"SELECT, INSERT, DELETE", "atomix.persistence.jdbc.table-name");
 
 	// Oracle wants a large value to be the last parameter.
 	private static final String INSERT = "INSERT INTO {table} (NAME, PIECE, BYTES, WRITTEN_AT, CONTENT) ";

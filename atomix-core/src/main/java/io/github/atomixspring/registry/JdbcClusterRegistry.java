@@ -36,11 +36,12 @@ import org.jspecify.annotations.Nullable;
  * connection, and not hand out a connection that is part of a transaction of the
  * application.
  * <p>
- * A read fails on a standby, whose data may be stale. A write fails if the database
- * confirms it only after the timeout, or if PostgreSQL confirms it with a warning,
- * because a synchronous standby may then not have it. After a failed statement the
- * connection is evicted from its pool, so that the next call finds the new primary after
- * a switchover.
+ * A read fails on a standby, and on a database that has become read-only, since their
+ * data may be stale. A write fails if the database confirms it only after the timeout, or
+ * if PostgreSQL confirms it with a warning, because a synchronous standby may then not
+ * have it. After a failed statement the connection is evicted from its pool, so that the
+ * next call finds the new primary after a switchover, or uses the new login. A conflict
+ * evicts none, and a lasting failure only one a second.
  *
  * @since 0.1.0
  */
@@ -52,7 +53,7 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 	public static final String DEFAULT_TABLE = "ATOMIX_CLUSTER";
 
 	static final JdbcTable.Definition DEFINITION = new JdbcTable.Definition("registry", DEFAULT_TABLE, "schema-",
-			"SELECT, INSERT, UPDATE");
+			"SELECT, INSERT, UPDATE", "atomix.registry.jdbc.table-name");
 
 	private static final String INSERT = "INSERT INTO {table} (VERSION, CONTENT, NAME, WRITTEN_AT) VALUES (?, ?, ?, {now})";
 

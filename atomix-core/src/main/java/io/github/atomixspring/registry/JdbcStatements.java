@@ -23,9 +23,11 @@ import java.sql.SQLWarning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.runtime.SqlFailures;
 import io.github.atomixspring.internal.runtime.StatementRunner;
 import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
 
@@ -33,8 +35,10 @@ import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
  * The statements of the registry and the archive, which accept only results that a
  * failover cannot take back. In their SQL, <code>{table}</code> stands for the name of
  * the table and <code>{now}</code> for the time of the database in milliseconds.
+ *
+ * @param wasWritable whether any read of this table has found the database writable
  */
-record JdbcStatements(StatementRunner runner, String table) {
+record JdbcStatements(StatementRunner runner, String table, AtomicBoolean wasWritable) {
 
 	static final int TIMEOUT_SECONDS = 5;
 
@@ -51,7 +55,7 @@ record JdbcStatements(StatementRunner runner, String table) {
 	}
 
 	/**
-	 * Reads rows of the table, and fails on a standby.
+	 * Reads rows of the table, and fails on a standby or a former primary.
 	 * @param columns the columns, of which the first is never null
 	 * @param condition which rows to read
 	 * @param values the parameters of the condition
@@ -59,16 +63,13 @@ record JdbcStatements(StatementRunner runner, String table) {
 	<T> List<T> select(String columns, String condition, List<?> values, int timeoutSeconds,
 			SqlFunction<ResultSet, T> mapper) throws SQLException {
 		// The join tells of a standby even if that has no such row yet.
-		String sql = "SELECT " + columns + ", S.IS_STANDBY FROM (" + dialect().selectStandby()
+		String sql = "SELECT " + columns + ", S.IS_STANDBY, S.IS_READ_ONLY FROM (" + dialect().selectStandby()
 				+ ") S LEFT JOIN {table} T" + this.runner.isolation().tableHint() + " ON " + condition;
 		return execute(sql, values, timeoutSeconds, (select) -> {
 			try (ResultSet rows = select.executeQuery()) {
 				List<T> result = new ArrayList<>();
 				while (rows.next()) {
-					if (rows.getInt("IS_STANDBY") != 0) {
-						throw new SQLException("the connection leads to a read-only standby, whose data may be stale."
-								+ " Unless a switchover is under way, point the DataSource at the primary");
-					}
+					requirePrimary(rows);
 					if (rows.getString(1) != null) {
 						result.add(mapper.apply(rows));
 					}
@@ -76,6 +77,20 @@ record JdbcStatements(StatementRunner runner, String table) {
 				return result;
 			}
 		});
+	}
+
+	private void requirePrimary(ResultSet row) throws SQLException {
+		if (row.getInt("IS_STANDBY") != 0) {
+			throw new SQLException("the connection leads to a read-only standby, whose data may be stale."
+					+ " Unless a switchover is under way, point the DataSource at the primary");
+		}
+		// A client may have a login that is always read-only.
+		if (row.getInt("IS_READ_ONLY") == 0) {
+			this.wasWritable.set(true);
+		}
+		else if (this.wasWritable.get()) {
+			throw SqlFailures.becameReadOnly();
+		}
 	}
 
 	/**

@@ -23,9 +23,11 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.ConnectionBorrower;
 import io.github.atomixspring.internal.runtime.ConnectionSettings;
 import io.github.atomixspring.internal.runtime.SqlDialect;
 import io.github.atomixspring.internal.runtime.SqlFailures;
@@ -44,16 +46,16 @@ final class JdbcTable {
 
 	private final Definition definition;
 
-	private final DataSource dataSource;
+	private final ConnectionBorrower connections;
 
-	private final ConnectionEviction eviction;
+	private final AtomicBoolean wasWritable = new AtomicBoolean();
 
 	private final String name;
 
 	JdbcTable(Definition definition, DataSource dataSource, String name) {
 		this.definition = definition;
-		this.dataSource = Objects.requireNonNull(dataSource, "'dataSource' must not be null");
-		this.eviction = new ConnectionEviction(dataSource);
+		this.connections = new ConnectionBorrower(Objects.requireNonNull(dataSource, "'dataSource' must not be null"),
+				JdbcStatements.SCHEDULER::nanoTime);
 		this.name = Objects.requireNonNull(name, "'table' must not be null");
 		if (!SqlDialect.isTableName(name)) {
 			throw new IllegalArgumentException("'table' must be a name of letters, digits and underscores, such as "
@@ -79,22 +81,14 @@ final class JdbcTable {
 	private <T extends @Nullable Object> T call(boolean reads, SqlFunction<JdbcStatements, T> work) {
 		String problem = "Cannot " + ((reads) ? "read" : "write") + " the " + this.definition.purpose()
 				+ " in the table " + this.name + ": ";
-		try (Connection connection = this.dataSource.getConnection()) {
-			try (ConnectionSettings settings = new ConnectionSettings(connection)) {
-				SqlDialect dialect = dialectOf(connection.getMetaData().getDatabaseProductName());
-				settings.apply(NETWORK_TIMEOUT_MILLIS);
-				// For single statements on these tables, all higher levels are as good.
-				boolean dirty = reads && dialect.canReadUncommitted()
-						&& connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED;
-				StatementIsolation isolation = new StatementIsolation(dialect,
-						(dirty) ? Connection.TRANSACTION_READ_UNCOMMITTED : Connection.TRANSACTION_READ_COMMITTED);
-				return run(problem, new JdbcStatements(new StatementRunner(connection, isolation), this.name), work);
-			}
-			catch (SQLException ex) {
-				// Databases and their proxies have many errors for a former primary.
-				this.eviction.evict(connection, ex);
-				throw ex;
-			}
+		try {
+			return this.connections.call((connection) -> {
+				try (ConnectionSettings settings = new ConnectionSettings(connection)) {
+					SqlDialect dialect = dialectOf(connection.getMetaData().getDatabaseProductName());
+					settings.apply(NETWORK_TIMEOUT_MILLIS);
+					return run(problem, statements(connection, dialect, reads), work);
+				}
+			});
 		}
 		catch (SQLException ex) {
 			if (SqlDialect.isRefusedLogin(ex)) {
@@ -103,6 +97,15 @@ final class JdbcTable {
 			}
 			throw new RegistryException(problem + SqlFailures.describe(ex), ex);
 		}
+	}
+
+	private JdbcStatements statements(Connection connection, SqlDialect dialect, boolean reads) throws SQLException {
+		// For single statements on these tables, all higher levels are as good.
+		boolean dirty = reads && dialect.canReadUncommitted()
+				&& connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED;
+		StatementIsolation isolation = new StatementIsolation(dialect,
+				(dirty) ? Connection.TRANSACTION_READ_UNCOMMITTED : Connection.TRANSACTION_READ_COMMITTED);
+		return new JdbcStatements(new StatementRunner(connection, isolation), this.name, this.wasWritable);
 	}
 
 	static SqlDialect dialectOf(String product) {
@@ -135,7 +138,8 @@ final class JdbcTable {
 		// A cluster that is formed without the archive does not become persistent by
 		// itself, so the script for all tables comes first.
 		return "Create all tables of Atomix with io/github/atomixspring/schema-" + statements.dialect().platform()
-				+ ".sql in atomix-core, or set atomix.registry.jdbc.initialize-schema=always. This table alone is created with \""
+				+ ".sql in atomix-core, or set atomix.registry.jdbc.initialize-schema=always. "
+				+ SqlFailures.otherSchemaAdvice(this.definition.property()) + ". This table alone is created with \""
 				+ createTable(script) + "\". If another user owns the table, also run \"" + grant(statements) + "\"";
 	}
 
@@ -169,8 +173,9 @@ final class JdbcTable {
 	 * @param defaultName its name in the scripts
 	 * @param scriptPrefix the name of the scripts, up to that of the database
 	 * @param rights the rights that its user needs, as {@code GRANT} lists them
+	 * @param property the property that sets its name
 	 */
-	record Definition(String purpose, String defaultName, String scriptPrefix, String rights) {
+	record Definition(String purpose, String defaultName, String scriptPrefix, String rights, String property) {
 
 		String script(SqlDialect dialect) {
 			return "io/github/atomixspring/registry/" + this.scriptPrefix + dialect.platform() + ".sql";

@@ -52,6 +52,11 @@ public enum SqlDialect {
 	/** H2. */
 	H2("H2");
 
+	/**
+	 * The SQL state for a write in a read-only transaction.
+	 */
+	public static final String READ_ONLY_STATE = "25006";
+
 	private static final Pattern TABLE_NAME = Pattern.compile("[A-Za-z_][\\w$]*(\\.[A-Za-z_][\\w$]*){0,2}");
 
 	private final Pattern product;
@@ -111,7 +116,8 @@ public enum SqlDialect {
 
 	/**
 	 * Returns a query for one row whose column {@code IS_STANDBY} is 1 on a server that
-	 * may lag behind the primary, and 0 otherwise.
+	 * may lag behind the primary, and 0 otherwise. Its column {@code IS_READ_ONLY} is
+	 * also 1 on a primary that has been made read-only.
 	 */
 	public String selectStandby() {
 		String condition = switch (this) {
@@ -123,8 +129,9 @@ public enum SqlDialect {
 			case SQLSERVER -> "CAST(DATABASEPROPERTYEX(DB_NAME(), 'Updateability') AS VARCHAR(20)) = 'READ_ONLY'";
 			case H2 -> "READONLY()";
 		};
-		return "SELECT CASE WHEN " + condition + " THEN 1 ELSE 0 END AS IS_STANDBY"
-				+ ((this == ORACLE) ? " FROM DUAL" : "");
+		String readOnly = (this == POSTGRESQL) ? "CURRENT_SETTING('transaction_read_only') = 'on'" : condition;
+		return "SELECT CASE WHEN " + condition + " THEN 1 ELSE 0 END AS IS_STANDBY, CASE WHEN " + readOnly
+				+ " THEN 1 ELSE 0 END AS IS_READ_ONLY" + ((this == ORACLE) ? " FROM DUAL" : "");
 	}
 
 	/**
@@ -189,6 +196,22 @@ public enum SqlDialect {
 			case SQLSERVER -> hasCode(failure, 3960);
 			case H2 -> hasCode(failure, 90131);
 		};
+	}
+
+	/**
+	 * Returns whether any of the databases reports a conflict, a duplicate key or a lock
+	 * timeout.
+	 */
+	static boolean isContention(SQLException failure) {
+		return hasState(failure, "23000", "23505", "55P03") || hasCode(failure, 1205)
+				|| Stream.of(values()).anyMatch((dialect) -> dialect.isConflict(failure));
+	}
+
+	/**
+	 * Returns whether any of the databases refuses a write because it is read-only.
+	 */
+	static boolean isReadOnly(SQLException failure) {
+		return hasState(failure, READ_ONLY_STATE) || (hasState(failure, "HY000") && hasCode(failure, 1290, 1836));
 	}
 
 	/**

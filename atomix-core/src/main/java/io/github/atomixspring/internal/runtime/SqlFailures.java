@@ -34,6 +34,26 @@ public final class SqlFailures {
 	}
 
 	/**
+	 * Returns the failure for a connection that was writable, and no longer is. It may
+	 * lead to a former primary, whose reads succeed but lack all newer rows.
+	 */
+	public static SQLException becameReadOnly() {
+		return new SQLException(
+				"the database has become read-only, so its data may be stale."
+						+ " Unless a switchover is under way, point the DataSource at the primary",
+				SqlDialect.READ_ONLY_STATE);
+	}
+
+	/**
+	 * Returns a sentence, without its period, for a table that seems to be missing.
+	 * @param property sets the name of the table
+	 */
+	public static String otherSchemaAdvice(String property) {
+		return "If the table exists in another schema, such as that of Flyway, set spring.datasource.hikari.schema"
+				+ " to that schema, or include the schema in " + property;
+	}
+
+	/**
 	 * Returns why a call has failed, in one line, without the statement or the JDBC URL.
 	 * Health shows it, and a URL may have a password in it.
 	 */

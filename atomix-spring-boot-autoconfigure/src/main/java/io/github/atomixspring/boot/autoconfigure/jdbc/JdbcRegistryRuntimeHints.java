@@ -29,7 +29,7 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Makes known the scripts that create the tables, the fields by which a pool is copied,
- * and the method by which it evicts a connection.
+ * and the method and the proxy by which a connection is evicted.
  */
 class JdbcRegistryRuntimeHints implements RuntimeHintsRegistrar {
 
@@ -42,6 +42,8 @@ class JdbcRegistryRuntimeHints implements RuntimeHintsRegistrar {
 			.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariConfig", MemberCategory.ACCESS_DECLARED_FIELDS)
 			.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariDataSource", (type) -> type
 				.withMethod("evictConnection", TypeReference.listOf(Connection.class), ExecutableMode.INVOKE));
+		hints.proxies().registerJdkProxy(TypeReference.of("org.springframework.jdbc.datasource.ConnectionProxy"));
+		hints.reflection().registerType(Connection.class, MemberCategory.INVOKE_PUBLIC_METHODS);
 		if (ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", classLoader)) {
 			hints.reflection()
 				.registerType(TypeReference.of("io.github.atomixspring.internal.spring.jdbc.RegistryPool"),

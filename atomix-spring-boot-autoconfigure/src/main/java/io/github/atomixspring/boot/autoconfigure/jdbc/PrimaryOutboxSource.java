@@ -24,6 +24,7 @@ import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties.SchemaInitialization;
 import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
 import io.github.atomixspring.internal.spring.outbox.OutboxConnections;
 import io.github.atomixspring.internal.spring.outbox.OutboxSource;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +83,9 @@ final class PrimaryOutboxSource implements OutboxSource {
 			source = delegating.getTargetDataSource();
 		}
 		return (source instanceof AbstractRoutingDataSource)
-				? "the DataSource routes to several databases, so that a row could not be found again" : null;
+				? "the DataSource routes to several databases, so that a row could not be found again. "
+						+ DataSourceProxies.READ_REPLICA_ADVICE
+				: null;
 	}
 
 	private DataSource dataSource() {

@@ -126,36 +126,40 @@ final class CompletionTable {
 	 * @return the position of the work that keeps expired records, if there are any
 	 */
 	OptionalLong cleanUp(Connection connection, Unfinished work, Duration retention) throws SQLException {
+		long now = this.database.execute(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS,
+				"SELECT " + this.database.epochSeconds());
 		long lifetime = Math.min(2 * retention.toSeconds(), MAX_RESERVATION_SECONDS);
-		long oldest = reserve(connection, work, lifetime);
-		advance(connection, new Unfinished(oldest, work.latest()), olderThan(retention.toSeconds()));
-		long kept = query(connection, "COUNT(*)", olderThan(Math.max(retention.toSeconds(), 2 * lifetime))
-				+ " AND NAME LIKE ? AND TOKEN > ? AND TOKEN < ?", this.prefix + "%", oldest, work.latest());
-		return (kept > 0) ? OptionalLong.of(oldest) : OptionalLong.empty();
-	}
-
-	private long reserve(Connection connection, Unfinished work, long lifetime) throws SQLException {
-		this.database.delete(connection, this.reservations, olderThan(lifetime));
-		this.database.insert(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, this.reservations + work.latest(),
-				work.oldest());
-		FenceDatabase.commit(connection);
-		return Math.min(work.oldest(), query(connection, "MIN(TOKEN)", "NAME > ? AND NAME LIKE ?", this.reservations,
-				this.reservations + "%"));
-	}
-
-	private void advance(Connection connection, Unfinished work, String expired) throws SQLException {
+		long oldest = reserve(connection, work, writtenBefore(now - lifetime));
 		Horizons horizons = horizons(connection);
 		long current = horizons.of(work.latest());
 		String row = horizonRow(horizons.positions().indexOf(current));
-		if (current != query(connection, "TOKEN", "NAME = ? AND " + olderThan(HORIZON_NOTICE_SECONDS), row)) {
-			return;
+		if (current != query(connection, "TOKEN", "NAME = ? AND " + writtenBefore(now - HORIZON_NOTICE_SECONDS), row)) {
+			// Another instance has just cleaned up.
+			return OptionalLong.empty();
 		}
-		if (current > 0) {
-			this.database.delete(connection, this.prefix, expired + " AND TOKEN < " + Math.min(current, work.oldest()));
-		}
+		String expired = writtenBefore(now - retention.toSeconds());
+		String obsolete = (current > 0) ? expired + " AND TOKEN < " + Math.min(current, oldest) : "1 = 0";
+		String finished = expired + " AND TOKEN < " + oldest;
+		String heldBack = writtenBefore(now - Math.max(retention.toSeconds(), 2 * lifetime)) + " AND TOKEN > " + oldest
+				+ " AND TOKEN < " + work.latest();
+		long[] newest = FenceRange.ofNumbered(this.database, this.prefix)
+			.scan(connection, obsolete, finished, heldBack)
+			.maxTokens();
 		// The cluster of the first horizon may have deleted any record of this one.
-		long newest = (current == 0 && !row.equals(this.horizon)) ? work.oldest() - 1 : query(connection, "MAX(TOKEN)",
-				expired + " AND NAME LIKE ? AND TOKEN < ?", this.prefix + "%", work.oldest());
+		raise(connection, row, current, (current == 0 && !row.equals(this.horizon)) ? oldest - 1 : newest[0]);
+		return (newest[1] > 0) ? OptionalLong.of(oldest) : OptionalLong.empty();
+	}
+
+	private long reserve(Connection connection, Unfinished work, String expired) throws SQLException {
+		FenceRange all = FenceRange.ofNumbered(this.database, this.reservations);
+		all.delete(connection, expired);
+		this.database.insert(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, this.reservations + work.latest(),
+				work.oldest());
+		FenceDatabase.commit(connection);
+		return Math.min(work.oldest(), all.minToken(connection));
+	}
+
+	private void raise(Connection connection, String row, long current, long newest) throws SQLException {
 		if (newest > 0 && newest >= current && (current > 0
 				|| !this.database.insert(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, row, newest + 1))) {
 			this.database.execute(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS,
@@ -163,8 +167,8 @@ final class CompletionTable {
 		}
 	}
 
-	private String olderThan(long seconds) {
-		return "WRITTEN_AT < " + this.database.epochSeconds() + " - " + seconds;
+	private static String writtenBefore(long epochSeconds) {
+		return "WRITTEN_AT < " + epochSeconds;
 	}
 
 	private long query(Connection connection, String column, String condition, Object... values) throws SQLException {

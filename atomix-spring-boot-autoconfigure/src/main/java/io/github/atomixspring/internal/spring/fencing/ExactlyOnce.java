@@ -31,6 +31,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
 import io.github.atomixspring.internal.spring.fencing.CompletionTable.Completion;
 import io.github.atomixspring.internal.spring.fencing.CompletionTable.Horizons;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
@@ -101,18 +102,11 @@ public final class ExactlyOnce {
 		});
 	}
 
-	private <T> T onOwnConnection(String purpose, Statements<T> statements) {
-		try (Connection connection = this.database.connect()) {
-			T result = statements.run(connection);
-			FenceDatabase.commit(connection);
-			return result;
-		}
-		catch (SQLException ex) {
-			throw FenceDatabase.translate(purpose + " in " + this.database.table(), ex);
-		}
+	private <T> T onOwnConnection(String purpose, SqlFunction<Connection, T> statements) {
+		return this.database.call(purpose + " in " + this.database.table(), statements);
 	}
 
-	private <T> T onConnectionOfTransaction(String purpose, Statements<T> statements) {
+	private <T> T onConnectionOfTransaction(String purpose, SqlFunction<Connection, T> statements) {
 		if (!(TransactionSynchronizationManager
 			.getResource(this.database.dataSource()) instanceof ConnectionHolder holder)) {
 			throw new IllegalStateException(
@@ -120,18 +114,11 @@ public final class ExactlyOnce {
 							+ "Give the transaction manager the JpaDialect of your provider");
 		}
 		try {
-			return statements.run(holder.getConnection());
+			return statements.apply(holder.getConnection());
 		}
 		catch (SQLException ex) {
 			throw FenceDatabase.translate(purpose + " in " + this.database.table(), ex);
 		}
-	}
-
-	@FunctionalInterface
-	private interface Statements<T> {
-
-		T run(Connection connection) throws SQLException;
-
 	}
 
 	private record Reading(Horizons horizons, long readAt) {

@@ -28,6 +28,9 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.runtime.SqlFailures;
+import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import org.apache.commons.logging.Log;
@@ -65,6 +68,8 @@ public final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableB
 	private static final Duration CLEANUP_INTERVAL = Duration.ofHours(1);
 
 	private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+	private final Set<DataSource> checked = ConcurrentHashMap.newKeySet();
 
 	private final ListableBeanFactory beans;
 
@@ -111,6 +116,9 @@ public final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableB
 		FenceDatabase database = this.databases.apply(dataSource);
 		if (!TrainingRun.isActive()) {
 			check(database, refusal);
+			if (this.checked.add(dataSource)) {
+				warnUnlessUpdatable(database);
+			}
 		}
 		String name = ClassUtils.getQualifiedMethodName(method, type);
 		boolean beginsNone = attribute == null
@@ -145,8 +153,8 @@ public final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableB
 		try {
 			// The record is written before the method can set its routing key.
 			if (database.dataSource().isWrapperFor(AbstractRoutingDataSource.class)) {
-				throw refusal.apply("its DataSource routes to several databases",
-						"Name a transaction manager for one database in @Transactional");
+				throw refusal.apply("its DataSource routes to several databases", DataSourceProxies.READ_REPLICA_ADVICE
+						+ ". Otherwise name a transaction manager for one database in @Transactional");
 			}
 			database.dialect();
 		}
@@ -156,6 +164,17 @@ public final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableB
 			failure.addSuppressed(ex);
 			throw failure;
 		}
+	}
+
+	// It is no failure, since the transactions may have a role with more privileges.
+	private static void warnUnlessUpdatable(FenceDatabase database) {
+		database.tryUpdate()
+			.filter(SqlDialect::isRefusedStatement)
+			.ifPresent((refusal) -> logger.warn("The database user may not update the table " + database.table() + " ("
+					+ SqlFailures.describe(refusal)
+					+ "). Without that privilege, methods with exactlyOnce run, fail to commit, and "
+					+ "are repeated. As the owner of the table, run GRANT UPDATE ON " + database.table()
+					+ " for that user"));
 	}
 
 	@Override

@@ -25,15 +25,19 @@ import java.sql.Statement;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.ConnectionBorrower;
 import io.github.atomixspring.internal.runtime.Sha256;
 import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.runtime.SqlFailures;
 import io.github.atomixspring.internal.runtime.StatementRunner;
 import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.WorkScope;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +46,6 @@ import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
-import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.util.Assert;
@@ -74,8 +77,6 @@ public final class FenceDatabase {
 	 */
 	private static final int INNER_LOCK_WAIT_SECONDS = 5;
 
-	private static final int PAGE = 500;
-
 	private static final Set<SqlDialect> SUPPORTED = Set.of(SqlDialect.POSTGRESQL, SqlDialect.MYSQL, SqlDialect.MARIADB,
 			SqlDialect.H2);
 
@@ -85,6 +86,8 @@ public final class FenceDatabase {
 	private static final String GETTER = "getDataSource";
 
 	private final DataSource dataSource;
+
+	private final ConnectionBorrower connections;
 
 	private final String table;
 
@@ -102,9 +105,13 @@ public final class FenceDatabase {
 	public FenceDatabase(DataSource dataSource, String table, String cluster, BooleanSupplier create) {
 		Assert.isTrue(SqlDialect.isTableName(table), "'table' must be a name of letters, digits and underscores");
 		this.dataSource = dataSource;
+		// Statements of the fence wait for rows on purpose.
+		this.connections = new ConnectionBorrower(dataSource, Schedulers.fallback()::nanoTime,
+				(failure) -> SUPPORTED.stream().anyMatch((candidate) -> candidate.isTimeout(failure)));
 		this.table = table;
 		this.cluster = cluster;
-		this.dialect = SingletonSupplier.of(() -> setUp(create));
+		this.dialect = SingletonSupplier
+			.of(() -> call("Looking for the table " + table, (connection) -> setUp(connection, create)));
 	}
 
 	/**
@@ -157,31 +164,26 @@ public final class FenceDatabase {
 			.formatHex(Sha256.of((this.cluster + "\n" + name).getBytes(StandardCharsets.UTF_8)), 0, DIGEST_BYTES);
 	}
 
-	private SqlDialect setUp(BooleanSupplier create) {
-		try (Connection connection = connect()) {
-			String product = connection.getMetaData().getDatabaseProductName();
-			SqlDialect found = SqlDialect.find(product)
-				.filter(SUPPORTED::contains)
-				.orElseThrow(() -> new IllegalStateException(
-						"Fencing supports PostgreSQL, MySQL, MariaDB and H2, not " + product));
-			String probe = "SELECT NAME, TOKEN, WRITTEN_AT FROM " + this.table + " WHERE 1 = 0";
-			SQLException missing = attempt(connection, probe);
-			if (missing != null && create.getAsBoolean()) {
-				// It may fail because another instance is faster.
-				SQLException refused = attempt(connection, createTable(found, this.table));
-				missing = (attempt(connection, probe) != null) ? Objects.requireNonNullElse(refused, missing) : null;
-			}
-			if (missing != null) {
-				throw new IllegalStateException("The table " + this.table + " cannot be read (" + missing.getMessage()
-						+ "). It is created by: " + createTable(found, this.table), missing);
-			}
-			this.defaultSchema = DefaultSchema.find(connection, found, this.table);
-			commit(connection);
-			return found;
+	private SqlDialect setUp(Connection connection, BooleanSupplier create) throws SQLException {
+		String product = connection.getMetaData().getDatabaseProductName();
+		SqlDialect found = SqlDialect.find(product)
+			.filter(SUPPORTED::contains)
+			.orElseThrow(() -> new IllegalStateException(
+					"Fencing supports PostgreSQL, MySQL, MariaDB and H2, not " + product));
+		String probe = "SELECT NAME, TOKEN, WRITTEN_AT FROM " + this.table + " WHERE 1 = 0";
+		SQLException missing = attempt(connection, probe);
+		if (missing != null && create.getAsBoolean()) {
+			// It may fail because another instance is faster.
+			SQLException refused = attempt(connection, createTable(found, this.table));
+			missing = (attempt(connection, probe) != null) ? Objects.requireNonNullElse(refused, missing) : null;
 		}
-		catch (SQLException ex) {
-			throw translate("Looking for the table " + this.table, ex);
+		if (missing != null) {
+			throw new IllegalStateException("The table " + this.table + " cannot be read (" + missing.getMessage()
+					+ "). " + SqlFailures.otherSchemaAdvice("atomix.fencing.table-name") + ". It is created by: "
+					+ createTable(found, this.table), missing);
 		}
+		this.defaultSchema = DefaultSchema.find(connection, found, this.table);
+		return found;
 	}
 
 	private static String createTable(SqlDialect dialect, String table) {
@@ -190,20 +192,46 @@ public final class FenceDatabase {
 				+ (dialect.isMySql() ? " ENGINE=InnoDB" : "");
 	}
 
-	// A pool without auto-commit may have set the schema in a transaction that is still
-	// open. The rollback of a probe, or that of the pool itself, would undo that.
-	public Connection connect() throws SQLException {
-		Connection connection = this.dataSource.getConnection();
+	/**
+	 * Runs and commits work outside of the application's transactions. The work may be
+	 * repeated.
+	 * @param task describes the work in a failure
+	 */
+	public <T> T call(String task, SqlFunction<Connection, T> work) {
 		try {
-			// A lazy proxy ignores a commit until it has fetched its connection.
-			connection.getMetaData();
-			commit(connection);
-			return connection;
+			return this.connections.call((connection) -> {
+				// A lazy proxy ignores a commit until it has fetched its connection.
+				connection.getMetaData();
+				// A pool without auto-commit may have set the schema in a transaction
+				// that
+				// is still open. A rollback, also that of the pool itself, would undo
+				// that.
+				commit(connection);
+				T result = work.apply(connection);
+				commit(connection);
+				return result;
+			});
 		}
-		catch (SQLException | RuntimeException ex) {
-			JdbcUtils.closeConnection(connection);
-			throw ex;
+		catch (SQLException ex) {
+			throw translate(task, ex);
 		}
+	}
+
+	/**
+	 * Runs an update that matches no row, and returns its failure.
+	 */
+	Optional<SQLException> tryUpdate() {
+		return call("Checking the privileges on " + this.table, (connection) -> {
+			try {
+				// A locked table must not hold up the start.
+				execute(connection, 1, "UPDATE " + this.table + " SET TOKEN = 0 WHERE 1 = 0");
+				return Optional.empty();
+			}
+			catch (SQLException ex) {
+				rollBack(connection);
+				return Optional.of(ex);
+			}
+		});
 	}
 
 	private static @Nullable SQLException attempt(Connection connection, String sql) throws SQLException {
@@ -213,9 +241,7 @@ public final class FenceDatabase {
 			return null;
 		}
 		catch (SQLException ex) {
-			if (!connection.getAutoCommit()) {
-				connection.rollback();
-			}
+			rollBack(connection);
 			return ex;
 		}
 	}
@@ -326,75 +352,6 @@ public final class FenceDatabase {
 		return sql.formatted(name, epochSeconds());
 	}
 
-	/**
-	 * Deletes rows in batches, each in its own transaction, until the thread is
-	 * interrupted.
-	 * @param prefix what their names begin with
-	 * @param condition what else they must meet, as SQL
-	 * @return how many rows were deleted
-	 */
-	public long delete(Connection connection, String prefix, String condition) throws SQLException {
-		String name = nameFor(connection);
-		long deleted = 0;
-		String last = prefix;
-		while (!Thread.currentThread().isInterrupted()) {
-			List<String> page = names(connection, "SELECT NAME FROM " + name + " WHERE NAME > ? AND NAME LIKE ? AND "
-					+ condition + " ORDER BY NAME LIMIT " + PAGE, last, prefix + "%");
-			commit(connection);
-			if (page.isEmpty()) {
-				break;
-			}
-			deleted += deleteUnlessLocked(connection, name, page, condition);
-			last = page.get(page.size() - 1);
-		}
-		return deleted;
-	}
-
-	// By their keys, since a range would lock the gaps in which new rows are written. It
-	// waits for no row, so it cannot deadlock with the application.
-	private long deleteUnlessLocked(Connection connection, String name, List<String> rows, String condition)
-			throws SQLException {
-		boolean autoCommit = connection.getAutoCommit();
-		connection.setAutoCommit(false);
-		try {
-			List<String> free = names(connection,
-					"SELECT NAME FROM " + name + whereNameIn(rows) + " AND " + condition + skipLocked(),
-					rows.toArray());
-			// For a long list, MySQL may scan the table, and wait for rows that are not
-			// listed.
-			int step = dialect().isMySql() ? 1 : free.size();
-			for (int i = 0; i < free.size(); i += step) {
-				List<String> part = free.subList(i, i + step);
-				execute(connection, HOUSEKEEPING_TIMEOUT_SECONDS, "DELETE FROM " + name + whereNameIn(part),
-						part.toArray());
-			}
-			connection.commit();
-			return free.size();
-		}
-		catch (SQLException ex) {
-			connection.rollback();
-			throw ex;
-		}
-		finally {
-			connection.setAutoCommit(autoCommit);
-		}
-	}
-
-	// MySQL before 8.0 and MariaDB before 10.6 ignore these comments, and wait instead.
-	private String skipLocked() {
-		return dialect().isMySql() ? " FOR UPDATE /*!80001 SKIP LOCKED */ /*M!100600 SKIP LOCKED */"
-				: " FOR UPDATE SKIP LOCKED";
-	}
-
-	private static String whereNameIn(List<String> rows) {
-		return " WHERE NAME IN (?" + ", ?".repeat(rows.size() - 1) + ")";
-	}
-
-	private List<String> names(Connection connection, String sql, Object... values) throws SQLException {
-		return new StatementRunner(connection, dialect()).execute(sql, MAX_WAIT_SECONDS, List.of(values),
-				(row) -> row.getString(1));
-	}
-
 	// Returns the count of an update, or the number that a query finds, or else zero.
 	public long execute(Connection connection, int timeout, String sql, Object... values) throws SQLException {
 		return new StatementRunner(connection, dialect()).run(sql, timeout, List.of(values), (statement) -> {
@@ -407,9 +364,15 @@ public final class FenceDatabase {
 		});
 	}
 
-	public static void commit(Connection connection) throws SQLException {
+	static void commit(Connection connection) throws SQLException {
 		if (!connection.getAutoCommit()) {
 			connection.commit();
+		}
+	}
+
+	private static void rollBack(Connection connection) throws SQLException {
+		if (!connection.getAutoCommit()) {
+			connection.rollback();
 		}
 	}
 

@@ -27,6 +27,12 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
  */
 public final class DataSourceProxies {
 
+	/**
+	 * A sentence, without its period, for a routing data source that is refused.
+	 */
+	public static final String READ_REPLICA_ADVICE = "If it only sends reads to a replica, use a "
+			+ "LazyConnectionDataSourceProxy with setReadOnlyDataSource instead";
+
 	private DataSourceProxies() {
 	}
 

@@ -104,9 +104,6 @@ public final class HikariPools {
 		pool.setPoolName("atomix-outbox");
 		pool.setMaximumPoolSize(1);
 		pool.setKeepaliveTime(0);
-		if (pool.getExceptionOverride() == null) {
-			pool.setExceptionOverride(new BrokenConnectionOverride());
-		}
 		return copy;
 	}
 

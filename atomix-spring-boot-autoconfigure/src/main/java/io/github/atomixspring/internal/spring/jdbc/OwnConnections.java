@@ -28,6 +28,7 @@ import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.ConnectionEviction;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jdbc.HikariPools.Copy;
@@ -127,12 +128,14 @@ public class OwnConnections extends AbstractDataSource {
 			this.refreshTimer = DelayedTasks.schedule(Schedulers.fallback(), REFRESH_DELAY, () -> refresh(reserves));
 		}
 		if (reserves) {
-			return lend(reserve(pool), pool);
+			Connection reserved = reserve(pool);
+			return lend(target, reserved, () -> keep(reserved, pool));
 		}
 		replace(null);
 		if (copy != null) {
 			try {
-				return copy.dataSource().getConnection();
+				Connection connection = copy.dataSource().getConnection();
+				return lend(copy.dataSource(), connection, connection);
 			}
 			catch (SQLException ex) {
 				if (pool == target) {
@@ -188,20 +191,22 @@ public class OwnConnections extends AbstractDataSource {
 		return !connection.isClosed() && connection.isValid(VALIDATION_TIMEOUT_SECONDS);
 	}
 
-	private Connection lend(Connection connection, @Nullable DataSource pool) {
+	/**
+	 * Wraps a connection, so that aborting it evicts it from the data source that it came
+	 * from.
+	 */
+	private static Connection lend(DataSource origin, Connection connection, AutoCloseable giveBack) {
 		AtomicBoolean returned = new AtomicBoolean();
 		InvocationHandler handler = (proxy, method, arguments) -> {
 			switch (method.getName()) {
 				case "close" -> {
 					if (!returned.getAndSet(true)) {
-						keep(connection, pool);
+						giveBack.close();
 					}
 				}
 				case "abort" -> {
 					returned.set(true);
-					try (connection) {
-						connection.abort(Runnable::run);
-					}
+					ConnectionEviction.evict(origin, connection);
 				}
 				default -> {
 					return "getTargetConnection".equals(method.getName()) ? connection

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The connection pool of the registry and the archive. Unlike its superclass, it logs
  * nothing when it starts and stops, and does not hold up the shutdown for a database that
- * does not answer. It is public because the registry evicts connections by reflection.
+ * does not answer. It is public because its connections are evicted by reflection.
  */
 public final class RegistryPool extends HikariDataSource {
 

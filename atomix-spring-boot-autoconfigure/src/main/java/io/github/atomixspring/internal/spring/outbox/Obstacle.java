@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.spring.outbox;
 import java.sql.SQLException;
 
 import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.runtime.SqlFailures;
 
 import org.springframework.dao.DataAccessResourceFailureException;
 
@@ -35,7 +36,8 @@ record Obstacle(Kind kind, String reason) {
 		Kind kind = kindOf(failure);
 		return new Obstacle(kind, "the table " + table + " cannot be used (" + Failures.reason(failure) + ")"
 				+ ((kind == Kind.PASSING) ? "" : ". Create it with the script for your database, such as "
-						+ "io/github/atomixspring/schema-postgresql.sql in atomix-core, or set atomix.outbox.initialize-schema=always"));
+						+ "io/github/atomixspring/schema-postgresql.sql in atomix-core, or set atomix.outbox.initialize-schema=always. "
+						+ SqlFailures.otherSchemaAdvice("atomix.outbox.table-name")));
 	}
 
 	static Kind kindOf(Exception failure) {

@@ -62,6 +62,12 @@ public final class OutboxConnections extends OwnConnections implements OutboxSou
 	}
 
 	@Override
+	public boolean isPlainPool() {
+		DataSource target = DataSourceProxies.targetOf(this.application);
+		return target == this.copies.target() && target.getClass().getName().equals(HikariPools.POOL_CLASS);
+	}
+
+	@Override
 	public boolean areShared() {
 		return super.areShared() && !hasNoPool();
 	}

@@ -21,14 +21,16 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.ConnectionBorrower;
 import io.github.atomixspring.internal.runtime.ConnectionSettings;
 import io.github.atomixspring.internal.runtime.SqlDialect;
 import io.github.atomixspring.internal.runtime.StatementIsolation;
 import io.github.atomixspring.internal.runtime.StatementRunner;
+import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
+import io.github.atomixspring.internal.spring.Schedulers;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
@@ -42,7 +44,7 @@ final class OutboxDatabase {
 
 	private static final int NETWORK_TIMEOUT_MILLIS = 20_000;
 
-	private final DataSource dataSource;
+	private final ConnectionBorrower connections;
 
 	private final String url;
 
@@ -56,7 +58,15 @@ final class OutboxDatabase {
 	 * Connects to a database.
 	 */
 	OutboxDatabase(DataSource dataSource) throws SQLException {
-		this.dataSource = dataSource;
+		this(dataSource, new ConnectionBorrower(dataSource, Schedulers.fallback()::nanoTime));
+	}
+
+	/**
+	 * Connects to a database.
+	 * @param connections borrows from that data source
+	 */
+	OutboxDatabase(DataSource dataSource, ConnectionBorrower connections) throws SQLException {
+		this.connections = connections;
 		try (Connection connection = dataSource.getConnection()) {
 			DatabaseMetaData metaData = connection.getMetaData();
 			this.url = String.valueOf(metaData.getURL());
@@ -103,7 +113,8 @@ final class OutboxDatabase {
 
 	/**
 	 * Runs statements that commit by themselves. They must see no uncommitted row, and
-	 * must not make serializable transactions of the application fail.
+	 * must not make serializable transactions of the application fail. The work may be
+	 * repeated.
 	 */
 	void run(Consumer<OutboxStatements> work) {
 		call((statements) -> {
@@ -115,18 +126,14 @@ final class OutboxDatabase {
 	/**
 	 * Like {@link #run}, with a result.
 	 */
-	<T> T call(Function<OutboxStatements, T> work) {
-		try (Connection connection = this.dataSource.getConnection()) {
-			ConnectionSettings settings = new ConnectionSettings(connection);
-			settings.apply(NETWORK_TIMEOUT_MILLIS);
-			try {
-				return work.apply(new OutboxStatements(new StatementRunner(connection, isolation())));
-			}
-			finally {
-				if (!connection.isClosed()) {
-					settings.close();
+	<T> T call(SqlFunction<OutboxStatements, T> work) {
+		try {
+			return this.connections.call((connection) -> {
+				try (ConnectionSettings settings = new ConnectionSettings(connection)) {
+					settings.apply(NETWORK_TIMEOUT_MILLIS);
+					return work.apply(new OutboxStatements(new StatementRunner(connection, isolation())));
 				}
-			}
+			});
 		}
 		catch (SQLException ex) {
 			throw new CannotGetJdbcConnectionException("The database cannot be reached", ex);

@@ -28,6 +28,7 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.ConnectionBorrower;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.NodeProblem;
@@ -59,6 +60,9 @@ final class OutboxOpening {
 
 	private final OutboxSource.Connections connections;
 
+	/** All attempts share its limit on new logins. */
+	private final ConnectionBorrower borrower;
+
 	private final Scheduler clock;
 
 	private final EventLoop loop;
@@ -85,6 +89,7 @@ final class OutboxOpening {
 		this.source = source;
 		this.connections = connections;
 		this.clock = Schedulers.of(atomix);
+		this.borrower = new ConnectionBorrower(connections, this.clock::nanoTime);
 		this.loop = loop;
 		this.forwarding = forwarding;
 		this.fromMemory = fromMemory;
@@ -189,7 +194,8 @@ final class OutboxOpening {
 
 	private OutboxDatabase connect(DataSource dataSource) throws SQLException {
 		try {
-			return new OutboxDatabase(dataSource);
+			return (dataSource == this.connections) ? new OutboxDatabase(dataSource, this.borrower)
+					: new OutboxDatabase(dataSource);
 		}
 		catch (RuntimeException ex) {
 			// A pool may fail to fetch its password for a while, whereas a DataSource

@@ -71,6 +71,12 @@ public interface OutboxSource {
 		boolean hasOneDatabase();
 
 		/**
+		 * Returns whether that data source is a pool itself, with nothing before it that
+		 * could route.
+		 */
+		boolean isPlainPool();
+
+		/**
 		 * Returns whether the application competes for these connections after all.
 		 */
 		boolean areShared();

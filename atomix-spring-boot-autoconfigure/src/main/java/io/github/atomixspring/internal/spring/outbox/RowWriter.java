@@ -24,8 +24,8 @@ import java.sql.Savepoint;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
@@ -46,9 +46,6 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 final class RowWriter {
 
 	static final String OTHER_RESOURCE = "the transaction is not one of the application's primary DataSource";
-
-	/** MariaDB's driver puts the login into the URL, and a pool can change its login. */
-	private static final Pattern LOGIN = Pattern.compile("(?i)(?<=[?&;])(user|username|password)=[^&;]*[&;]?");
 
 	private final DataSource dataSource;
 
@@ -104,15 +101,17 @@ final class RowWriter {
 
 	/**
 	 * Fails unless the caller's transaction can take the row of a call.
+	 * @param isSameDatabase is given the first URL of the application, and that of the
+	 * transaction
 	 */
-	void check(OutboxCall call) throws NoRowException {
+	void check(OutboxCall call, BiPredicate<String, String> isSameDatabase) throws NoRowException {
 		if (call.content() != null && call.content().length > OutboxTable.MAX_CONTENT_BYTES) {
 			throw new NoRowException(
 					"it is larger than the " + OutboxTable.MAX_CONTENT_BYTES / 1024 + " KiB that a row may have");
 		}
 		String url = this.transaction
 			.execute((ConnectionCallback<String>) (connection) -> connection.getMetaData().getURL());
-		if (!isSameDatabase(this.database.url(), String.valueOf(url))) {
+		if (!isSameDatabase.test(this.database.url(), String.valueOf(url))) {
 			throw new NoRowException(
 					"the DataSource has routed the transaction to another database, where no instance would find a row");
 		}
@@ -121,14 +120,6 @@ final class RowWriter {
 				&& !isCommitting(this.dataSource)) {
 			throw new NoRowException(OTHER_RESOURCE);
 		}
-	}
-
-	private static boolean isSameDatabase(String url, String other) {
-		return url.equals(other) || withoutLogin(url).equals(withoutLogin(other));
-	}
-
-	private static String withoutLogin(String url) {
-		return LOGIN.matcher(url).replaceAll("").replaceFirst("[?&;]$", "");
 	}
 
 	/**

@@ -18,10 +18,12 @@ package io.github.atomixspring.boot.autoconfigure.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.atomixspring.internal.spring.jdbc.HikariPools;
+import io.github.atomixspring.internal.runtime.ConnectionBorrower;
+import io.github.atomixspring.internal.spring.outbox.OutboxConnections;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.registry.RegistryException;
 import io.github.atomixspring.spring.testing.Cable;
@@ -30,9 +32,7 @@ import org.h2.jdbc.JdbcConnection;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.core.io.ClassPathResource;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.core.StatementCallback;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,15 +64,16 @@ class BrokenConnectionTests {
 			String url = database.h2();
 			try (Cable cable = database.cable()) {
 				application.setJdbcUrl(database.through(cable, url));
-				try (HikariPools.Copy outbox = HikariPools.copyForOutbox(application)) {
-					JdbcTemplate jdbc = new JdbcTemplate(outbox.dataSource());
-					assertThatExceptionOfType(DataAccessException.class)
-						.isThrownBy(() -> jdbc.execute((StatementCallback<Boolean>) (statement) -> {
-							cable.cut();
-							cable.mend();
-							return statement.execute("SELECT 1");
-						}));
-					assertThat(jdbc.queryForObject("SELECT 1", Integer.class)).isOne();
+				OutboxConnections outbox = new OutboxConnections(application, (unknown) -> null);
+				try (AutoCloseable closer = outbox::close) {
+					ConnectionBorrower borrower = new ConnectionBorrower(outbox, System::nanoTime);
+					assertThatExceptionOfType(SQLException.class).isThrownBy(() -> borrower.call((connection) -> {
+						Statement statement = connection.createStatement();
+						cable.cut();
+						cable.mend();
+						return statement.execute("SELECT 1");
+					}));
+					assertThat(new JdbcTemplate(outbox).queryForObject("SELECT 1", Integer.class)).isOne();
 				}
 			}
 		}
