@@ -54,6 +54,12 @@ class BytecodeTripwireTests {
 	}
 
 	@Test
+	void voteThatWaitsForAnElection() throws IOException {
+		assertThat(MethodDigest.of("server.impl.RaftServerImpl#requestVote", "server.impl.LeaderElection#shutdown"))
+			.isEqualTo("fbac1682");
+	}
+
+	@Test
 	void stepDownUnderTheMonitor() throws IOException {
 		assertThat(MethodDigest.of("server.impl.LeaderStateImpl#stepDown",
 				"server.impl.LeaderStateImpl$EventProcessor#run"))

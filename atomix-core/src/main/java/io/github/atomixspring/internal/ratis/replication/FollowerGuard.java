@@ -142,8 +142,9 @@ final class FollowerGuard {
 		if (reply.getResult() != AppendResult.SUCCESS) {
 			return reply;
 		}
-		// A vote reads the log and raises the term under this monitor. So any vote has
-		// either raised the term by now, or will see these entries.
+		// A vote for another member reads the log and raises the term under this monitor.
+		// A candidate does not hold it, but reads its log after raising its term. So any
+		// vote has either raised the term by now, or will see these entries.
 		synchronized (division) {
 			long term = division.getInfo().getCurrentTerm();
 			if (term != leaderTerm) {

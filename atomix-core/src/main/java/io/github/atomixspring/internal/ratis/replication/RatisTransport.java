@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.net.calls.CallFailedException;
@@ -65,6 +66,8 @@ import org.slf4j.LoggerFactory;
 final class RatisTransport implements RaftServerRpc {
 
 	private static final Logger logger = LoggerFactory.getLogger(RatisTransport.class);
+
+	private static final long ROLE_CHECK_MILLIS = 20;
 
 	private final GuardedServer server;
 
@@ -135,9 +138,8 @@ final class RatisTransport implements RaftServerRpc {
 
 	private byte[] call(RaftRpcRequestProto header, PeerMethod method, byte[] request) throws IOException {
 		RaftPeerId id = RaftPeerId.valueOf(header.getReplyId());
-		RaftPeer peer = this.server.division(header)
-			.getRaftConf()
-			.getPeer(id, RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
+		RaftServer.Division division = this.server.division(header);
+		RaftPeer peer = division.getRaftConf().getPeer(id, RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
 		if (peer == null) {
 			throw new IOException(id + " is not in the configuration");
 		}
@@ -145,16 +147,17 @@ final class RatisTransport implements RaftServerRpc {
 		Duration timeout = Duration
 			.ofMillis(RaftServerConfigKeys.Rpc.requestTimeout(this.properties).toLong(TimeUnit.MILLISECONDS));
 		Supplier<CompletableFuture<byte[]>> attempt = () -> this.client.elect(address, method, request, timeout);
+		BooleanSupplier obsolete = () -> method == PeerMethod.REQUEST_VOTE && division.getInfo().isFollower();
 		try {
 			try {
-				return attempt.get().get();
+				return await(attempt.get(), obsolete);
 			}
 			catch (ExecutionException ex) {
 				if (ex.getCause() instanceof TimeoutException || ex.getCause() instanceof CallFailedException) {
 					throw ex;
 				}
 				// The connection may have led to a process that has been restarted since.
-				return attempt.get().get();
+				return await(attempt.get(), obsolete);
 			}
 		}
 		catch (ExecutionException ex) {
@@ -163,6 +166,24 @@ final class RatisTransport implements RaftServerRpc {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			throw new InterruptedIOException("The election has ended");
+		}
+	}
+
+	// A candidate that becomes a follower answers the new leader only once its own
+	// election has ended, and Ratis does not wake an election that waits for a silent
+	// peer.
+	// Needed up to Ratis 3.3.0.
+	private static byte[] await(CompletableFuture<byte[]> answer, BooleanSupplier obsolete)
+			throws IOException, ExecutionException, InterruptedException {
+		while (true) {
+			try {
+				return answer.get(ROLE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+			}
+			catch (TimeoutException ex) {
+				if (obsolete.getAsBoolean()) {
+					throw new IOException("The election has ended");
+				}
+			}
 		}
 	}
 

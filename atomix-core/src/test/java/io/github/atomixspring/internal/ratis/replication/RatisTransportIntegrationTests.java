@@ -17,9 +17,12 @@
 package io.github.atomixspring.internal.ratis.replication;
 
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.member.TestMembers;
+import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -33,6 +36,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link RatisTransport}, with calls to a member that was stopped.
@@ -77,6 +83,28 @@ class RatisTransportIntegrationTests {
 		this.cluster.start(this.stopped);
 		this.cluster.awaitState(this.stopped, NodeState.RUNNING);
 		assertThat(this.rpc.requestVote(request).getServerReply().getReplyId()).isEqualTo(this.header.getReplyId());
+	}
+
+	@Test
+	void followerDoesNotWaitForTheVoteOfASilentMember() throws IOException {
+		RaftServer.Division follower = this.cluster.ids()
+			.stream()
+			.filter((id) -> !id.equals(this.stopped))
+			.map((id) -> TestMembers.division(this.cluster.member(id)))
+			.filter((division) -> !division.getInfo().isLeader())
+			.findFirst()
+			.orElseThrow();
+		NodeClient silent = mock();
+		given(silent.elect(any(), any(), any(), any()))
+			.will((call) -> new CompletableFuture<>().orTimeout(30, TimeUnit.SECONDS));
+		RatisTransport real = RatisTransport.of(follower.getRaftServer());
+		RatisTransport transport = new RatisTransport(real.guardedServer(), real.replication(), mock(),
+				real.getInetSocketAddress(), silent, follower.getRaftServer().getProperties());
+		RequestVoteRequestProto request = RequestVoteRequestProto.newBuilder()
+			.setServerRequest(this.header)
+			.setPreVote(true)
+			.build();
+		assertThatExceptionOfType(IOException.class).isThrownBy(() -> transport.requestVote(request)).withNoCause();
 	}
 
 	@Test
