@@ -62,9 +62,18 @@ public final class MemberMetricRegistries extends MetricRegistries {
 	 */
 	static void close(String peer) {
 		if (global() instanceof MemberMetricRegistries own) {
-			own.members.remove(peer);
-			own.getMetricRegistryInfos().stream().filter((info) -> isOf(info, peer)).forEach(own::remove);
+			own.closeRegistries(peer);
 		}
+	}
+
+	private synchronized void closeRegistries(String peer) {
+		this.members.remove(peer);
+		this.registries.forEach((info, registry) -> {
+			if (isOf(info, peer)) {
+				this.registries.remove(info);
+				registry.close();
+			}
+		});
 	}
 
 	private static boolean isOf(MetricRegistryInfo info, String peer) {
@@ -77,7 +86,7 @@ public final class MemberMetricRegistries extends MetricRegistries {
 	}
 
 	@Override
-	public RatisMetricRegistry create(MetricRegistryInfo info) {
+	public synchronized RatisMetricRegistry create(MetricRegistryInfo info) {
 		Map.Entry<String, Sink> member = find(info);
 		if (member == null) {
 			return new RaftMetricRegistry(info, new RaftMetrics(), null);
@@ -97,9 +106,11 @@ public final class MemberMetricRegistries extends MetricRegistries {
 		return null;
 	}
 
+	// The empty registry is kept until its server closes. A leader removes it when it
+	// steps down, but adds gauges to the same object when it is elected again.
 	@Override
 	public boolean remove(MetricRegistryInfo info) {
-		RaftMetricRegistry removed = this.registries.remove(info);
+		RaftMetricRegistry removed = this.registries.get(info);
 		if (removed == null) {
 			return false;
 		}

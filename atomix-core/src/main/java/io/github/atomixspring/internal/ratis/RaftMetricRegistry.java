@@ -58,6 +58,8 @@ final class RaftMetricRegistry implements RatisMetricRegistry {
 
 	private final Map<String, RaftMetric.Gauge> gauges = new ConcurrentHashMap<>();
 
+	private volatile boolean closed;
+
 	RaftMetricRegistry(MetricRegistryInfo info, RaftMetrics metrics, @Nullable Integer partition) {
 		this.info = info;
 		this.metrics = metrics;
@@ -67,27 +69,36 @@ final class RaftMetricRegistry implements RatisMetricRegistry {
 	@Override
 	public Timekeeper timer(String name) {
 		Timer timer = this.timers.get(name);
-		return (timer != null) ? timer : this.timers.computeIfAbsent(name, (key) -> new Timer(this.metrics,
-				this.metrics.addTimer(component(), withoutPeer(key), member(key), this.partition)));
+		return (timer != null) ? timer
+				: removeIfClosed(name, this.timers.computeIfAbsent(name, (key) -> new Timer(this.metrics,
+						this.metrics.addTimer(component(), withoutPeer(key), member(key), this.partition))));
 	}
 
 	@Override
 	public LongCounter counter(String name) {
 		Counter counter = this.counters.get(name);
-		return (counter != null) ? counter : this.counters.computeIfAbsent(name, (key) -> new Counter(this.metrics,
-				this.metrics.addCounter(component(), withoutPeer(key), member(key), this.partition)));
+		return (counter != null) ? counter
+				: removeIfClosed(name, this.counters.computeIfAbsent(name, (key) -> new Counter(this.metrics,
+						this.metrics.addCounter(component(), withoutPeer(key), member(key), this.partition))));
 	}
 
 	@Override
 	public <T> void gauge(String name, Supplier<Supplier<T>> gauge) {
 		// A gauge that is registered again replaces the old one, which reads outdated
 		// state, such as that of an earlier term.
-		this.gauges.compute(name, (key, before) -> {
+		removeIfClosed(name, this.gauges.compute(name, (key, before) -> {
 			if (before != null) {
 				this.metrics.remove(before);
 			}
 			return this.metrics.addGauge(component(), withoutPeer(key), member(key), this.partition, gauge.get());
-		});
+		}));
+	}
+
+	private <M> M removeIfClosed(String name, M added) {
+		if (this.closed) {
+			remove(name);
+		}
+		return added;
 	}
 
 	@Override
@@ -114,6 +125,14 @@ final class RaftMetricRegistry implements RatisMetricRegistry {
 		Set.copyOf(this.timers.keySet()).forEach(this::remove);
 		Set.copyOf(this.counters.keySet()).forEach(this::remove);
 		Set.copyOf(this.gauges.keySet()).forEach(this::remove);
+	}
+
+	/**
+	 * Removes all metrics, including those that a late thread of the server still adds.
+	 */
+	void close() {
+		this.closed = true;
+		clear();
 	}
 
 	@Override

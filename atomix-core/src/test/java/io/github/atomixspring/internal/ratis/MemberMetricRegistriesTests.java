@@ -114,7 +114,7 @@ class MemberMetricRegistriesTests {
 	}
 
 	@Test
-	void registryIsTheSameUntilItIsRemoved() {
+	void registryKeepsItsMetricsUntilItIsRemoved() {
 		MemberMetricRegistries.open(PEER, this.metrics, (group) -> null);
 		this.metrics.addListener(this.listener);
 		RatisMetricRegistry registry = registry("server");
@@ -128,7 +128,22 @@ class MemberMetricRegistriesTests {
 		assertThat(this.listener.metrics).hasSize(2);
 		assertThat(this.registries.remove(registry.getMetricRegistryInfo())).isTrue();
 		assertThat(this.listener.metrics).isEmpty();
-		assertThat(this.registries.get(registry.getMetricRegistryInfo())).isEmpty();
+	}
+
+	@Test
+	void gaugesOfALeaderThatIsElectedAgainAreRemovedAgain() {
+		MemberMetricRegistries.open(PEER, this.metrics, (group) -> null);
+		this.metrics.addListener(this.listener);
+		RatisMetricRegistry registry = registry("server");
+		for (int term = 1; term <= 2; term++) {
+			registry.gauge("pending", () -> () -> 1);
+			assertThat(this.listener.metrics).hasSize(1);
+			this.registries.remove(registry.getMetricRegistryInfo());
+			assertThat(this.listener.metrics).isEmpty();
+		}
+		registry.gauge("pending", () -> () -> 1);
+		MemberMetricRegistries.close(PEER);
+		assertThat(this.listener.metrics).isEmpty();
 	}
 
 	@Test
@@ -166,6 +181,10 @@ class MemberMetricRegistriesTests {
 		assertThat(this.registries.getMetricRegistryInfos()).noneMatch((info) -> info.getPrefix().startsWith(PEER));
 		// Some part of Ratis may come late.
 		registry("server").counter("b").inc();
+		registry.counter("c").inc();
+		registry.timer("d");
+		registry.gauge("e", () -> () -> 1);
+		assertThat(this.listener.metrics).isEmpty();
 		assertThat(this.registries.getMetricRegistryInfos()).noneMatch((info) -> info.getPrefix().startsWith(PEER));
 	}
 
