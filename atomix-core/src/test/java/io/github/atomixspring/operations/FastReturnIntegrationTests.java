@@ -118,10 +118,7 @@ class FastReturnIntegrationTests {
 		assertContinues(serving);
 		killUnderLoad(serving);
 		assertContinues(start("last"));
-		// A kill during a deletion can leave metadata behind, without a lock file.
-		assertThat(this.root.resolve("nodes").toFile().listFiles())
-			.filteredOn((directory) -> hasLogOrLockFile(directory.toPath()))
-			.hasSize(1);
+		assertThat(this.root.resolve("nodes").toFile().list()).hasSize(1);
 	}
 
 	@Test
@@ -162,10 +159,6 @@ class FastReturnIntegrationTests {
 		assertThat(heir.ask("history")).as("the history, which a loss would end").isEqualTo(this.history);
 		long[] totals = Stream.of(heir.ask("count").split(" ")).mapToLong(Long::parseLong).toArray();
 		assertThat(this.ledger.judge(totals[0], totals[1], totals[2])).isEmpty();
-	}
-
-	private static boolean hasLogOrLockFile(Path directory) {
-		return Stream.of("raft", "adopted", "atomix.lock").map(directory::resolve).anyMatch(Files::exists);
 	}
 
 	private String record() throws SQLException {

@@ -202,7 +202,7 @@ final class RegistryMembership implements Membership {
 		this.logStorage.close();
 		try {
 			this.registryNode.saveLastCopy();
-			TemporaryDirectories.delete(this.context.storage().path());
+			TemporaryDirectories.discard(this.context.storage().path());
 		}
 		catch (StorageException ex) {
 			logger.warn("Node '{}': {}", this.self, ex.getMessage());

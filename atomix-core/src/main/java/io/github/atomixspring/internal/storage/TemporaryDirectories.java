@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.storage;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryIteratorException;
@@ -26,15 +25,14 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.StorageException;
 import org.slf4j.Logger;
@@ -48,6 +46,8 @@ public final class TemporaryDirectories {
 	private static final Logger logger = LoggerFactory.getLogger(TemporaryDirectories.class);
 
 	private static final String PREFIX = "atomix-temporary-";
+
+	private static final String DELETED_SUFFIX = ".deleted";
 
 	private static final String OWN_PREFIX = prefixOf(ProcessHandle.current());
 
@@ -101,9 +101,15 @@ public final class TemporaryDirectories {
 
 	private static void visitIfUnused(Path directory, UserPrincipal user, Visitor visitor) {
 		try {
+			if (!Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(user)) {
+				return;
+			}
+			if (directory.toString().endsWith(DELETED_SUFFIX)) {
+				delete(directory);
+				return;
+			}
 			// The metadata is written after the lock is taken.
-			if (!Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(user)
-					|| !Files.exists(directory.resolve(StorageDirectory.METADATA_FILE))) {
+			if (!Files.exists(directory.resolve(StorageDirectory.METADATA_FILE))) {
 				return;
 			}
 			try (FileChannel channel = FileChannel.open(directory.resolve(StorageDirectory.LOCK_FILE),
@@ -122,19 +128,37 @@ public final class TemporaryDirectories {
 	}
 
 	/**
-	 * Deletes a directory recursively, if it exists.
+	 * Deletes the whole directory of a member. It is renamed first, so that the next
+	 * process can finish a deletion that a kill interrupts. Without its lock file,
+	 * nothing else would prove that the directory is unused.
+	 * @throws StorageException if that fails
+	 */
+	public static void discard(Path directory) {
+		try {
+			delete(Files.move(directory, directory.resolveSibling(directory.getFileName() + DELETED_SUFFIX),
+					StandardCopyOption.ATOMIC_MOVE));
+		}
+		catch (IOException ex) {
+			// A full disk can refuse the new name, and so does Windows while a file is
+			// open.
+			logger.debug("{} cannot be renamed, and is deleted in place", directory, ex);
+			delete(directory);
+		}
+	}
+
+	/**
+	 * Deletes a directory recursively, if it exists. Another process may do so at the
+	 * same time.
 	 * @throws StorageException if that fails
 	 */
 	public static void delete(Path directory) {
-		if (!Files.exists(directory)) {
-			return;
-		}
-		try (Stream<Path> files = Files.walk(directory)) {
-			for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-				Files.deleteIfExists(file);
+		try {
+			if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+				DurableFiles.list(directory).forEach(TemporaryDirectories::delete);
 			}
+			Files.deleteIfExists(directory);
 		}
-		catch (IOException | UncheckedIOException ex) {
+		catch (IOException ex) {
 			throw new StorageException(directory, "cannot be deleted (" + ex + ")", "Check its disk", ex);
 		}
 	}

@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -27,11 +26,32 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 /**
  * Tests for {@link TemporaryDirectories}.
  */
 class TemporaryDirectoriesTests {
+
+	@Test
+	void directoryThatCannotBeRenamedIsDeletedInPlace(@TempDir Path parent) throws IOException {
+		Path directory = Files.createDirectory(parent.resolve("node"));
+		Files.createDirectories(parent.resolve("node.deleted").resolve("obstacle"));
+		TemporaryDirectories.discard(directory);
+		assertThat(directory).doesNotExist();
+	}
+
+	@Test
+	void deletionThatAKillHasInterruptedIsFinished(@TempDir Path parent) throws IOException {
+		Path own = Files.createDirectory(TemporaryDirectories.name(parent, UUID.randomUUID()));
+		Files.createDirectory(parent.resolve("atomix-temporary-1-1-empty.deleted"));
+		Files.createFile(Files.createDirectory(parent.resolve("atomix-temporary-1-1-unlocked.deleted"))
+			.resolve(StorageDirectory.METADATA_FILE));
+		StorageDirectory.open(parent.resolve("atomix-temporary-1-1-whole.deleted"), "shop", "a", 1, UUID::randomUUID)
+			.close();
+		TemporaryDirectories.visitLeftovers(own, (directory) -> fail("%s must not be inherited", directory));
+		assertThat(DurableFiles.list(parent)).containsExactly(own);
+	}
 
 	@Test
 	void onlyWhatKilledProcessesHaveLeftIsDeleted(@TempDir Path parent) throws IOException {
@@ -43,9 +63,8 @@ class TemporaryDirectoriesTests {
 			.forEach((directory) -> StorageDirectory.open(directory, "shop", "a", 1, UUID::randomUUID).close());
 		try (StorageDirectory running = StorageDirectory.open(parent.resolve("atomix-temporary-1-1-running"), "shop",
 				"b", 1, UUID::randomUUID)) {
-			TemporaryDirectories.visitLeftovers(own, TemporaryDirectories::delete);
-			assertThat(killed).doesNotExist();
-			assertThat(List.of(own, fixed, starting, running.path())).allMatch(Files::exists);
+			TemporaryDirectories.visitLeftovers(own, TemporaryDirectories::discard);
+			assertThat(DurableFiles.list(parent)).containsExactlyInAnyOrder(own, fixed, starting, running.path());
 		}
 	}
 

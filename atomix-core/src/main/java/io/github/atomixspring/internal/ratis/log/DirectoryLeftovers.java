@@ -155,7 +155,7 @@ final class DirectoryLeftovers implements Leftovers {
 
 		@Override
 		public void delete() {
-			TemporaryDirectories.delete(this.path);
+			TemporaryDirectories.discard(this.path);
 		}
 
 		@Override
