@@ -30,9 +30,9 @@ import org.springframework.integration.support.locks.DistributedLock;
  * that of another holder. The thread stops being the holder once it has called
  * {@code unlock()} as often as it acquired the lock.
  * <p>
- * After the time to live has expired, the thread can acquire the lock anew without
- * unlocking first. The {@code unlock()} that belongs to the expired acquisition still
- * throws.
+ * The thread can acquire the lock anew without unlocking first, once the time to live has
+ * expired, or once such an exception or {@link #isHeldByCurrentThread()} has told it of
+ * the loss. The {@code unlock()} that belongs to the lost acquisition still throws.
  * <p>
  * Acquiring throws {@link io.github.atomixspring.primitive.UnavailableException} if the
  * cluster cannot be reached within the operation timeout, and

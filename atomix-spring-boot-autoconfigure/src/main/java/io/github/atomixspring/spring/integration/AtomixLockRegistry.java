@@ -181,7 +181,7 @@ public class AtomixLockRegistry
 			expireUnusedOlderThan(0);
 			this.cleanupSize = this.holds.size() + MAX_EXPIRED_HOLDS;
 		}
-		this.holds.merge(owner, hold, (expired, next) -> next.replace(expired));
+		this.holds.merge(owner, hold, (lost, next) -> next.replace(lost));
 	}
 
 	LockedEntities entities() {

@@ -64,12 +64,14 @@ final class LockHold {
 
 	private boolean expired;
 
+	private boolean lossReported;
+
 	private @Nullable Registration timer;
 
 	private @Nullable Future<?> renewal;
 
 	/**
-	 * The expired hold that this one has replaced, and which the thread may still unlock.
+	 * The lost hold that this one has replaced, and which the thread may still unlock.
 	 */
 	private @Nullable LockHold replaced;
 
@@ -159,12 +161,12 @@ final class LockHold {
 	 * Returns whether the time to live has expired at least the given time ago.
 	 */
 	synchronized boolean hasExpired(long nanosAgo) {
-		return this.expired && this.scheduler.nanoTime() - this.deadline >= nanosAgo;
+		return this.ended && this.timeToLive != null && this.scheduler.nanoTime() - this.deadline >= nanosAgo;
 	}
 
 	/**
-	 * Takes the place of an expired hold of the same thread. All expired holds are merged
-	 * into one, since a thread that relies on the time to live never unlocks.
+	 * Takes the place of a lost hold of the same thread. All lost holds are merged into
+	 * one, since a thread that relies on the time to live never unlocks.
 	 */
 	LockHold replace(LockHold previous) {
 		if (previous.replaced != null) {
@@ -201,14 +203,40 @@ final class LockHold {
 	 * {@link LockLostException} if it was lost before
 	 */
 	synchronized CompletableFuture<Void> release() {
-		if (this.expired) {
-			return CompletableFuture.failedFuture(lost());
+		if (this.ended) {
+			return CompletableFuture.failedFuture(reportLoss());
 		}
 		end();
 		return this.handle.unlock();
 	}
 
-	synchronized LockLostException lost() {
+	/**
+	 * Gives up a lost hold, so that a new request of its thread cannot wait behind it.
+	 */
+	synchronized void abandon() {
+		if (!this.ended) {
+			end();
+			this.handle.unlock();
+		}
+	}
+
+	/**
+	 * Returns whether the owning thread has been told that it has lost the lock.
+	 */
+	synchronized boolean isLossReported() {
+		return this.lossReported;
+	}
+
+	/**
+	 * Tells the owning thread whether it holds the lock.
+	 */
+	synchronized boolean reportHeld() {
+		this.lossReported = !isHeld();
+		return !this.lossReported;
+	}
+
+	synchronized LockLostException reportLoss() {
+		this.lossReported = true;
 		return new LockLostException(this.handle + ((this.expired) ? ": its time to live has expired"
 				: ": this node can no longer be sure that it holds it"));
 	}
@@ -235,8 +263,7 @@ final class LockHold {
 
 	private void expire() {
 		this.expired = true;
-		end();
-		this.handle.unlock();
+		abandon();
 	}
 
 	private void end() {

@@ -106,6 +106,16 @@ class LockRegistryLeaderInitiatorTests {
 	}
 
 	@Test
+	void leaderWithoutARivalNoticesALossAndIsElectedAgain() {
+		this.initiator.start();
+		this.events.awaitLast("granted " + this.role);
+		otherNode.lock("integration:" + this.role).destroy();
+		this.events.awaitContains("revoked " + this.role);
+		this.events.awaitLast("granted " + this.role);
+		assertThat(otherNode.lock("integration:" + this.role).isLocked()).isTrue();
+	}
+
+	@Test
 	void leaderWhoseLockWasTakenAwayIsRevoked() {
 		this.initiator.start();
 		this.events.awaitLast("granted " + this.role);
