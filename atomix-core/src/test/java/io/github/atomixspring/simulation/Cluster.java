@@ -197,7 +197,8 @@ final class Cluster {
 		Predicate<ServerInstance> votes = (server) -> this.record.voters().contains(server.name);
 		boolean defersVotes = servers().stream().filter(votes).anyMatch((server) -> !server.isStarting());
 		long eligible = servers().stream().filter(votes.or((server) -> !defersVotes || !server.isStarting())).count();
-		long wanted = Math.min(eligible, this.settings.registry().voters());
+		int copies = Math.min(servers.size(), (isPersistent()) ? 1 : 2);
+		long wanted = Math.min(Math.max(eligible, copies), this.settings.registry().voters());
 		if (!this.record.isSettled() || this.record.voters().size() != wanted
 				|| !servers.containsAll(this.record.voters())) {
 			return "The instances " + servers + " have the record " + this.record;

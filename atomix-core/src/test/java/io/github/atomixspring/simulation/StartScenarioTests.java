@@ -30,7 +30,7 @@ class StartScenarioTests extends AbstractScenarioTests {
 
 	@Test
 	void anInstanceUsesTheClusterWhileItStartsAndVotesAfterward() {
-		ServerInstance first = form(1).get(0);
+		ServerInstance first = form(1, Settings.DEFAULTS.withArchive()).get(0);
 		ServerInstance second = startUnfinished();
 		assertThat(this.cluster.record.voters()).containsExactly(first.name);
 		second.started.complete(null);
@@ -39,8 +39,19 @@ class StartScenarioTests extends AbstractScenarioTests {
 	}
 
 	@Test
-	void aFailedStartEarnsNoVote() {
+	void withoutAnArchiveOnlyTheSecondVoteIsGivenDuringAStart() {
 		ServerInstance first = form(1).get(0);
+		ServerInstance second = startUnfinished();
+		ServerInstance third = startUnfinished();
+		assertThat(this.cluster.record.voters()).containsExactly(first.name, second.name);
+		second.stop();
+		assertRecoversWithoutLoss();
+		assertThat(this.cluster.record.voters()).containsExactly(first.name, third.name);
+	}
+
+	@Test
+	void aFailedStartEarnsNoVote() {
+		ServerInstance first = form(1, Settings.DEFAULTS.withArchive()).get(0);
 		startUnfinished().started.completeExceptionally(new IllegalStateException());
 		this.world.time.runFor(Duration.ofSeconds(5));
 		assertThat(this.cluster.record.voters()).containsExactly(first.name);
@@ -48,7 +59,7 @@ class StartScenarioTests extends AbstractScenarioTests {
 
 	@Test
 	void twoInstancesThatDieWhileTheyStartDoNotPauseTheHealthyOne() {
-		ServerInstance healthy = form(1).get(0);
+		ServerInstance healthy = form(1, Settings.DEFAULTS.withArchive()).get(0);
 		List.of(startUnfinished(), startUnfinished()).forEach((node) -> node.kill(true));
 		assertThat(timeRead(healthy)).isLessThan(Duration.ofMillis(50));
 		assertRecoversWithoutLoss();
@@ -67,7 +78,7 @@ class StartScenarioTests extends AbstractScenarioTests {
 
 	@Test
 	void onlyTheLastStartedVoterHandsItsDataToAnInstanceThatIsStarting() {
-		List<ServerInstance> voters = form(2);
+		List<ServerInstance> voters = form(2, Settings.DEFAULTS.withArchive());
 		ServerInstance starting = startUnfinished();
 		voters.get(0).stop();
 		assertRecoversWithoutLoss();
@@ -79,7 +90,7 @@ class StartScenarioTests extends AbstractScenarioTests {
 
 	@Test
 	void aLeavingVoterPrefersASpareThatHasStarted() {
-		List<ServerInstance> nodes = form(4);
+		List<ServerInstance> nodes = form(4, Settings.DEFAULTS.withArchive());
 		startUnfinished();
 		nodes.subList(0, 3).forEach(ServerInstance::stop);
 		assertRecoversWithoutLoss();

@@ -110,14 +110,19 @@ final class VoterChanges {
 			.count();
 		return new Gossip.Lead(status.term(), this.context.engine().level(),
 				staying >= this.context.config().options().voters(), this.newcomer,
-				List.copyOf(spares(record).keySet()), defersVotes(present));
+				List.copyOf(spares(record).keySet()), defersVotes(record, present));
 	}
 
 	/**
-	 * Returns whether a voter stays whose application has started. A node that is still
-	 * starting may well crash, and must not take the majority of that voter with it.
+	 * Returns whether nodes that are still starting get no vote. They may well crash, and
+	 * must not take the majority of a voter with them that has started and stays. Without
+	 * an archive, the second copy of the data does not wait, since the first voter is
+	 * still half of the voters and can take over.
 	 */
-	private boolean defersVotes(Map<String, VoterPlan.State> voters) {
+	private boolean defersVotes(ClusterRecord record, Map<String, VoterPlan.State> voters) {
+		if (record.voters().size() == 1 && this.context.store().mark() == null) {
+			return false;
+		}
 		Predicate<PeerInfo> stays = (peer) -> voters.get(peer.id()) == VoterPlan.State.STAYING;
 		return (stays.test(this.context.log().peer()) && !this.context.config().isStarting()) || this.context.peers()
 			.answers()
@@ -191,7 +196,7 @@ final class VoterChanges {
 		}
 		Map<String, VoterPlan.State> states = states(record, self.leaving());
 		Map<String, Gossip> spares = spares(record);
-		if (defersVotes(states)) {
+		if (defersVotes(record, states)) {
 			spares.values().removeIf(Gossip::starting);
 		}
 		if (self.leaving()) {

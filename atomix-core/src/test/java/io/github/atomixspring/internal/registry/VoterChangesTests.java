@@ -222,20 +222,29 @@ class VoterChangesTests {
 	// The application of "b*" is still starting.
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			a   | false | x*    | true  | ''
+			a   | false | x*    | false | write a +x, add x
+			a b | false | b* x* | true  | ''
+			a b | false | b- x* | true  | write a b -b, remove b
 			a   | true  | x*    | false | write a +x, add x
 			a   | true  | x* y  | false | write a +y, add y
 			a b | true  | b x*  | true  | ''
 			a b | true  | b* x* | false | write a b +x, add x
 			a b | true  | b- x* | false | write a b +x, add x
 			""")
-	void startingSpareGetsNoVoteWhileAStartedVoterStays(String voters, boolean leaderStarts, String answering,
-			boolean defers, String expected) {
+	void startingSpareGetsOnlyTheSecondVoteWhileAStartedVoterStays(String voters, boolean leaderStarts,
+			String answering, boolean defers, String expected) {
 		given(this.context.config().isStarting()).willReturn(leaderStarts);
 		agree(voters, answering);
 		assertThat(lead().defersVotes()).isEqualTo(defers);
 		advance();
 		assertThat(String.join(", ", this.steps)).isEqualTo(expected);
+	}
+
+	@Test
+	void secondVoteWaitsTooIfAnArchiveHasTheData() {
+		given(this.context.store().mark()).willReturn(new ArchiveMark(1, 9, 1));
+		agree("a", "x*");
+		assertThat(lead().defersVotes()).isTrue();
 	}
 
 	@Test

@@ -73,7 +73,7 @@ class VoteWhenReadyTests {
 
 	private static final MemoryRegistry registry = new MemoryRegistry();
 
-	private static AtomixReplica healthy;
+	private static final List<AtomixReplica> healthy = new ArrayList<>();
 
 	private final Scheduler scheduler = mock();
 
@@ -85,14 +85,18 @@ class VoteWhenReadyTests {
 
 	@BeforeAll
 	static void startCluster() {
-		healthy = registry.replica(Duration.ofSeconds(30), OutagePolicy.PAUSE).build();
-		healthy.start();
-		use(healthy);
+		// Without an archive, the second voter does not wait.
+		for (int i = 0; i < 2; i++) {
+			AtomixReplica replica = registry.replica(Duration.ofSeconds(30), OutagePolicy.PAUSE).build();
+			healthy.add(replica);
+			replica.start();
+			await().atMost(Duration.ofSeconds(60)).until(() -> replica.registryStatus().orElseThrow().voter());
+		}
 	}
 
 	@AfterAll
 	static void closeCluster() {
-		healthy.close();
+		healthy.forEach(AtomixReplica::close);
 	}
 
 	@AfterEach
