@@ -32,7 +32,6 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.spring.HeapShare;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
-import io.github.atomixspring.spring.cache.CacheRules.Settings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -171,10 +170,10 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 					this.outage, this.budget, (declared) ? null : this.directory.listing(name));
 			this.configured.used(name);
 			boolean immediate = this.immediatePuts.contains(name);
-			Settings settings = new Settings(immediate, () -> isTransactionAware() && !immediate, this.outage == null,
-					options.loadTimeout(), store.counters());
+			CachePolicy policy = new CachePolicy(immediate, () -> isTransactionAware() && !immediate,
+					options.loadTimeout(), () -> false);
 			return new AtomixCache(name, options.allowNullValues(), store,
-					new CacheRules<>(this.atomix, name, store, settings));
+					new CacheRules<>(this.atomix, name, store, policy));
 		});
 	}
 

@@ -99,8 +99,8 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 			Caller caller = (context.getOperation() instanceof CacheableOperation) ? null
 					: new Caller(false, this.reportFailures || this.failFast, 0);
 			return new InvocationCache<>(
-					new Context<>(cache, atomixCache.rules(), this.errorHandler, this.failFast, blocking), caller,
-					null);
+					new Context<>(cache, atomixCache.rules(), this.errorHandler, this.failFast, blocking, false),
+					caller, null);
 		}
 		return (cache instanceof TransactionAwareCacheDecorator decorator)
 				? new TransactionAwareCacheDecorator(optional(decorator.getTargetCache(), context)) : cache;

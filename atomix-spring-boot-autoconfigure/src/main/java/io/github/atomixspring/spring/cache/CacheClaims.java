@@ -327,7 +327,7 @@ final class CacheClaims {
 				// One without a lock may still be in use.
 				Duration lifetime = CacheValues.isClaimWithoutLock(this.mark) ? missLifetime()
 						: FAILED_CLAIM_TIME_TO_LIVE;
-				CacheLoads.attempt(() -> async().replace(this.key, this.mark, this.mark, lifetime))
+				CacheFutures.attempt(() -> async().replace(this.key, this.mark, this.mark, lifetime))
 					.exceptionally(CacheClaims.this::staysBehind);
 			}
 		}

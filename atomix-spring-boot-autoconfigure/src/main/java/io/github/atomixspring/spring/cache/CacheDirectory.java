@@ -66,7 +66,7 @@ record CacheDirectory(Atomix atomix, String prefix, @Nullable Duration timeToLiv
 	}
 
 	private void add(String name) {
-		CacheLoads
+		CacheFutures
 			.attempt(() -> (this.timeToLive != null) ? map().async().put(name, "", this.timeToLive.plus(MARGIN))
 					: map().async().put(name, ""))
 			.whenComplete((previous, ex) -> {

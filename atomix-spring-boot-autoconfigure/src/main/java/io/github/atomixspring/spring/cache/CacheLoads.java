@@ -26,11 +26,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.spring.cache.CacheRules.Refusals;
 import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +49,7 @@ final class CacheLoads<K, E> {
 
 	private final String name;
 
-	private final CacheRules<K, E> rules;
+	private final CacheTransactions<K, E> transactions;
 
 	private final CacheStore<K, E> store;
 
@@ -64,11 +62,11 @@ final class CacheLoads<K, E> {
 
 	private final AtomicLong lastEnd = new AtomicLong();
 
-	CacheLoads(Scheduler scheduler, String name, CacheRules<K, E> rules, CacheStore<K, E> store,
+	CacheLoads(Scheduler scheduler, String name, CacheTransactions<K, E> transactions, CacheStore<K, E> store,
 			@Nullable Duration timeout) {
 		this.scheduler = scheduler;
 		this.name = name;
-		this.rules = rules;
+		this.transactions = transactions;
 		this.store = store;
 		this.timeout = timeout;
 	}
@@ -78,27 +76,8 @@ final class CacheLoads<K, E> {
 	}
 
 	CompletableFuture<@Nullable E> read(K key, boolean blocking) {
-		return (blocking || !this.store.isShared())
-				? attempt(() -> CompletableFuture.completedFuture(this.store.read(key))) : this.store.readAsync(key);
-	}
-
-	/**
-	 * Waits for a future on request, so that its next stage runs on this thread.
-	 */
-	static <T extends @Nullable Object> CompletableFuture<T> awaitIf(boolean blocking, CompletableFuture<T> future) {
-		if (blocking && !future.isDone()) {
-			Waits.join(future.handle((value, ex) -> true));
-		}
-		return future;
-	}
-
-	static <T extends @Nullable Object> CompletableFuture<T> attempt(Callable<CompletableFuture<T>> action) {
-		try {
-			return action.call();
-		}
-		catch (Exception | Error ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
+		return (blocking) ? CacheFutures.attempt(() -> CompletableFuture.completedFuture(this.store.read(key)))
+				: this.store.readAsync(key);
 	}
 
 	static CacheLoadTimeoutException timedOut(String cache, Duration timeout) {
@@ -154,7 +133,7 @@ final class CacheLoads<K, E> {
 					() -> own.completeExceptionally(timedOut(this.name, limit)));
 			own.whenComplete((value, ex) -> timer.close());
 		}
-		return awaitIf(blocking, own);
+		return CacheFutures.awaitIf(blocking, own);
 	}
 
 	private Duration remaining(Call<K> call) {
@@ -172,17 +151,17 @@ final class CacheLoads<K, E> {
 			if (ex == null) {
 				return next.apply(seen);
 			}
-			this.rules.tolerate(ex);
+			this.store.tolerate(ex);
 			return alone(call, null);
 		}).thenCompose(Function.identity());
 	}
 
 	private CompletableFuture<ValueWrapper> lead(Call<K> call, Load<E> load, long asked) {
 		K key = call.key();
-		CompletableFuture<@Nullable Claim<E>> claimed = attempt(
-				() -> this.store.claimExclusively(key, remaining(call), this.lastEnd.get() > asked));
-		return awaitIf(call.waiting() != Waiting.NEVER, claimed).exceptionally((ex) -> {
-			this.rules.tolerate(ex);
+		CompletableFuture<@Nullable Claim<E>> claimed = CacheFutures
+			.attempt(() -> this.store.claimExclusively(key, remaining(call), this.lastEnd.get() > asked));
+		return CacheFutures.awaitIf(call.waiting() != Waiting.NEVER, claimed).exceptionally((ex) -> {
+			this.store.tolerate(ex);
 			return null;
 		}).thenCompose((claim) -> {
 			load.claim = claim;
@@ -205,7 +184,7 @@ final class CacheLoads<K, E> {
 
 	private CompletableFuture<ValueWrapper> run(Call<K> call, Load<E> load, @Nullable Claim<E> claim) {
 		if (claim != null) {
-			this.rules.loading(call.key());
+			this.transactions.loading(call.key());
 		}
 		load.thread = Thread.currentThread();
 		load.began = this.clock.incrementAndGet();
@@ -216,7 +195,7 @@ final class CacheLoads<K, E> {
 		}
 		CompletableFuture<ValueWrapper> loaded = invoke(call);
 		load.thread = null;
-		load.shareable = this.rules.covering(call.key()) == null;
+		load.shareable = this.transactions.covering(call.key()) == null;
 		if (!load.shareable) {
 			end(call.key(), load, false);
 			load.value.complete(null);
@@ -242,7 +221,7 @@ final class CacheLoads<K, E> {
 	}
 
 	private CompletableFuture<ValueWrapper> invoke(Call<K> call) {
-		this.rules.countLoad();
+		this.store.countLoad();
 		try {
 			return call.loader().call().handle((value, ex) -> {
 				if (ex != null) {
@@ -261,13 +240,13 @@ final class CacheLoads<K, E> {
 		if (claim == null) {
 			return CompletableFuture.completedFuture(value);
 		}
-		CompletableFuture<ValueWrapper> stored = attempt(
-				() -> claim.store(this.store.encode(value.get())).thenApply((done) -> value));
-		return awaitIf(call.waiting() == Waiting.FOR_VALUE, stored).exceptionally((ex) -> {
+		CompletableFuture<ValueWrapper> stored = CacheFutures
+			.attempt(() -> claim.store(this.store.encode(value.get())).thenApply((done) -> value));
+		return CacheFutures.awaitIf(call.waiting() == Waiting.FOR_VALUE, stored).exceptionally((ex) -> {
 			if (!(AtomixException.unwrap(ex) instanceof RuntimeException failure)) {
 				throw new CompletionException(AtomixException.unwrap(ex));
 			}
-			if (CacheRules.isForbiddenNull(failure, value.get())) {
+			if (isForbiddenNull(failure, value.get())) {
 				throw new LoaderException(failure);
 			}
 			call.refusals().onRefusal(failure, call.source(), value.get());
@@ -278,6 +257,23 @@ final class CacheLoads<K, E> {
 
 	Call<K> call(Object source, K key, Callable<CompletableFuture<?>> loader, Refusals refusals, Waiting waiting) {
 		return new Call<>(source, key, loader, refusals, waiting, this.scheduler.nanoTime());
+	}
+
+	/**
+	 * Returns whether a cache has refused null as it was configured to, which Spring
+	 * defines as an error.
+	 */
+	static boolean isForbiddenNull(RuntimeException failure, @Nullable Object value) {
+		return value == null && failure instanceof IllegalArgumentException;
+	}
+
+	/**
+	 * Decides whether a call fails when its value cannot be stored.
+	 */
+	interface Refusals {
+
+		void onRefusal(RuntimeException failure, Object key, @Nullable Object value);
+
 	}
 
 	/**

@@ -19,10 +19,7 @@ package io.github.atomixspring.spring.cache;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
@@ -30,10 +27,10 @@ import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.spring.cache.CacheLoads.Call;
 import io.github.atomixspring.spring.cache.CacheLoads.LoaderException;
+import io.github.atomixspring.spring.cache.CacheLoads.Refusals;
 import io.github.atomixspring.spring.cache.CacheLoads.Waiting;
 import io.github.atomixspring.spring.cache.CacheStore.Caller;
 import io.github.atomixspring.spring.cache.CacheStore.Claim;
@@ -57,6 +54,11 @@ import org.springframework.cache.Cache.ValueWrapper;
  * <li>A load is stored only through a claim from before it, which an eviction takes away.
  * <li>A value that cannot be stored neither fails the call nor runs the method twice.
  * </ol>
+ * <p>
+ * Calls run one way. A hit only reads the {@link CacheStore}. A miss takes a claim from
+ * it, through {@link CacheLoads} if callers share the load. In a transaction, a change is
+ * noted in {@link PendingChanges}, which {@link CacheTransactions} hands to the store at
+ * the commit.
  *
  * @param <K> the type of the keys of the store
  * @param <E> the type of its entries
@@ -64,11 +66,6 @@ import org.springframework.cache.Cache.ValueWrapper;
 final class CacheRules<K, E> {
 
 	private static final Log logger = LogFactory.getLog(CacheRules.class);
-
-	/**
-	 * Beyond so many keys, a transaction clears the cache instead of remembering them.
-	 */
-	private static final int MAX_KEYS = 10_000;
 
 	/** After a clear, a long transaction would otherwise keep all that it loads. */
 	private static final int MAX_LOADED_WEIGHT = 16_000_000;
@@ -82,21 +79,20 @@ final class CacheRules<K, E> {
 
 	private final CacheStore<K, E> store;
 
-	private final Settings settings;
+	private final CachePolicy policy;
 
-	private final CacheTransactions<K, E> transactions = new CacheTransactions<>(this);
+	private final CacheTransactions<K, E> transactions;
 
 	private final CacheLoads<K, E> loads;
 
 	private final NodeProblem uncached;
 
-	private final AtomicBoolean warnedOfDroppedPut = new AtomicBoolean();
-
-	CacheRules(Atomix atomix, String name, CacheStore<K, E> store, Settings settings) {
+	CacheRules(Atomix atomix, String name, CacheStore<K, E> store, CachePolicy policy) {
 		this.name = name;
 		this.store = store;
-		this.settings = settings;
-		this.loads = new CacheLoads<>(Schedulers.of(atomix), name, this, store, settings.loadTimeout());
+		this.policy = policy;
+		this.transactions = new CacheTransactions<>(name, store, policy);
+		this.loads = new CacheLoads<>(Schedulers.of(atomix), name, this.transactions, store, policy.loadTimeout());
 		this.uncached = new NodeProblem(atomix, logger, Duration.ofMinutes(10));
 	}
 
@@ -104,20 +100,8 @@ final class CacheRules<K, E> {
 		return this.store;
 	}
 
-	/**
-	 * Returns the transaction of this thread, if it has changed a key.
-	 */
-	@Nullable PendingChanges<K, E> covering(K key) {
-		PendingChanges<K, E> pending = this.transactions.find();
-		return (pending != null && pending.covers(key)) ? pending : null;
-	}
-
-	/**
-	 * Returns whether the transaction of this thread has changed any key.
-	 */
-	boolean hasChanges() {
-		PendingChanges<K, E> pending = this.transactions.find();
-		return pending != null && pending.hasChanges();
+	CacheTransactions<K, E> transactions() {
+		return this.transactions;
 	}
 
 	/**
@@ -125,7 +109,7 @@ final class CacheRules<K, E> {
 	 * @param onMiss takes the claim, if the caller is going to load a missing value
 	 */
 	@Nullable ValueWrapper get(K key, @Nullable BiConsumer<K, Claim<E>> onMiss) {
-		PendingChanges<K, E> pending = covering(key);
+		PendingChanges<K, E> pending = this.transactions.covering(key);
 		if (pending != null) {
 			return getOwn(pending, key, onMiss);
 		}
@@ -138,11 +122,11 @@ final class CacheRules<K, E> {
 	 * Does what {@link #get} does without blocking.
 	 */
 	CompletableFuture<@Nullable ValueWrapper> retrieve(K key, @Nullable BiConsumer<K, Claim<E>> onMiss) {
-		PendingChanges<K, E> pending = covering(key);
+		PendingChanges<K, E> pending = this.transactions.covering(key);
 		if (pending != null) {
 			return CompletableFuture.completedFuture(getOwn(pending, key, onMiss));
 		}
-		return this.store.readAsync(key).thenCompose((seen) -> {
+		return this.store.lookUpAsync(key).thenCompose((seen) -> {
 			ValueWrapper value = found(seen);
 			return (value != null || onMiss == null) ? CompletableFuture.completedFuture(value)
 					: claim(key, seen, onMiss, false);
@@ -168,29 +152,19 @@ final class CacheRules<K, E> {
 
 	private @Nullable ValueWrapper found(@Nullable E entry) {
 		ValueWrapper value = this.store.decode(entry);
-		CacheCounters counters = this.settings.counters();
-		if (counters != null) {
-			counters.lookedUp(value != null);
-		}
+		this.store.countLookup(value != null);
 		return value;
-	}
-
-	void countLoad() {
-		CacheCounters counters = this.settings.counters();
-		if (counters != null) {
-			counters.loaded();
-		}
 	}
 
 	private CompletableFuture<@Nullable ValueWrapper> claim(K key, @Nullable E seen, BiConsumer<K, Claim<E>> onMiss,
 			boolean blocking) {
-		return CacheLoads.awaitIf(blocking, this.store.claim(key, seen)).thenApply((claim) -> {
-			if (claim != null && this.settings.heldBack().getAsBoolean()) {
+		return CacheFutures.awaitIf(blocking, this.store.claim(key, seen)).thenApply((claim) -> {
+			if (claim != null && this.policy.heldBack().getAsBoolean()) {
 				onMiss.accept(key, claim);
 			}
 			else if (claim != null) {
 				// With futures, either end of the load may be outside the transaction.
-				loading(key);
+				this.transactions.loading(key);
 				onMiss.accept(key, revocable(key, claim));
 			}
 			return null;
@@ -202,24 +176,9 @@ final class CacheRules<K, E> {
 	 */
 	Claim<E> revocable(K key, Claim<E> claim) {
 		return (entry) -> {
-			loading(key);
-			return claim.store((covering(key) != null) ? null : entry);
+			this.transactions.loading(key);
+			return claim.store((this.transactions.covering(key) != null) ? null : entry);
 		};
-	}
-
-	/**
-	 * Notes that this thread loads a value for everybody. It may read rows that its
-	 * transaction has written, so a rollback evicts the value, or takes its claim away.
-	 */
-	void loading(K key) {
-		PendingChanges<K, E> pending = CacheTransactions.isWriting() ? this.transactions.current() : null;
-		// A clear would also remove the puts that are meant to survive.
-		if (pending != null && (pending.loaded.size() < MAX_KEYS || this.settings.immediatePuts())) {
-			pending.loaded.put(key, pending.savepoint);
-		}
-		else if (pending != null) {
-			pending.loadedMore = true;
-		}
 	}
 
 	private Claim<E> claimPrivately(PendingChanges<K, E> pending, K key) {
@@ -229,7 +188,7 @@ final class CacheRules<K, E> {
 		Change<E> change = new Change<>();
 		pending.changes.put(key, change);
 		// A writing transaction may yet change the row that it is loading.
-		if (!CacheTransactions.isWriting() && !this.settings.heldBack().getAsBoolean()) {
+		if (!CacheTransactions.isWriting() && !this.policy.heldBack().getAsBoolean()) {
 			change.reservation = this.store.reserve(key, null, Caller.LENIENT, pending);
 		}
 		change.current = this.store.watch(key);
@@ -250,7 +209,7 @@ final class CacheRules<K, E> {
 		E seen = null;
 		boolean outage = false;
 		try {
-			PendingChanges<K, E> pending = covering(key);
+			PendingChanges<K, E> pending = this.transactions.covering(key);
 			seen = (pending != null) ? pending.entry(key) : this.store.read(key);
 			ValueWrapper value = found(seen);
 			if (value != null) {
@@ -258,7 +217,7 @@ final class CacheRules<K, E> {
 			}
 		}
 		catch (AtomixException ex) {
-			tolerate(ex);
+			this.store.tolerate(ex);
 			outage = true;
 		}
 		try {
@@ -280,19 +239,19 @@ final class CacheRules<K, E> {
 	<T> CompletableFuture<T> retrieveOrLoad(Object source, K key, Supplier<CompletableFuture<T>> loader,
 			Refusals refusals, boolean blocking) {
 		long asked = this.loads.now();
-		PendingChanges<K, E> pending = covering(key);
+		PendingChanges<K, E> pending = this.transactions.covering(key);
 		CompletableFuture<@Nullable E> lookup = (pending != null)
 				? CompletableFuture.completedFuture(pending.entry(key)) : this.loads.read(key, blocking);
-		ValueWrapper hit = (this.store.isShared()) ? null : this.store.decode(Waits.uninterruptibly(lookup));
+		boolean answered = lookup.isDone() && !lookup.isCompletedExceptionally();
+		ValueWrapper hit = (answered) ? found(lookup.join()) : null;
 		if (hit != null) {
 			return CompletableFuture.completedFuture((T) hit.get());
 		}
 		Call<K> call = this.loads.call(source, key, loader::get, refusals,
-				(blocking || !(this.store.isShared() || EventLoops.isCurrentThread())) ? Waiting.FOR_TURN
-						: Waiting.NEVER);
+				(blocking || this.policy.waitsForTurn().getAsBoolean()) ? Waiting.FOR_TURN : Waiting.NEVER);
 		CompletableFuture<T> result = new CompletableFuture<>();
 		this.loads.after(call, lookup, (seen) -> {
-			ValueWrapper value = found(seen);
+			ValueWrapper value = (answered) ? null : found(seen);
 			return (value != null) ? CompletableFuture.completedFuture(value) : load(call, asked, seen);
 		}).whenComplete((value, ex) -> {
 			if (ex == null) {
@@ -303,13 +262,12 @@ final class CacheRules<K, E> {
 				result.completeExceptionally((cause instanceof LoaderException) ? cause.getCause() : cause);
 			}
 		});
-		// The callers of a local cache expect a failure inside a CompletionException.
-		return (this.store.isShared()) ? result : result.copy();
+		return this.store.expose(result);
 	}
 
 	private CompletableFuture<ValueWrapper> load(Call<K> call, long asked, @Nullable E seen) {
 		K key = call.key();
-		PendingChanges<K, E> pending = covering(key);
+		PendingChanges<K, E> pending = this.transactions.covering(key);
 		if (pending == null) {
 			return this.loads.once(call, asked, seen);
 		}
@@ -358,7 +316,7 @@ final class CacheRules<K, E> {
 	private void put(K key, @Nullable E entry, Caller caller, @Nullable PendingChanges<K, E> pending) {
 		Change<E> last = (pending != null) ? pending.changes.get(key) : null;
 		// A reservation would let others win a key that putIfAbsent has taken.
-		if (pending == null || this.settings.immediatePuts() || (last != null && last.visible)) {
+		if (pending == null || this.policy.immediatePuts() || (last != null && last.visible)) {
 			stored(pending, key, entry, (last != null) ? last.reservation : null);
 			this.store.put(key, entry, caller);
 			return;
@@ -384,7 +342,7 @@ final class CacheRules<K, E> {
 
 	private void stored(@Nullable PendingChanges<K, E> pending, K key, @Nullable E entry,
 			@Nullable Reservation<E> check) {
-		if (pending != null && this.settings.immediatePuts() && entry != null) {
+		if (pending != null && this.policy.immediatePuts() && entry != null) {
 			pending.changes.remove(key);
 			pending.loaded.remove(key);
 			if (pending.cleared) {
@@ -424,7 +382,7 @@ final class CacheRules<K, E> {
 	// What a decorator has held back arrives after the commit, when the transaction still
 	// looks active.
 	private @Nullable PendingChanges<K, E> transaction(boolean immediately) {
-		return (immediately || !this.settings.heldBack().getAsBoolean()) ? this.transactions.current() : null;
+		return (immediately || !this.policy.heldBack().getAsBoolean()) ? this.transactions.current() : null;
 	}
 
 	/**
@@ -433,7 +391,8 @@ final class CacheRules<K, E> {
 	private @Nullable Change<E> change(PendingChanges<K, E> pending, K key) {
 		pending.spared.remove(key);
 		// The keys of a local cache have to fit into one message.
-		if (!this.store.isShared() && pending.changes.size() >= MAX_KEYS && !pending.changes.containsKey(key)) {
+		if (!this.store.isShared() && pending.changes.size() >= PendingChanges.MAX_KEYS
+				&& !pending.changes.containsKey(key)) {
 			pending.cleared = true;
 			return null;
 		}
@@ -443,79 +402,10 @@ final class CacheRules<K, E> {
 	}
 
 	/**
-	 * Keeps the evictions of a transaction, and drops its values, which may have been
-	 * rolled back.
-	 * @param savepoint where the rollback ends, or null for the beginning
-	 */
-	void undo(PendingChanges<K, E> pending, @Nullable Object savepoint) {
-		if (pending.changes.values().stream().anyMatch((change) -> change.direct)
-				&& !this.warnedOfDroppedPut.getAndSet(true)) {
-			logger.warn("A rollback has dropped a value that was put into cache '" + this.name + "'. If its puts must "
-					+ "survive a rollback, as a count of failed logins must, set '"
-					+ SettingNames.path("atomix.cache.caches", this.name)
-					+ ".immediate-puts=true', or the same option of a cache manager that you create yourself. "
-					+ "This is logged once");
-		}
-		pending.changes.replaceAll((key, change) -> new Change<>());
-		pending.weight.set(0);
-		this.store.unload(pending.removeLoadedSince(savepoint));
-	}
-
-	/**
-	 * Ends a transaction. If its outcome is unknown, neither old nor new values stay.
-	 */
-	void complete(PendingChanges<K, E> pending, boolean committed, boolean rolledBack) {
-		if (!committed) {
-			undo(pending, null);
-		}
-		if (pending.hasChanges()) {
-			this.store.complete(pending, rolledBack);
-		}
-	}
-
-	/**
-	 * Throws a failure, unless it is an outage that this cache can do without.
-	 */
-	void tolerate(Throwable failure) {
-		if (this.settings.failFast() || !this.store.bypass(failure)) {
-			throw (failure instanceof RuntimeException ex) ? ex : new CompletionException(failure);
-		}
-	}
-
-	/**
-	 * Returns whether a cache has refused null as it was configured to, which Spring
-	 * defines as an error.
-	 */
-	static boolean isForbiddenNull(RuntimeException failure, @Nullable Object value) {
-		return value == null && failure instanceof IllegalArgumentException;
-	}
-
-	/**
 	 * Reports that a call goes on although its value could not be stored.
 	 */
 	void refused(RuntimeException failure) {
 		this.uncached.report("A value is not cached, because cache '" + this.name + "' has refused it: " + failure);
-	}
-
-	/**
-	 * Decides whether a call fails when its value cannot be stored.
-	 */
-	interface Refusals {
-
-		void onRefusal(RuntimeException failure, Object key, @Nullable Object value);
-
-	}
-
-	/**
-	 * How one cache is configured.
-	 *
-	 * @param heldBack tells whether a decorator holds {@code put}, {@code evict} and
-	 * {@code clear} back until the commit
-	 * @param loadTimeout the longest wait for the loads of others, or null for no limit
-	 * @param counters the statistics, or null if the store has its own
-	 */
-	record Settings(boolean immediatePuts, BooleanSupplier heldBack, boolean failFast, @Nullable Duration loadTimeout,
-			@Nullable CacheCounters counters) {
 	}
 
 }

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.cache;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache.ValueWrapper;
 
 /**
- * The place where a cache keeps its values. {@link CacheRules} decides what is stored,
+ * The place where a cache keeps its values. The rules of the cache decide what is stored,
  * and when.
  *
  * @param <K> a key in the form of this store
@@ -66,6 +67,27 @@ interface CacheStore<K, E> {
 	@Nullable E read(K key);
 
 	CompletableFuture<@Nullable E> readAsync(K key);
+
+	/**
+	 * Like {@link #readAsync}, but may also wait for a value that the store itself is
+	 * loading.
+	 */
+	default CompletableFuture<@Nullable E> lookUpAsync(K key) {
+		return readAsync(key);
+	}
+
+	/**
+	 * Returns the future of a load in the form that the callers of this cache expect.
+	 */
+	default <T> CompletableFuture<T> expose(CompletableFuture<T> load) {
+		return load;
+	}
+
+	default void countLookup(boolean hit) {
+	}
+
+	default void countLoad() {
+	}
 
 	default boolean hasLoader() {
 		return false;
@@ -145,6 +167,13 @@ interface CacheStore<K, E> {
 	 */
 	default boolean bypass(Throwable failure) {
 		return false;
+	}
+
+	/**
+	 * Throws a failure, unless it is an outage that this cache can do without.
+	 */
+	default void tolerate(Throwable failure) {
+		throw (failure instanceof RuntimeException ex) ? ex : new CompletionException(failure);
 	}
 
 	/**

@@ -16,25 +16,38 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.internal.spring.AfterCommit;
 import io.github.atomixspring.internal.spring.Libraries;
+import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
+import io.github.atomixspring.spring.cache.PendingChanges.Change;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Finds what the transaction of a thread has done with one cache, and tells the rules how
- * it ends. It works without spring-tx, and then finds nothing.
+ * Finds what the transaction of a thread has done with one cache, and applies that to the
+ * store when the transaction ends. It works without spring-tx, and then finds nothing.
  *
  * @param <K> the type of the keys
  * @param <E> the type of the entries
  */
 final class CacheTransactions<K, E> {
 
-	private final CacheRules<K, E> rules;
+	private static final Log logger = LogFactory.getLog(CacheTransactions.class);
+
+	private final String name;
+
+	private final CacheStore<K, E> store;
+
+	private final CachePolicy policy;
+
+	private final AtomicBoolean warnedOfDroppedPut = new AtomicBoolean();
 
 	/** A search of the synchronizations would copy and sort them for each hit. */
 	private final ThreadLocal<@Nullable Binding> bound = new ThreadLocal<>();
@@ -42,8 +55,10 @@ final class CacheTransactions<K, E> {
 	/** Spares most hits even the thread-local variable. */
 	private final AtomicInteger open = new AtomicInteger();
 
-	CacheTransactions(CacheRules<K, E> rules) {
-		this.rules = rules;
+	CacheTransactions(String name, CacheStore<K, E> store, CachePolicy policy) {
+		this.name = name;
+		this.store = store;
+		this.policy = policy;
 	}
 
 	static void afterCommit(Runnable work) {
@@ -69,9 +84,71 @@ final class CacheTransactions<K, E> {
 	/**
 	 * Like {@link #current}, but returns null if nothing has been noted yet.
 	 */
-	@Nullable PendingChanges<K, E> find() {
+	private @Nullable PendingChanges<K, E> find() {
 		Binding binding = (this.open.get() > 0) ? this.bound.get() : null;
 		return (binding != null && !binding.ended && AfterCommit.isTransactionActive()) ? binding.pending : null;
+	}
+
+	/**
+	 * Returns the transaction of this thread, if it has changed a key.
+	 */
+	@Nullable PendingChanges<K, E> covering(K key) {
+		PendingChanges<K, E> pending = find();
+		return (pending != null && pending.covers(key)) ? pending : null;
+	}
+
+	/**
+	 * Returns whether the transaction of this thread has changed any key.
+	 */
+	boolean hasChanges() {
+		PendingChanges<K, E> pending = find();
+		return pending != null && pending.hasChanges();
+	}
+
+	/**
+	 * Notes that this thread loads a value for everybody. It may read rows that its
+	 * transaction has written, so a rollback evicts the value, or takes its claim away.
+	 */
+	void loading(K key) {
+		PendingChanges<K, E> pending = isWriting() ? current() : null;
+		// A clear would also remove the puts that are meant to survive.
+		if (pending != null && (pending.loaded.size() < PendingChanges.MAX_KEYS || this.policy.immediatePuts())) {
+			pending.loaded.put(key, pending.savepoint);
+		}
+		else if (pending != null) {
+			pending.loadedMore = true;
+		}
+	}
+
+	/**
+	 * Keeps the evictions of a transaction, and drops its values, which may have been
+	 * rolled back.
+	 * @param savepoint where the rollback ends, or null for the beginning
+	 */
+	private void undo(PendingChanges<K, E> pending, @Nullable Object savepoint) {
+		if (pending.changes.values().stream().anyMatch((change) -> change.direct)
+				&& !this.warnedOfDroppedPut.getAndSet(true)) {
+			logger.warn("A rollback has dropped a value that was put into cache '" + this.name + "'. If its puts must "
+					+ "survive a rollback, as a count of failed logins must, set '"
+					+ SettingNames.path("atomix.cache.caches", this.name)
+					+ ".immediate-puts=true', or the same option of a cache manager that you create yourself. "
+					+ "This is logged once");
+		}
+		pending.changes.replaceAll((key, change) -> new Change<>());
+		pending.weight.set(0);
+		this.store.unload(pending.removeLoadedSince(savepoint));
+	}
+
+	/**
+	 * Ends a transaction. If its outcome is unknown, neither old nor new values stay.
+	 */
+	private void complete(PendingChanges<K, E> pending, boolean committed, boolean rolledBack) {
+		if (!committed) {
+			undo(pending, null);
+		}
+		if (pending.hasChanges()) {
+			this.store.complete(pending, rolledBack);
+		}
 	}
 
 	/**
@@ -126,7 +203,7 @@ final class CacheTransactions<K, E> {
 
 		@Override
 		public void savepointRollback(Object savepoint) {
-			CacheTransactions.this.rules.undo(this.pending, savepoint);
+			undo(this.pending, savepoint);
 		}
 
 		@Override
@@ -135,8 +212,7 @@ final class CacheTransactions<K, E> {
 				this.ended = true;
 				suspend();
 				CacheTransactions.this.open.decrementAndGet();
-				CacheTransactions.this.rules.complete(this.pending, status == STATUS_COMMITTED,
-						status == STATUS_ROLLED_BACK);
+				complete(this.pending, status == STATUS_COMMITTED, status == STATUS_ROLLED_BACK);
 			}
 		}
 

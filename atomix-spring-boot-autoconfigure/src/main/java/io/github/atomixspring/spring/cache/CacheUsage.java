@@ -295,7 +295,7 @@ final class CacheUsage {
 		finally {
 			this.lock.unlock();
 		}
-		CacheLoads.attempt(() -> this.map.async().size())
+		CacheFutures.attempt(() -> this.map.async().size())
 			.whenComplete((entries, failure) -> this.lock.run(() -> counted(entries, failure)));
 	}
 

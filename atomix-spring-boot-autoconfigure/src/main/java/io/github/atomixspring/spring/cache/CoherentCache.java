@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.spring.cache;
 
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -26,8 +25,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.spring.cache.CacheRules.Refusals;
-import io.github.atomixspring.spring.cache.CacheRules.Settings;
+import io.github.atomixspring.spring.cache.CacheLoads.Refusals;
 import io.github.atomixspring.spring.cache.CacheStore.Caller;
 import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import io.github.atomixspring.spring.cache.InvocationCache.Context;
@@ -56,15 +54,13 @@ final class CoherentCache implements Cache, Refusals {
 
 	private volatile Resolved resolved = new Resolved(-1, null, List.of());
 
-	CoherentCache(Atomix atomix, String name, Cache target, Evictions evictions, boolean immediatePuts,
-			@Nullable Duration loadTimeout) {
+	CoherentCache(Atomix atomix, String name, Cache target, Evictions evictions, CachePolicy policy) {
 		this.name = name;
 		this.target = target;
 		this.evictions = evictions;
-		this.store = new LocalStore(name, target, evictions, (key) -> rules().loading(key),
+		this.store = new LocalStore(name, target, evictions, (key) -> rules().transactions().loading(key),
 				(ex) -> rules().refused(ex));
-		this.rules = new CacheRules<>(atomix, name, this.store,
-				new Settings(immediatePuts, () -> false, false, loadTimeout, null));
+		this.rules = new CacheRules<>(atomix, name, this.store, policy);
 		// No one has listened for what is in it.
 		target.invalidate();
 	}
@@ -105,7 +101,7 @@ final class CoherentCache implements Cache, Refusals {
 			return invocation(handler, new Caller(false, handler != null, stamp), null);
 		}
 		// What such a transaction loads may be private, which only its miss can tell.
-		if (this.rules.hasChanges()) {
+		if (this.rules.transactions().hasChanges()) {
 			return invocation(handler, null, null);
 		}
 		Resolved last = this.resolved;
@@ -119,7 +115,7 @@ final class CoherentCache implements Cache, Refusals {
 	private Collection<Cache> invocation(@Nullable CacheErrorHandler handler, @Nullable Caller caller,
 			@Nullable Function<Object, Claim<ValueWrapper>> claims) {
 		return Collections.singletonList(
-				new InvocationCache<>(new Context<>(this, this.rules, handler, false, false), caller, claims));
+				new InvocationCache<>(new Context<>(this, this.rules, handler, false, false, true), caller, claims));
 	}
 
 	@Override
@@ -145,8 +141,8 @@ final class CoherentCache implements Cache, Refusals {
 
 	@Override
 	public @Nullable CompletableFuture<?> retrieve(Object key) {
-		return (this.rules.covering(key) != null) ? InvocationCache.nullIfMissed(this.rules.retrieve(key, null))
-				: this.store.retrieve(key);
+		return (this.rules.transactions().covering(key) != null)
+				? CacheFutures.nullIfMissed(this.rules.retrieve(key, null)) : this.store.retrieve(key);
 	}
 
 	@Override

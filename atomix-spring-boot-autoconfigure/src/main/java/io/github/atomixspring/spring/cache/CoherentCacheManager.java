@@ -214,9 +214,14 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 
 	private @Nullable CoherentCache wrap(String name) {
 		Cache cache = this.target.getCache(name);
-		return (cache != null) ? this.caches.computeIfAbsent(name, (absent) -> new CoherentCache(this.atomix, name,
-				undecorated(cache), this.evictions, this.immediatePuts.contains(name), this.loadTimeouts.apply(name)))
+		return (cache != null) ? this.caches.computeIfAbsent(name,
+				(absent) -> new CoherentCache(this.atomix, name, undecorated(cache), this.evictions, policy(name)))
 				: null;
+	}
+
+	private CachePolicy policy(String name) {
+		return new CachePolicy(this.immediatePuts.contains(name), () -> false, this.loadTimeouts.apply(name),
+				() -> !EventLoops.isCurrentThread());
 	}
 
 	private static Cache undecorated(Cache cache) {

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.spring.cache.CacheLoads.LoaderException;
-import io.github.atomixspring.spring.cache.CacheRules.Refusals;
+import io.github.atomixspring.spring.cache.CacheLoads.Refusals;
 import io.github.atomixspring.spring.cache.CacheStore.Caller;
 import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import org.jspecify.annotations.Nullable;
@@ -122,28 +122,24 @@ final class InvocationCache<K, E> implements Cache, BiConsumer<K, Claim<E>>, Ref
 	@Override
 	public @Nullable CompletableFuture<?> retrieve(Object source) {
 		if (this.context.blocking()) {
-			return nullIfMissed(CacheLoads.attempt(() -> CompletableFuture.completedFuture(get(source))));
+			return CacheFutures
+				.nullIfMissed(CacheFutures.attempt(() -> CompletableFuture.completedFuture(get(source))));
 		}
 		K key = key(source);
 		if (key == null) {
 			return CompletableFuture.completedFuture(null);
 		}
 		if (this.claims != null) {
-			CompletableFuture<?> local = nullIfMissed(this.context.cache().retrieve(source));
+			CompletableFuture<?> local = CacheFutures.nullIfMissed(this.context.cache().retrieve(source));
 			if (local == null) {
-				rules().loading(key);
+				rules().transactions().loading(key);
 			}
 			return local;
 		}
-		CompletableFuture<@Nullable ValueWrapper> found = rules().retrieve(key, (this.caller != null) ? null : this);
-		return (rules().store().isShared()) ? found.exceptionallyCompose(
-				(ex) -> bypass(ex) ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(ex))
-				: nullIfMissed(found);
-	}
-
-	static @Nullable CompletableFuture<?> nullIfMissed(@Nullable CompletableFuture<?> found) {
-		return (found != null && found.isDone() && !found.isCompletedExceptionally() && found.join() == null) ? null
-				: found;
+		CompletableFuture<@Nullable ValueWrapper> found = rules().retrieve(key, (this.caller != null) ? null : this)
+			.exceptionallyCompose(
+					(ex) -> bypass(ex) ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(ex));
+		return (this.context.nullOnMiss()) ? CacheFutures.nullIfMissed(found) : found;
 	}
 
 	@Override
@@ -175,7 +171,7 @@ final class InvocationCache<K, E> implements Cache, BiConsumer<K, Claim<E>>, Ref
 			// If the cluster has failed, the old value may still be there.
 			boolean refusal = ex instanceof CodecException || !(ex instanceof AtomixException);
 			if (!refusal || this.context.failFast() || this.context.handler() != null
-					|| CacheRules.isForbiddenNull(ex, value)) {
+					|| CacheLoads.isForbiddenNull(ex, value)) {
 				throw ex;
 			}
 			rules().refused(ex);
@@ -243,9 +239,11 @@ final class InvocationCache<K, E> implements Cache, BiConsumer<K, Claim<E>>, Ref
 	 * @param handler the application's own error handler, if it has one
 	 * @param failFast whether all failures are thrown
 	 * @param blocking whether {@code retrieve} waits, to keep the method on this thread
+	 * @param nullOnMiss whether {@code retrieve} returns null for a miss that is known at
+	 * once
 	 */
 	record Context<K, E>(Cache cache, CacheRules<K, E> rules, @Nullable CacheErrorHandler handler, boolean failFast,
-			boolean blocking) {
+			boolean blocking, boolean nullOnMiss) {
 	}
 
 	private record Miss<K, E>(K key, Claim<E> claim) {

@@ -136,6 +136,17 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	@Override
 	public CompletableFuture<@Nullable ValueWrapper> readAsync(Object key) {
+		return CompletableFuture.completedFuture(read(key));
+	}
+
+	// As with Caffeine, a failure arrives inside a CompletionException.
+	@Override
+	public <T> CompletableFuture<T> expose(CompletableFuture<T> load) {
+		return load.copy();
+	}
+
+	@Override
+	public CompletableFuture<@Nullable ValueWrapper> lookUpAsync(Object key) {
 		CompletableFuture<?> found = retrieve(key);
 		return (found != null) ? found.thenApply(
 				(value) -> (value == null || value instanceof ValueWrapper) ? (ValueWrapper) value : encode(value))

@@ -41,6 +41,11 @@ import org.springframework.cache.Cache.ValueWrapper;
  */
 final class PendingChanges<K, E> {
 
+	/**
+	 * Beyond so many keys, a transaction clears the cache instead of remembering them.
+	 */
+	static final int MAX_KEYS = 10_000;
+
 	final Map<K, Change<E>> changes = new LinkedHashMap<>();
 
 	/** The keys that it has loaded for everybody, each with the savepoint before it. */

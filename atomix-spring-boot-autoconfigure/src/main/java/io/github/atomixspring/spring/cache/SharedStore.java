@@ -157,7 +157,7 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 
 	@Override
 	public CompletableFuture<byte @Nullable []> readAsync(Key key) {
-		return CacheLoads.attempt(() -> {
+		return CacheFutures.attempt(() -> {
 			requireAnswers(key.bytes());
 			this.outage.asked();
 			return this.map.async().get(key.bytes()).whenComplete((value, ex) -> answered(ex));
@@ -479,6 +479,23 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 			report(cause);
 		}
 		return isUnanswered(cause);
+	}
+
+	@Override
+	public void tolerate(Throwable failure) {
+		if (this.failFast || !bypass(failure)) {
+			CacheStore.super.tolerate(failure);
+		}
+	}
+
+	@Override
+	public void countLookup(boolean hit) {
+		this.counters.lookedUp(hit);
+	}
+
+	@Override
+	public void countLoad() {
+		this.counters.loaded();
 	}
 
 	// While evictions are owed, the outage is known, and may already be over.
