@@ -67,14 +67,6 @@ final class CacheRules<K, E> {
 
 	private static final Log logger = LogFactory.getLog(CacheRules.class);
 
-	/** After a clear, a long transaction would otherwise keep all that it loads. */
-	private static final int MAX_LOADED_WEIGHT = 16_000_000;
-
-	private static final int KEY_WEIGHT = 200;
-
-	/** A thousand loaded values are kept however large they are. */
-	private static final int MAX_ENTRY_WEIGHT = MAX_LOADED_WEIGHT / 1000 - KEY_WEIGHT;
-
 	private final String name;
 
 	private final CacheStore<K, E> store;
@@ -182,22 +174,15 @@ final class CacheRules<K, E> {
 	}
 
 	private Claim<E> claimPrivately(PendingChanges<K, E> pending, K key) {
-		if (pending.weight.get() >= MAX_LOADED_WEIGHT) {
+		Change<E> change = pending.beginLoad(key);
+		if (change == null) {
 			return CompletableFuture::completedFuture;
 		}
-		Change<E> change = new Change<>();
-		pending.changes.put(key, change);
 		// A writing transaction may yet change the row that it is loading.
 		if (!CacheTransactions.isWriting() && !this.policy.heldBack().getAsBoolean()) {
-			change.reservation = this.store.reserve(key, null, Caller.LENIENT, pending);
+			change.reserve(this.store.reserve(key, null, Caller.LENIENT, pending));
 		}
-		change.current = this.store.watch(key);
-		pending.weight.addAndGet(KEY_WEIGHT);
-		return (entry) -> {
-			change.keep(entry, !this.store.isShared());
-			pending.weight.addAndGet((entry != null) ? Math.min(this.store.weight(entry), MAX_ENTRY_WEIGHT) : 0);
-			return CompletableFuture.completedFuture(null);
-		};
+		return change.claim(this.store.watch(key));
 	}
 
 	/**
@@ -271,19 +256,15 @@ final class CacheRules<K, E> {
 		if (pending == null) {
 			return this.loads.once(call, asked, seen);
 		}
-		Change<E> last = pending.changes.get(key);
-		CompletableFuture<ValueWrapper> running = (last != null && last.current.getAsBoolean()) ? last.load : null;
+		Change<E> last = pending.changes().get(key);
+		CompletableFuture<ValueWrapper> running = (last != null) ? last.runningLoad() : null;
 		if (running != null) {
 			return this.loads.waitFor(call, running, false);
 		}
 		Claim<E> claim = claimPrivately(pending, key);
-		Change<E> change = pending.changes.get(key);
+		Change<E> change = pending.changes().get(key);
 		CompletableFuture<ValueWrapper> load = this.loads.alone(call, claim);
-		if (change == null) {
-			return load;
-		}
-		change.load = load;
-		return load.whenComplete((value, ex) -> change.load = null);
+		return (change != null) ? change.share(load) : load;
 	}
 
 	void put(K key, @Nullable Object value, Caller caller) {
@@ -314,21 +295,20 @@ final class CacheRules<K, E> {
 	}
 
 	private void put(K key, @Nullable E entry, Caller caller, @Nullable PendingChanges<K, E> pending) {
-		Change<E> last = (pending != null) ? pending.changes.get(key) : null;
+		Change<E> last = (pending != null) ? pending.changes().get(key) : null;
 		// A reservation would let others win a key that putIfAbsent has taken.
-		if (pending == null || this.policy.immediatePuts() || (last != null && last.visible)) {
-			stored(pending, key, entry, (last != null) ? last.reservation : null);
+		if (pending == null || this.policy.immediatePuts() || (last != null && last.isVisible())) {
+			stored(pending, key, entry, (last != null) ? last.reservation() : null);
 			this.store.put(key, entry, caller);
 			return;
 		}
-		Change<E> change = change(pending, key);
+		Change<E> change = pending.evict(key);
 		if (change == null || entry == null) {
 			this.store.evict(key, false, caller, pending);
 			return;
 		}
-		change.keep(entry, !this.store.isShared());
-		change.direct = caller.direct();
-		change.reservation = this.store.reserve(key, entry, caller, pending);
+		change.put(entry, caller.direct());
+		change.reserve(this.store.reserve(key, entry, caller, pending));
 	}
 
 	/**
@@ -343,19 +323,12 @@ final class CacheRules<K, E> {
 	private void stored(@Nullable PendingChanges<K, E> pending, K key, @Nullable E entry,
 			@Nullable Reservation<E> check) {
 		if (pending != null && this.policy.immediatePuts() && entry != null) {
-			pending.changes.remove(key);
-			pending.loaded.remove(key);
-			if (pending.cleared) {
-				pending.spared.add(key);
-			}
+			pending.spare(key);
 			return;
 		}
-		Change<E> change = (pending != null) ? change(pending, key) : null;
+		Change<E> change = (pending != null) ? pending.evict(key) : null;
 		if (change != null && entry != null) {
-			change.keep(entry, !this.store.isShared());
-			change.reservation = check;
-			change.direct = true;
-			change.visible = true;
+			change.putVisibly(entry, check);
 		}
 	}
 
@@ -371,7 +344,7 @@ final class CacheRules<K, E> {
 		boolean own = false;
 		if (pending != null && key != null) {
 			own = pending.entry(key) != null;
-			change(pending, key);
+			pending.evict(key);
 		}
 		else if (pending != null) {
 			pending.clear();
@@ -383,22 +356,6 @@ final class CacheRules<K, E> {
 	// looks active.
 	private @Nullable PendingChanges<K, E> transaction(boolean immediately) {
 		return (immediately || !this.policy.heldBack().getAsBoolean()) ? this.transactions.current() : null;
-	}
-
-	/**
-	 * Begins a new change of a key, or returns null if a clear stands for it.
-	 */
-	private @Nullable Change<E> change(PendingChanges<K, E> pending, K key) {
-		pending.spared.remove(key);
-		// The keys of a local cache have to fit into one message.
-		if (!this.store.isShared() && pending.changes.size() >= PendingChanges.MAX_KEYS
-				&& !pending.changes.containsKey(key)) {
-			pending.cleared = true;
-			return null;
-		}
-		Change<E> change = new Change<>();
-		pending.changes.put(key, change);
-		return change;
 	}
 
 	/**

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.spring.cache.PendingChanges.Limits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache.ValueWrapper;
@@ -54,15 +55,7 @@ interface CacheStore<K, E> {
 	 */
 	@Nullable ValueWrapper decode(@Nullable E entry);
 
-	/**
-	 * Estimates the bytes of heap that an entry takes.
-	 */
-	int weight(E entry);
-
-	/**
-	 * Returns whether the entries are in the cluster, and not in this instance.
-	 */
-	boolean isShared();
+	Limits<E> limits();
 
 	@Nullable E read(K key);
 

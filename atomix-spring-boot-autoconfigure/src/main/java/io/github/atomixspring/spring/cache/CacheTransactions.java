@@ -22,7 +22,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.github.atomixspring.internal.spring.AfterCommit;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
-import io.github.atomixspring.spring.cache.PendingChanges.Change;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -111,12 +110,9 @@ final class CacheTransactions<K, E> {
 	 */
 	void loading(K key) {
 		PendingChanges<K, E> pending = isWriting() ? current() : null;
-		// A clear would also remove the puts that are meant to survive.
-		if (pending != null && (pending.loaded.size() < PendingChanges.MAX_KEYS || this.policy.immediatePuts())) {
-			pending.loaded.put(key, pending.savepoint);
-		}
-		else if (pending != null) {
-			pending.loadedMore = true;
+		if (pending != null) {
+			// A clear would also remove the puts that are meant to survive.
+			pending.addLoaded(key, !this.policy.immediatePuts());
 		}
 	}
 
@@ -126,16 +122,14 @@ final class CacheTransactions<K, E> {
 	 * @param savepoint where the rollback ends, or null for the beginning
 	 */
 	private void undo(PendingChanges<K, E> pending, @Nullable Object savepoint) {
-		if (pending.changes.values().stream().anyMatch((change) -> change.direct)
-				&& !this.warnedOfDroppedPut.getAndSet(true)) {
+		if (pending.hasDirectPuts() && !this.warnedOfDroppedPut.getAndSet(true)) {
 			logger.warn("A rollback has dropped a value that was put into cache '" + this.name + "'. If its puts must "
 					+ "survive a rollback, as a count of failed logins must, set '"
 					+ SettingNames.path("atomix.cache.caches", this.name)
 					+ ".immediate-puts=true', or the same option of a cache manager that you create yourself. "
 					+ "This is logged once");
 		}
-		pending.changes.replaceAll((key, change) -> new Change<>());
-		pending.weight.set(0);
+		pending.dropValues();
 		this.store.unload(pending.removeLoadedSince(savepoint));
 	}
 
@@ -157,7 +151,7 @@ final class CacheTransactions<K, E> {
 	 */
 	private final class Binding implements TransactionSynchronization {
 
-		private final PendingChanges<K, E> pending = new PendingChanges<>();
+		private final PendingChanges<K, E> pending = new PendingChanges<>(CacheTransactions.this.store.limits());
 
 		private volatile boolean ended;
 
@@ -198,7 +192,7 @@ final class CacheTransactions<K, E> {
 
 		@Override
 		public void savepoint(Object savepoint) {
-			this.pending.savepoint = savepoint;
+			this.pending.setSavepoint(savepoint);
 		}
 
 		@Override

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.spring.cache.Evictions.Key;
 import io.github.atomixspring.spring.cache.PendingChanges.Change;
+import io.github.atomixspring.spring.cache.PendingChanges.Limits;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -116,13 +117,8 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	// The size of an object is unknown, so only the number of keys is limited.
 	@Override
-	public int weight(ValueWrapper entry) {
-		return 0;
-	}
-
-	@Override
-	public boolean isShared() {
-		return false;
+	public Limits<ValueWrapper> limits() {
+		return new Limits<>(true, true, (entry) -> 0);
 	}
 
 	@Override
@@ -275,17 +271,17 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	public void complete(PendingChanges<Object, ValueWrapper> transaction, boolean rolledBack) {
 		try {
 			Map<Object, @Nullable UUID> fingerprints = new LinkedHashMap<>();
-			if (transaction.cleared) {
+			if (transaction.isCleared()) {
 				this.misses.remove(null);
-				this.entries.evictAllExcept(transaction.spared, transaction);
+				this.entries.evictAllExcept(transaction.spared(), transaction);
 			}
 			else {
-				transaction.changes
+				transaction.changes()
 					.forEach((key, change) -> fingerprints.put(key, evictAgain(key, change, transaction)));
 			}
-			if (!rolledBack && ((transaction.cleared) ? this.evictions.send(this.name, null, false)
+			if (!rolledBack && ((transaction.isCleared()) ? this.evictions.send(this.name, null, false)
 					: send(fingerprints, false))) {
-				transaction.changes.values().forEach(Change::commit);
+				transaction.changes().values().forEach(Change::commit);
 			}
 		}
 		finally {
@@ -299,7 +295,7 @@ final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	private @Nullable UUID evictAgain(Object key, Change<ValueWrapper> change, Object transaction) {
 		this.misses.remove(key);
 		ValueWrapper entry = change.entry();
-		UUID fingerprint = (change.reservation instanceof LocalReservation reserved) ? reserved.fingerprint() : null;
+		UUID fingerprint = (change.reservation() instanceof LocalReservation reserved) ? reserved.fingerprint() : null;
 		// The transaction may have modified the object since its put.
 		fingerprint = (fingerprint != null && entry != null) ? ValueFingerprint.of(entry.get()) : null;
 		if (fingerprint != null) {

@@ -17,6 +17,7 @@
 package io.github.atomixspring.spring.cache;
 
 import java.lang.ref.SoftReference;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,7 +27,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToIntFunction;
 
+import io.github.atomixspring.spring.cache.CacheStore.Claim;
 import io.github.atomixspring.spring.cache.CacheStore.Reservation;
 import org.jspecify.annotations.Nullable;
 
@@ -44,26 +47,40 @@ final class PendingChanges<K, E> {
 	/**
 	 * Beyond so many keys, a transaction clears the cache instead of remembering them.
 	 */
-	static final int MAX_KEYS = 10_000;
+	private static final int MAX_KEYS = 10_000;
 
-	final Map<K, Change<E>> changes = new LinkedHashMap<>();
+	/** After a clear, a long transaction would otherwise keep all that it loads. */
+	private static final int MAX_LOADED_WEIGHT = 16_000_000;
+
+	private static final int KEY_WEIGHT = 200;
+
+	/** A thousand loaded values are kept however large they are. */
+	private static final int MAX_ENTRY_WEIGHT = MAX_LOADED_WEIGHT / 1000 - KEY_WEIGHT;
+
+	private final Limits<E> limits;
+
+	private final Map<K, Change<E>> changes = new LinkedHashMap<>();
 
 	/** The keys that it has loaded for everybody, each with the savepoint before it. */
-	final Map<K, @Nullable Object> loaded = new HashMap<>();
+	private final Map<K, @Nullable Object> loaded = new HashMap<>();
 
 	/** The keys of immediate puts after a clear, which the repeated clear spares. */
-	final Set<K> spared = new HashSet<>();
+	private final Set<K> spared = new HashSet<>();
 
 	/** The weight of the values that it has loaded for itself. */
-	final AtomicLong weight = new AtomicLong();
+	private final AtomicLong weight = new AtomicLong();
 
 	/** Only the latest one is known, since Spring does not report their release. */
-	@Nullable Object savepoint;
+	private @Nullable Object savepoint;
 
-	boolean cleared;
+	private boolean cleared;
 
 	/** Whether it has loaded too many keys to remember them. */
-	boolean loadedMore;
+	private boolean loadedMore;
+
+	PendingChanges(Limits<E> limits) {
+		this.limits = limits;
+	}
 
 	boolean hasChanges() {
 		return this.cleared || !this.changes.isEmpty();
@@ -79,6 +96,89 @@ final class PendingChanges<K, E> {
 	@Nullable E entry(K key) {
 		Change<E> change = this.changes.get(key);
 		return (change != null && change.current.getAsBoolean()) ? change.entry() : null;
+	}
+
+	boolean isCleared() {
+		return this.cleared;
+	}
+
+	Map<K, Change<E>> changes() {
+		return Collections.unmodifiableMap(this.changes);
+	}
+
+	Set<K> spared() {
+		return Collections.unmodifiableSet(this.spared);
+	}
+
+	/**
+	 * Notes an eviction.
+	 * @return the new change of the key, or null if a clear stands for it
+	 */
+	@Nullable Change<E> evict(K key) {
+		this.spared.remove(key);
+		if (this.limits.limitsKeys() && this.changes.size() >= MAX_KEYS && !this.changes.containsKey(key)) {
+			this.cleared = true;
+			return null;
+		}
+		return begin(key);
+	}
+
+	private Change<E> begin(K key) {
+		Change<E> change = new Change<>(this);
+		this.changes.put(key, change);
+		return change;
+	}
+
+	/**
+	 * Notes that the end of the transaction has to leave the value of a key alone.
+	 */
+	void spare(K key) {
+		this.changes.remove(key);
+		this.loaded.remove(key);
+		if (this.cleared) {
+			this.spared.add(key);
+		}
+	}
+
+	/**
+	 * Begins a load that only this transaction sees.
+	 * @return the new change of the key, or null if there is no room for the value
+	 */
+	@Nullable Change<E> beginLoad(K key) {
+		if (this.weight.get() >= MAX_LOADED_WEIGHT) {
+			return null;
+		}
+		this.weight.addAndGet(KEY_WEIGHT);
+		return begin(key);
+	}
+
+	/**
+	 * Notes a load that everybody sees.
+	 * @param mayClear whether a rollback may clear the cache if there are too many
+	 */
+	void addLoaded(K key, boolean mayClear) {
+		if (mayClear && this.loaded.size() >= MAX_KEYS) {
+			this.loadedMore = true;
+		}
+		else {
+			this.loaded.put(key, this.savepoint);
+		}
+	}
+
+	void setSavepoint(Object savepoint) {
+		this.savepoint = savepoint;
+	}
+
+	boolean hasDirectPuts() {
+		return this.changes.values().stream().anyMatch((change) -> change.direct);
+	}
+
+	/**
+	 * Turns all changes into evictions.
+	 */
+	void dropValues() {
+		this.changes.replaceAll((key, change) -> new Change<>(this));
+		this.weight.set(0);
 	}
 
 	/**
@@ -109,11 +209,24 @@ final class PendingChanges<K, E> {
 	}
 
 	/**
+	 * What a store tells about the size of its transactions.
+	 *
+	 * @param <E> the type of the entries
+	 * @param limitsKeys whether the changed keys have to fit into one message
+	 * @param softValues whether values have to give way before the heap runs out
+	 * @param weigher estimates the bytes of an entry
+	 */
+	record Limits<E>(boolean limitsKeys, boolean softValues, ToIntFunction<E> weigher) {
+	}
+
+	/**
 	 * The last change of a key, which begins as an eviction.
 	 *
 	 * @param <E> the type of the entry
 	 */
 	static final class Change<E> {
+
+		private final PendingChanges<?, E> owner;
 
 		/** A future may bring it on another thread. */
 		private volatile @Nullable E entry;
@@ -121,26 +234,74 @@ final class PendingChanges<K, E> {
 		private volatile @Nullable SoftReference<E> softEntry;
 
 		/** The running load, which later calls of the transaction share. */
-		volatile @Nullable CompletableFuture<ValueWrapper> load;
+		private volatile @Nullable CompletableFuture<ValueWrapper> load;
 
-		@Nullable Reservation<E> reservation;
+		private @Nullable Reservation<E> reservation;
 
-		BooleanSupplier current = () -> true;
+		private BooleanSupplier current = () -> true;
 
 		/** Whether the application has put it without an annotation. */
-		boolean direct;
+		private boolean direct;
 
 		/**
 		 * Whether {@code putIfAbsent} has taken the key, so that others see it already.
 		 */
-		boolean visible;
+		private boolean visible;
+
+		private Change(PendingChanges<?, E> owner) {
+			this.owner = owner;
+		}
+
+		void put(E value, boolean directly) {
+			keep(value);
+			this.direct = directly;
+		}
+
+		void putVisibly(E value, @Nullable Reservation<E> check) {
+			put(value, true);
+			this.reservation = check;
+			this.visible = true;
+		}
+
+		boolean isVisible() {
+			return this.visible;
+		}
+
+		void reserve(@Nullable Reservation<E> place) {
+			this.reservation = place;
+		}
+
+		@Nullable Reservation<E> reservation() {
+			return this.reservation;
+		}
 
 		/**
-		 * Sets the entry.
-		 * @param softly whether its size is unknown, so that the change has to become an
-		 * eviction before the heap runs out
+		 * Returns the claim that keeps a loaded value in this change.
+		 * @param unchanged tells whether the value can still be used
 		 */
-		void keep(@Nullable E value, boolean softly) {
+		Claim<E> claim(BooleanSupplier unchanged) {
+			this.current = unchanged;
+			return (value) -> {
+				if (value != null) {
+					keep(value);
+					this.owner.weight
+						.addAndGet(Math.min(this.owner.limits.weigher().applyAsInt(value), MAX_ENTRY_WEIGHT));
+				}
+				return CompletableFuture.completedFuture(null);
+			};
+		}
+
+		CompletableFuture<ValueWrapper> share(CompletableFuture<ValueWrapper> running) {
+			this.load = running;
+			return running.whenComplete((value, ex) -> this.load = null);
+		}
+
+		@Nullable CompletableFuture<ValueWrapper> runningLoad() {
+			return this.current.getAsBoolean() ? this.load : null;
+		}
+
+		private void keep(E value) {
+			boolean softly = this.owner.limits.softValues();
 			this.entry = (softly) ? null : value;
 			this.softEntry = (softly) ? new SoftReference<>(value) : null;
 		}

@@ -40,6 +40,7 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.spring.cache.PendingChanges.Limits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache.ValueWrapper;
@@ -140,13 +141,8 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	}
 
 	@Override
-	public int weight(byte[] entry) {
-		return entry.length;
-	}
-
-	@Override
-	public boolean isShared() {
-		return true;
+	public Limits<byte[]> limits() {
+		return new Limits<>(false, false, (entry) -> entry.length);
 	}
 
 	@Override
@@ -231,17 +227,17 @@ final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 
 	@Override
 	public void complete(PendingChanges<Key, byte[]> transaction, boolean rolledBack) {
-		finish((transaction.cleared) ? null : transaction.changes.keySet(), () -> {
-			Set<Key> kept = new HashSet<>(transaction.spared);
-			transaction.changes.forEach((key, change) -> {
+		finish((transaction.isCleared()) ? null : transaction.changes().keySet(), () -> {
+			Set<Key> kept = new HashSet<>(transaction.spared());
+			transaction.changes().forEach((key, change) -> {
 				// If the entry has changed, it is unknown whose value is newer, and
 				// neither may stay.
 				boolean stored = change.commit();
-				if ((stored || !transaction.cleared) && settle(key, stored)) {
+				if ((stored || !transaction.isCleared()) && settle(key, stored)) {
 					kept.add(key);
 				}
 			});
-			if (transaction.cleared) {
+			if (transaction.isCleared()) {
 				removeAllExcept(kept);
 			}
 		});

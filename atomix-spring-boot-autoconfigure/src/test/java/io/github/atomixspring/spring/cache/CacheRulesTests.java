@@ -456,7 +456,7 @@ class CacheRulesTests {
 			cache.put("tea", new Object());
 			WeakReference<Object> value = new WeakReference<>(cache.get("tea").get());
 			// The garbage collector does this before it runs out of memory.
-			((SoftReference<?>) ReflectionTestUtils.getField(rules.transactions().covering("tea").changes.get("tea"),
+			((SoftReference<?>) ReflectionTestUtils.getField(rules.transactions().covering("tea").changes().get("tea"),
 					"softEntry"))
 				.clear();
 			await().pollInterval(Duration.ofMillis(100)).until(() -> {
