@@ -42,6 +42,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import net.javacrumbs.shedlock.core.LockProvider;
+import org.apache.commons.logging.LogFactory;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -296,6 +297,31 @@ class ArchitectureTests {
 			.should()
 			.dependOnClassesThat()
 			.haveNameMatching(".*\\.JobQueue(\\$.*)?")
+			.check(CLASSES);
+	}
+
+	@Test
+	void callsGoFromTheRulesOfACacheThroughItsLoadsToAnyStore() {
+		noClasses().that()
+			.haveNameMatching(".*\\.Cache(Loads|Transactions)(\\$.*)?")
+			.should()
+			.dependOnClassesThat()
+			.haveSimpleName("CacheRules")
+			.check(CLASSES);
+		noClasses().that()
+			.haveNameMatching(".*\\.(Cache(Rules|Loads|Transactions)|InvocationCache)(\\$.*)?")
+			.should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("..cache.local", "..cache.shared")
+			.check(CLASSES);
+	}
+
+	@Test
+	void cachesLogUnderTheirPublicPackage() {
+		noClasses().that()
+			.resideInAPackage(INTERNAL + ".spring.cache..")
+			.should()
+			.callMethod(LogFactory.class, "getLog", Class.class)
 			.check(CLASSES);
 	}
 

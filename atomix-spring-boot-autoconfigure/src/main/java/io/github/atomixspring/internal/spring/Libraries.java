@@ -38,6 +38,12 @@ public final class Libraries {
 	/** Whether Reactor is present. */
 	public static final boolean REACTOR = has("reactor.core.publisher.Mono");
 
+	/** Whether Spring Data is present. */
+	public static final boolean SPRING_DATA = has("org.springframework.data.domain.Page");
+
+	/** Whether Spring Security is present. */
+	public static final boolean SPRING_SECURITY = has("org.springframework.security.core.userdetails.User");
+
 	private Libraries() {
 	}
 

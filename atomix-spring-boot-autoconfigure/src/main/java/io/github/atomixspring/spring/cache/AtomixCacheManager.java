@@ -31,6 +31,12 @@ import java.util.function.Function;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.spring.HeapShare;
+import io.github.atomixspring.internal.spring.cache.encoding.StableKeyRuntimeHints;
+import io.github.atomixspring.internal.spring.cache.encoding.SurrogateRuntimeHints;
+import io.github.atomixspring.internal.spring.cache.shared.CacheBudget;
+import io.github.atomixspring.internal.spring.cache.shared.CacheDirectory;
+import io.github.atomixspring.internal.spring.cache.shared.CacheOutage;
+import io.github.atomixspring.internal.spring.cache.shared.SharedStore;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import org.jspecify.annotations.Nullable;
 
@@ -166,8 +172,9 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 	private AtomixCache create(String name, AtomixCacheOptions options) {
 		return this.caches.computeIfAbsent(name, (key) -> {
 			boolean declared = this.known.containsKey(name) || this.annotated.contains(name);
-			SharedStore store = new SharedStore(name, this.atomix, this.prefix + name, complete(name, options),
-					this.outage, this.budget, (declared) ? null : this.directory.listing(name));
+			SharedStore store = new SharedStore(name, this.atomix, this.prefix + name,
+					complete(name, options).forStore(name), this.outage, this.budget,
+					(declared) ? null : this.directory.listing(name));
 			this.configured.used(name);
 			boolean immediate = this.immediatePuts.contains(name);
 			CachePolicy policy = new CachePolicy(immediate, () -> isTransactionAware() && !immediate,

@@ -21,6 +21,7 @@ import java.time.Duration;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.spring.cache.shared.SharedOptions;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
@@ -177,6 +178,11 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	public AtomixCacheOptions withLoadTimeout(Duration timeout) {
 		return new AtomixCacheOptions(this.keyCodec, this.valueCodec, this.timeToLive, this.allowNullValues,
 				this.readConsistency, this.nearCacheEntries, timeout);
+	}
+
+	SharedOptions forStore(String cache) {
+		return new SharedOptions(mapOptions(), this.keyCodec, this.valueCodec, this.timeToLive, this.allowNullValues,
+				this.loadTimeout, () -> CacheLoads.timedOut(cache, this.loadTimeout));
 	}
 
 	/**

@@ -23,11 +23,13 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.JsonCodecs;
+import io.github.atomixspring.internal.spring.Libraries;
+import io.github.atomixspring.internal.spring.cache.encoding.SpringDataTypes;
+import io.github.atomixspring.internal.spring.cache.encoding.SpringSecurityTypes;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JacksonModule;
 
-import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -69,10 +71,6 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class CacheCodecs {
 
-	static final boolean SPRING_DATA = isPresent("org.springframework.data.domain.Page");
-
-	static final boolean SPRING_SECURITY = isPresent("org.springframework.security.core.userdetails.User");
-
 	static final CacheCodecs DEFAULTS = new CacheCodecs(null, JsonCodecs::defaults);
 
 	private final @Nullable BeanCodecs beans;
@@ -92,16 +90,12 @@ public final class CacheCodecs {
 		this.json = SingletonSupplier.of(() -> json.get().withModules(modules()));
 	}
 
-	private static boolean isPresent(String className) {
-		return ClassUtils.isPresent(className, CacheCodecs.class.getClassLoader());
-	}
-
 	private static JacksonModule[] modules() {
 		List<JacksonModule> modules = new ArrayList<>();
-		if (SPRING_DATA) {
+		if (Libraries.SPRING_DATA) {
 			modules.add(SpringDataTypes.module());
 		}
-		if (SPRING_SECURITY) {
+		if (Libraries.SPRING_SECURITY) {
 			modules.addAll(SpringSecurityTypes.modules());
 		}
 		return modules.toArray(JacksonModule[]::new);

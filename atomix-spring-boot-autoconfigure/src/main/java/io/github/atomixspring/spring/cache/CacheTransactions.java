@@ -21,6 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.internal.spring.AfterCommit;
 import io.github.atomixspring.internal.spring.Libraries;
+import io.github.atomixspring.internal.spring.cache.CacheStore;
+import io.github.atomixspring.internal.spring.cache.PendingChanges;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

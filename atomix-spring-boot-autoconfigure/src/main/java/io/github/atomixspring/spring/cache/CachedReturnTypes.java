@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.spring.Mutex;
+import io.github.atomixspring.internal.spring.cache.encoding.ReturnTypesCodec;
+import io.github.atomixspring.internal.spring.cache.encoding.SimpleType;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -109,7 +111,7 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 			return needsBean ? this.codecs.forType(method.type()) : this.codecs.natural(method.type());
 		}
 		List<Type> types = methods(cache).filter(CachedMethod::needsCodec).map(CachedMethod::type).toList();
-		return types.isEmpty() ? null : new ReturnTypesCodec(types, this.codecs);
+		return types.isEmpty() ? null : new ReturnTypesCodec(types, this.codecs::forType);
 	}
 
 	/**

@@ -27,6 +27,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.cache.encoding.StableKeyRuntimeHints;
+import io.github.atomixspring.internal.spring.cache.local.Evictions;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
@@ -167,7 +169,7 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 		Assert.isTrue(timeout.toMillis() > 0, () -> "'timeout' must be positive, not " + timeout);
 		this.atomix = atomix;
 		this.target = target;
-		this.evictions = new Evictions(atomix, topic, timeout, this.caches);
+		this.evictions = new Evictions(atomix, topic, timeout);
 	}
 
 	/**

@@ -15,8 +15,8 @@
  */
 
 /**
- * Spring's caches over distributed maps. Local caches that share their evictions belong
- * here too, as does the encoding of keys and values.
+ * Spring's caches, shared or local, and the rules that both kinds follow. Their stores
+ * are in {@code internal.spring.cache}.
  */
 @NullMarked
 package io.github.atomixspring.spring.cache;

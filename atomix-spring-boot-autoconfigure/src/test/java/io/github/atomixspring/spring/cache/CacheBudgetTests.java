@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.github.atomixspring.internal.spring.cache.shared.CacheBudget;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AfterAll;

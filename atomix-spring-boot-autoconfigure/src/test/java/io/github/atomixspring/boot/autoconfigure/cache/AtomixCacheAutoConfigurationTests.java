@@ -340,12 +340,13 @@ class AtomixCacheAutoConfigurationTests {
 				assertThat(target(manager, "tea")).extracting("store.timeToLive").hasToString("PT20M");
 				assertThat(target(manager, "a.b")).extracting("store.timeToLive").hasToString("PT10M");
 				assertThat(target(manager, "tea")).extracting("store.claims.options")
-					.hasToString("AtomixCacheOptions[keyCodec=Long, valueCodec=Integer, "
-							+ "timeToLive=PT20M, allowNullValues=true, readConsistency=LINEARIZABLE, "
-							+ "nearCacheEntries=0, loadTimeout=PT7S]");
+					.asString()
+					.contains("keyCodec=Long, valueCodec=Integer, timeToLive=PT20M, allowNullValues=true",
+							"readConsistency=LINEARIZABLE, nearCacheEntries=0", "loadTimeout=PT7S");
 				assertThat(target(manager, "a.b")).extracting("store.claims.options")
-					.hasToString("AtomixCacheOptions[keyCodec=null, valueCodec=null, timeToLive=PT10M, "
-							+ "allowNullValues=false, readConsistency=SEQUENTIAL, nearCacheEntries=5, loadTimeout=PT5S]");
+					.asString()
+					.contains("keyCodec=null, valueCodec=null, timeToLive=PT10M, allowNullValues=false",
+							"readConsistency=SEQUENTIAL, nearCacheEntries=5", "loadTimeout=PT5S");
 			});
 	}
 
