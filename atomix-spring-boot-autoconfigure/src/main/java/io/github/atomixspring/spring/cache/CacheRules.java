@@ -34,6 +34,7 @@ import io.github.atomixspring.internal.spring.cache.CacheStore.Claim;
 import io.github.atomixspring.internal.spring.cache.CacheStore.Reservation;
 import io.github.atomixspring.internal.spring.cache.PendingChanges;
 import io.github.atomixspring.internal.spring.cache.PendingChanges.Change;
+import io.github.atomixspring.internal.spring.jpa.EntitySearch;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.spring.cache.CacheLoads.Call;
 import io.github.atomixspring.spring.cache.CacheLoads.LoaderException;
@@ -53,7 +54,7 @@ import org.springframework.cache.Cache.ValueWrapper;
  * for those keys.
  * <li>After a rollback, nothing stays that a writing transaction has put or loaded.
  * <li>After a commit, no older value stays. What the transaction has put is cached unless
- * somebody else has touched that key.
+ * somebody else has touched that key, or it is a saved JPA entity.
  * <li>A load is stored only through a claim from before it, which an eviction takes away.
  * <li>A value that cannot be stored neither fails the call nor runs the method twice.
  * </ol>
@@ -271,8 +272,17 @@ final class CacheRules<K, E> {
 	}
 
 	void put(K key, @Nullable Object value, Caller caller) {
+		PendingChanges<K, E> pending = transaction(false);
+		// A saved entity still changes in the flush, and may lack what a finder fetches.
+		if (pending != null && !caller.direct() && CacheTransactions.isWriting() && EntitySearch.hasEntity(value)) {
+			if (!this.policy.immediatePuts()) {
+				evict(key, false, caller);
+				return;
+			}
+			pending.evictAtCommit(key);
+		}
 		try {
-			put(key, encodeOrEvict(key, value, caller), caller, transaction(false));
+			put(key, value, caller, pending);
 		}
 		catch (RuntimeException ex) {
 			// JCache's annotations cache the exception of a method, which ours would
@@ -297,7 +307,8 @@ final class CacheRules<K, E> {
 		}
 	}
 
-	private void put(K key, @Nullable E entry, Caller caller, @Nullable PendingChanges<K, E> pending) {
+	private void put(K key, @Nullable Object value, Caller caller, @Nullable PendingChanges<K, E> pending) {
+		E entry = encodeOrEvict(key, value, caller);
 		Change<E> last = (pending != null) ? pending.changes().get(key) : null;
 		// A reservation would let others win a key that putIfAbsent has taken.
 		if (pending == null || this.policy.immediatePuts() || (last != null && last.isVisible())) {
@@ -311,7 +322,11 @@ final class CacheRules<K, E> {
 			return;
 		}
 		change.put(entry, caller.direct());
-		change.reserve(this.store.reserve(key, entry, caller, pending));
+		Reservation<E> place = this.store.reserve(key, entry, caller, pending);
+		// A direct put may only store what was loaded, so an entity has to stay
+		// cacheable.
+		change.reserve((place != null && caller.direct() && CacheTransactions.isWriting())
+				? this.store.unlessEntityChanges(value, place) : place);
 	}
 
 	/**

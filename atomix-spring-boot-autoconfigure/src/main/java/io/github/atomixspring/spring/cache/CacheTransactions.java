@@ -142,6 +142,9 @@ final class CacheTransactions<K, E> {
 		if (!committed) {
 			undo(pending, null);
 		}
+		if (!rolledBack) {
+			pending.prepareCommit();
+		}
 		if (pending.hasChanges()) {
 			this.store.complete(pending, rolledBack);
 		}

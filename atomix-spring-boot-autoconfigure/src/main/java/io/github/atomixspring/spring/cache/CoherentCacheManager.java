@@ -90,6 +90,8 @@ import org.springframework.util.ClassUtils;
  * <li>A transaction keeps what it puts to itself, and also what it loads for a key that
  * it has evicted. The commit stores the value of a put, unless somebody else has changed
  * the key.
+ * <li>In a writing transaction, {@code @CachePut} only evicts if its value is or contains
+ * a JPA entity.
  * <li>A rollback evicts what a writing transaction has loaded.
  * <li>A transaction sends one message for each cache, with all keys to evict. If that
  * message would exceed 256 KB, which is about 4,000 short keys, the whole cache is

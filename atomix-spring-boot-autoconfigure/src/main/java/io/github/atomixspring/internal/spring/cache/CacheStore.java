@@ -136,6 +136,14 @@ public interface CacheStore<K, E> {
 	@Nullable Reservation<E> reserve(K key, @Nullable E entry, Caller caller, PendingChanges<K, E> transaction);
 
 	/**
+	 * Keeps a reservation from storing a copy of an entity that has changed since its
+	 * put.
+	 */
+	default Reservation<E> unlessEntityChanges(@Nullable Object value, Reservation<E> place) {
+		return place;
+	}
+
+	/**
 	 * Evicts a key.
 	 * @param key the key, or null for all
 	 * @param transaction the transaction whose end repeats the eviction, if any

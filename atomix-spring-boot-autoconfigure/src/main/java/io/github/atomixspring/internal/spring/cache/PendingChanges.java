@@ -67,6 +67,9 @@ public final class PendingChanges<K, E> {
 	/** The keys of immediate puts after a clear, which the repeated clear spares. */
 	private final Set<K> spared = new HashSet<>();
 
+	/** The keys of immediate puts that a commit makes outdated. */
+	private final Set<K> provisional = new HashSet<>();
+
 	/** The weight of the values that it has loaded for itself. */
 	private final AtomicLong weight = new AtomicLong();
 
@@ -138,6 +141,14 @@ public final class PendingChanges<K, E> {
 		if (this.cleared) {
 			this.spared.add(key);
 		}
+	}
+
+	public void evictAtCommit(K key) {
+		this.provisional.add(key);
+	}
+
+	public void prepareCommit() {
+		this.provisional.forEach(this::evict);
 	}
 
 	/**

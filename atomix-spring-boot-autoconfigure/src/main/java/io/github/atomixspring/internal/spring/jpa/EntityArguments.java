@@ -63,6 +63,14 @@ final class EntityArguments {
 				? all.stream().limit(1).map(Object.class::cast) : Stream.ofNullable(argument);
 	}
 
+	/**
+	 * Returns whether an object is an entity, by its annotation or by a mapping file.
+	 */
+	static boolean isMapped(Object value) {
+		return AnnotationUtils.findAnnotation(value.getClass(), Entity.class) != null
+				|| BoundEntityManager.all().stream().anyMatch((bound) -> maps(bound.factory(), value));
+	}
+
 	private static boolean isManaged(Object entity) {
 		return BoundEntityManager.all()
 			.stream()

@@ -97,13 +97,18 @@ public final class CacheValues {
 	public CacheValues(Atomix atomix, String cache, @Nullable Codec<?> codec) {
 		this.uncached = new NodeProblem(atomix, logger, PROBLEM_LIFETIME);
 		this.cache = cache;
-		this.codec = (codec != null)
+		Codec<Object> plain = (codec != null)
 				? Codecs.forCaches(KeptProperties.of(atomix.session()).adapt((Codec<Object>) codec))
 				: new SimpleTypeCodec();
-		this.format = formatOf(this.codec);
-		if (this.codec instanceof KeyFormCodec<?> json) {
+		this.codec = checkingShapes(plain);
+		this.format = formatOf(plain);
+		if (plain instanceof KeyFormCodec<?> json) {
 			json.warnOfHiddenFields();
 		}
+	}
+
+	static Codec<Object> checkingShapes(Codec<Object> codec) {
+		return (codec instanceof KeyFormCodec<?> json) ? json.checkingShapes() : codec;
 	}
 
 	private static byte formatOf(Codec<?> codec) {
@@ -153,6 +158,10 @@ public final class CacheValues {
 	 */
 	public byte @Nullable [] encodeUnlessHidden(Object value) {
 		return encodeOrReport(value, (cause) -> cause != null && cause.getCause() instanceof HiddenPropertyException);
+	}
+
+	public boolean isUnchanged(Object value, byte[] encoded) {
+		return Arrays.equals(encoded, encodeOrReport(value, (cause) -> true));
 	}
 
 	private byte @Nullable [] encodeOrReport(Object value, Predicate<@Nullable Throwable> tolerated) {

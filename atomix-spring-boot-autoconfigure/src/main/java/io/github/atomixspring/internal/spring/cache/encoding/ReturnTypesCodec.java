@@ -64,8 +64,8 @@ public final class ReturnTypesCodec implements Codec<Object> {
 
 	public ReturnTypesCodec(List<Type> declared, Function<Type, Codec<Object>> codecs) {
 		this.declared = declared.stream().map(TYPES::constructType).distinct().toList();
-		this.codecs = codecs;
-		this.declared.forEach((type) -> this.known.put(id(type), Codecs.forCaches(codecs.apply(type))));
+		this.codecs = codecs.andThen(Codecs::forCaches).andThen(CacheValues::checkingShapes);
+		this.declared.forEach((type) -> this.known.put(id(type), this.codecs.apply(type)));
 	}
 
 	@Override
@@ -121,7 +121,7 @@ public final class ReturnTypesCodec implements Codec<Object> {
 		UUID id = id(type);
 		Codec<Object> codec = this.known.get(id);
 		if (codec == null) {
-			codec = Codecs.forCaches(this.codecs.apply(type));
+			codec = this.codecs.apply(type);
 		}
 		byte[] content = codec.encode(value);
 		this.known.putIfAbsent(id, codec);

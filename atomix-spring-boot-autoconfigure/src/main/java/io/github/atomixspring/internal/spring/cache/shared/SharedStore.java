@@ -39,6 +39,7 @@ import io.github.atomixspring.internal.spring.cache.PendingChanges;
 import io.github.atomixspring.internal.spring.cache.PendingChanges.Limits;
 import io.github.atomixspring.internal.spring.cache.encoding.CacheKeys;
 import io.github.atomixspring.internal.spring.cache.encoding.CacheValues;
+import io.github.atomixspring.internal.spring.jpa.EntitySearch;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -194,6 +195,12 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 				() -> settle(key, this.usage.admitClaim(bytes, mark) && storeUnlessRefused(bytes, mark, () -> this.usage
 					.release(bytes, write((map) -> map.put(bytes, mark, CacheClaims.CLAIM_TIME_TO_LIVE))))));
 		return (reserved) ? (value) -> replaceClaim(bytes, mark, value) : null;
+	}
+
+	@Override
+	public Reservation<byte[]> unlessEntityChanges(@Nullable Object value, Reservation<byte[]> place) {
+		return (value != null && EntitySearch.hasEntity(value))
+				? (entry) -> this.values.isUnchanged(value, entry) && place.store(entry) : place;
 	}
 
 	// The old value must not stay, also if the new one cannot be stored.
