@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.work.ReleasedCompletions;
+import io.github.atomixspring.internal.spring.work.ReleasedPartialWork;
+import io.github.atomixspring.spring.cache.ReleasedCaches;
 import io.github.atomixspring.spring.testing.ChildJvm;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,8 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Keeps the jobs, the outbox, completion records and an export of another release under
- * the name {@code keep.as}. The system properties {@code keep.from} and
+ * Keeps the jobs, the outbox, completion records, caches and an export of another release
+ * under the name {@code keep.as}. The system properties {@code keep.from} and
  * {@code keep.spring} name its core and its Spring library. Run by
  * {@code scripts/keep-data.sh}.
  */
@@ -41,7 +43,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class KeepReleasedJobsTests {
 
 	@ParameterizedTest
-	@ValueSource(classes = { ReleasedJobs.class, ReleasedWork.class, ReleasedCompletions.class })
+	@ValueSource(classes = { ReleasedJobs.class, ReleasedWork.class, ReleasedCompletions.class,
+			ReleasedPartialWork.class, ReleasedCaches.class })
 	void theReleaseWritesThemAndAnswers(Class<?> application) throws IOException {
 		Stream<String> release = Stream.of(System.getProperty("keep.from"), System.getProperty("keep.spring"));
 		String classPath = Stream.concat(release, ChildJvm.classPathWithoutAtomix())

@@ -76,12 +76,7 @@ public final class ReleasedCompletions {
 		Path directory = Files.createDirectories(Path.of(args[0]));
 		String url = WorkApplication.h2() + ";DB_CLOSE_DELAY=-1";
 		try (WorkApplication application = new WorkApplication(url, false).start(List.of(Ledger.class))) {
-			await().ignoreExceptions().until(() -> application.bean(ClusterJobs.class).job(JOB) != null);
-			await().ignoreExceptions()
-				.until(() -> application.node().taskQueueAdmin().queue(QUEUE).join().consumers() > 0);
-			application.node().taskQueueAdmin().pause(QUEUE).join();
-			TASKS.forEach(application.node().taskQueue(QUEUE, String.class)::submit);
-			application.node().backup(directory.resolve(BACKUP)).join();
+			backUpWith(application, TASKS, directory);
 			runOnly(application, 0);
 		}
 		// Each new instance cleans up once: one adds horizons, and one deletes records.
@@ -91,12 +86,28 @@ public final class ReleasedCompletions {
 				jdbc.update("UPDATE ATOMIX_FENCE SET WRITTEN_AT = WRITTEN_AT - ?", Duration.ofDays(8).toSeconds());
 				startFromBackup(application, directory);
 				runOnly(application, 1);
-				await().until(() -> jdbc.queryForList("SELECT NAME FROM ATOMIX_FENCE").size() == rows);
-				jdbc.queryForList("SCRIPT NOPASSWORDS NOSETTINGS TO ? COMPRESSION GZIP TABLE ATOMIX_FENCE",
-						directory.resolve(RECORDS).toAbsolutePath().toString());
+				// The cleanup begins after a minute, and also leaves reservations.
+				await().atMost(Duration.ofMinutes(2))
+					.until(() -> jdbc.queryForList("SELECT NAME FROM ATOMIX_FENCE WHERE NAME NOT LIKE 'oldest:%'")
+						.size() == rows);
+				keepRecords(application, directory);
 			}
 		}
 		System.exit(0);
+	}
+
+	static void backUpWith(WorkApplication application, List<String> tasks, Path directory) {
+		await().ignoreExceptions().until(() -> application.bean(ClusterJobs.class).job(JOB) != null);
+		await().ignoreExceptions().until(() -> application.node().taskQueueAdmin().queue(QUEUE).join().consumers() > 0);
+		application.node().taskQueueAdmin().pause(QUEUE).join();
+		tasks.forEach(application.node().taskQueue(QUEUE, String.class)::submit);
+		application.node().backup(directory.resolve(BACKUP)).join();
+	}
+
+	static void keepRecords(WorkApplication application, Path directory) {
+		application.jdbc()
+			.queryForList("SCRIPT NOPASSWORDS NOSETTINGS TO ? COMPRESSION GZIP TABLE ATOMIX_FENCE",
+					directory.resolve(RECORDS).toAbsolutePath().toString());
 	}
 
 	static void startFromBackup(WorkApplication application, Path directory) {
@@ -126,7 +137,7 @@ public final class ReleasedCompletions {
 
 	static class Ledger {
 
-		private final JdbcTemplate jdbc;
+		final JdbcTemplate jdbc;
 
 		Ledger(PlatformTransactionManager manager) {
 			this.jdbc = new JdbcTemplate(((DataSourceTransactionManager) manager).getDataSource());

@@ -52,17 +52,44 @@ class ReleasedCompletionsTests {
 	@MethodSource("releases")
 	void recordedWorkIsSkippedAndWorkBehindTheHorizonIsRefused(Path release) throws IOException {
 		try (WorkApplication application = new WorkApplication(WorkApplication.h2(), false)) {
-			application.jdbc()
-				.update("RUNSCRIPT FROM ? COMPRESSION GZIP",
-						release.resolve(ReleasedCompletions.RECORDS).toAbsolutePath().toString());
-			// The retention does not count the years since the release.
-			application.jdbc().update("UPDATE ATOMIX_FENCE SET WRITTEN_AT = ?", Instant.now().getEpochSecond());
-			ReleasedCompletions.startFromBackup(application, release);
+			start(application, release);
 			runTasks(application);
 			runTicks(application.bean(ClusterJobs.class));
 			assertThat(application.entries()).containsExactlyInAnyOrder("open",
 					ReleasedCompletions.TICKS.get(2).toString());
 		}
+	}
+
+	static Stream<Path> partialWork() throws IOException {
+		return releases().map((release) -> release.resolve(ReleasedPartialWork.DIRECTORY)).filter(Files::exists);
+	}
+
+	@ParameterizedTest
+	@MethodSource("partialWork")
+	void workWithABegunRecordIsNeitherRepeatedNorCountedAsDone(Path kept) throws IOException {
+		try (WorkApplication application = new WorkApplication(WorkApplication.h2(), false)) {
+			start(application, kept);
+			TaskQueueAdmin admin = application.node().taskQueueAdmin();
+			admin.resume(ReleasedCompletions.QUEUE).join();
+			ClusterJobs jobs = application.bean(ClusterJobs.class);
+			jobs.runFor(ReleasedCompletions.JOB, ReleasedCompletions.TICKS.get(0));
+			await().untilAsserted(() -> {
+				assertThat(admin.tasks(ReleasedCompletions.QUEUE, TaskState.DEAD, 0, 1).join()).singleElement()
+					.satisfies((dead) -> assertThat(dead.failure().exception()).contains("only a part"));
+				assertThat(jobs.history(ReleasedCompletions.JOB)).singleElement()
+					.satisfies((run) -> assertThat(run.message()).contains("only a part"));
+			});
+			assertThat(application.entries()).isEmpty();
+		}
+	}
+
+	private static void start(WorkApplication application, Path release) {
+		application.jdbc()
+			.update("RUNSCRIPT FROM ? COMPRESSION GZIP",
+					release.resolve(ReleasedCompletions.RECORDS).toAbsolutePath().toString());
+		// The retention does not count the years since the release.
+		application.jdbc().update("UPDATE ATOMIX_FENCE SET WRITTEN_AT = ?", Instant.now().getEpochSecond());
+		ReleasedCompletions.startFromBackup(application, release);
 	}
 
 	private static void runTasks(WorkApplication application) {
