@@ -46,9 +46,9 @@ import org.jspecify.annotations.Nullable;
  * follower is still in the leader's term. Needed up to Ratis 3.3.0.
  * <p>
  * Ratis checks the term of a request under the division's monitor, but appends after
- * releasing the monitor, in the worst case two election timeouts later. The follower can
- * vote in between, so the guard checks the term again before it replies. It also keeps
- * out everything that such a late append could corrupt: the entries, snapshots and commit
+ * releasing the monitor, and after its own election has ended. The follower can vote in
+ * between, so the guard checks the term again before it replies. It also keeps out
+ * everything that such a late append could corrupt: the entries, snapshots and commit
  * index of a later leader, and an election that this member would win.
  * <p>
  * Ratis also acknowledges a repeated entry as soon as it is in memory, for example when a

@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.member.TestConfig;
@@ -59,6 +60,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.assertj.core.util.introspection.FieldSupport;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -175,7 +177,8 @@ class FollowerGuardIntegrationTests {
 		LateAppend late = new LateAppend(Transport.WIRE, null);
 		assertThatIOException().isThrownBy(this::askForVote).withMessageContaining("still writes entries");
 		late.finish();
-		assertThatNoException().isThrownBy(this::askForVote);
+		assertThatNoException()
+			.isThrownBy(() -> GuardedServer.of(this.follower.getRaftServer()).checkMayRequestVote(voteRequest()));
 	}
 
 	@Test
@@ -303,11 +306,32 @@ class FollowerGuardIntegrationTests {
 	}
 
 	private void askForVote() throws IOException {
-		this.follower.getRaftServer()
-			.getServerRpc()
-			.requestVote(RequestVoteRequestProto.newBuilder()
-				.setServerRequest(header(RaftPeerId.valueOf("other@1"), this.voter))
-				.build());
+		this.follower.getRaftServer().getServerRpc().requestVote(voteRequest());
+	}
+
+	private RequestVoteRequestProto voteRequest() {
+		return RequestVoteRequestProto.newBuilder()
+			.setServerRequest(header(RaftPeerId.valueOf("other@1"), this.voter))
+			.build();
+	}
+
+	// The thread of an election needs this monitor before it can end.
+	private Runnable stallElection() {
+		AtomicReference<?> election = FieldSupport.EXTRACTION.fieldValue("role.leaderElection", AtomicReference.class,
+				this.follower);
+		Object monitor = FieldSupport.EXTRACTION.fieldValue("server", Object.class, election.get());
+		CompletableFuture<Void> stalled = new CompletableFuture<>();
+		CompletableFuture<Void> end = new CompletableFuture<>();
+		Runnable resume = () -> end.complete(null);
+		this.cleanUp.add(resume);
+		new Thread(() -> {
+			synchronized (monitor) {
+				stalled.complete(null);
+				end.join();
+			}
+		}).start();
+		stalled.join();
+		return resume;
 	}
 
 	// The thread that writes the log also runs what waits for an entry.
@@ -359,6 +383,8 @@ class FollowerGuardIntegrationTests {
 
 		private final Firewall.Hold election;
 
+		private final Runnable resumeElection;
+
 		private final TermIndex previous;
 
 		private final Leader leader;
@@ -382,6 +408,7 @@ class FollowerGuardIntegrationTests {
 			this.election.await();
 			// An election that does not wait for its votes yet would end at once.
 			Awaitility.await().until(() -> isWaitingForVotes(division));
+			this.resumeElection = stallElection();
 			this.leader.term = division.getInfo().getCurrentTerm() + 1;
 			this.reply = this.leader
 				.send(this.leader.after(this.previous).addEntries(this.leader.entry(this.previous)));
@@ -396,6 +423,7 @@ class FollowerGuardIntegrationTests {
 
 		AppendEntriesReplyProto finish() {
 			this.election.release();
+			this.resumeElection.run();
 			return this.reply.join();
 		}
 
