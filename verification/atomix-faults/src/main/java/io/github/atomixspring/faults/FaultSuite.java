@@ -57,7 +57,7 @@ public final class FaultSuite implements Callable<Integer> {
 
 	private static final List<String> SHORT = List.of(
 			"kill-leader+isolate-leader+pause-leader+kill-all+bridge+deaf-leader+rolling-restart+pause-followers",
-			"lagging-follower+replace-member", "persistent-short");
+			"lagging-follower+replace-member", "persistent-short", "planned-shared-user+switchover+rename");
 
 	/**
 	 * The faults that share a row, since each row takes its time.
@@ -93,9 +93,9 @@ public final class FaultSuite implements Callable<Integer> {
 
 	@Option(names = "--faults", split = ",", paramLabel = "NAME",
 			description = "What happens to them, one after the other, each to a new cluster; several joined by '+' "
-					+ "happen to the same; 'fixed', 'registry', 'persistent' and 'outage' stand for all rows of their kind; default: all.")
+					+ "happen to the same; 'fixed', 'registry', 'persistent', 'outage' and 'planned' stand for all rows of their kind; default: all.")
 	private List<String> faults = List.of("fixed", "registry", "persistent", OutboxRound.NAME, OutboxRound.POOLED_NAME,
-			OrderingRound.NAME, ExactlyOnceRound.NAME, BacklogRound.NAME, StoreRound.GROUP);
+			OrderingRound.NAME, ExactlyOnceRound.NAME, BacklogRound.NAME, StoreRound.GROUP, PlannedRound.GROUP);
 
 	@Option(names = "--repeats", defaultValue = "100", paramLabel = "N",
 			description = "How often a row with a registry repeats its fault at most; default: ${DEFAULT-VALUE}.")
@@ -342,6 +342,7 @@ public final class FaultSuite implements Callable<Integer> {
 			case "registry", "persistent" ->
 				Arrays.stream(Scenario.values()).map(Scenario::id).filter((id) -> id.startsWith(name));
 			case StoreRound.GROUP -> StoreRound.NAMES.stream();
+			case PlannedRound.GROUP -> PlannedRound.NAMES.stream();
 			default -> Stream.of(name);
 		};
 	}
@@ -351,9 +352,12 @@ public final class FaultSuite implements Callable<Integer> {
 		int slack = (this.shortCut) ? SHORT_SLACK : 1;
 		if (this.bug != null
 				&& (List.of(OutboxRound.NAME, OutboxRound.POOLED_NAME, OrderingRound.NAME, BacklogRound.NAME)
-					.contains(name) || StoreRound.NAMES.contains(name))) {
+					.contains(name) || StoreRound.NAMES.contains(name) || name.startsWith(PlannedRound.GROUP))) {
 			throw new CommandLine.ParameterException(this.spec.commandLine(),
 					"--seed-bug has no bug for the row " + name + ": use --faults fixed or --faults persistent");
+		}
+		if (name.startsWith(PlannedRound.GROUP)) {
+			return PlannedRound.of(name, this.seed, slack);
 		}
 		if (StoreRound.NAMES.contains(name)) {
 			// The default of the option would shorten the long outages.

@@ -64,7 +64,7 @@ record StoreRound(String name, Duration lease, int rate, List<Outage> outages, L
 	/**
 	 * Otherwise the classes of a web application cause full collections.
 	 */
-	private static final List<String> JAVA_OPTIONS = List.of("-XX:MetaspaceSize=256m", "-Xms256m");
+	static final List<String> JAVA_OPTIONS = List.of("-XX:MetaspaceSize=256m", "-Xms256m");
 
 	private static final int FULL_RATE = 50;
 

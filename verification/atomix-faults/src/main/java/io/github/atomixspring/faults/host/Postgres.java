@@ -185,6 +185,27 @@ public final class Postgres implements AutoCloseable {
 	}
 
 	/**
+	 * Writes a database to a file with {@code pg_dump}.
+	 * @throws IOException if that fails
+	 */
+	public Path dump(String database) throws IOException {
+		Path dump = this.data.resolve(database + ".dump");
+		run("pg_dump", "--host", this.data.toString(), "-p", port(), "-U", USER, "--format", "custom", "--file",
+				dump.toString(), database);
+		return dump;
+	}
+
+	/**
+	 * Restores a dump into an empty database, which replaces any other of that name.
+	 * @throws IOException if that fails
+	 */
+	public void restore(Path dump, String database) throws IOException {
+		execute("template1", "drop database if exists " + database + " with (force)", "create database " + database);
+		run("pg_restore", "--host", this.data.toString(), "-p", port(), "-U", USER, "--exit-on-error", "--dbname",
+				database, dump.toString());
+	}
+
+	/**
 	 * Makes this standby the primary.
 	 * @throws IOException if it is no standby
 	 */
@@ -455,7 +476,14 @@ public final class Postgres implements AutoCloseable {
 	 * @return the URL for JDBC
 	 */
 	public String url() {
-		return url(DATABASE, USER, this.address);
+		return url(DATABASE);
+	}
+
+	/**
+	 * Returns the URL with which the superuser connects to a database.
+	 */
+	public String url(String database) {
+		return url(database, USER, this.address);
 	}
 
 	/**
@@ -466,11 +494,22 @@ public final class Postgres implements AutoCloseable {
 		return url(DATABASE, USER, this.address, this.network.member(OTHER_NODE)) + "&targetServerType=primary";
 	}
 
+	/**
+	 * Returns such a URL for any database, without a user and a password.
+	 */
+	public String urlOfBothServers(String database) {
+		return location(database, this.address, this.network.member(OTHER_NODE)) + "?targetServerType=primary";
+	}
+
 	private String url(String database, String user, Member... servers) {
+		return "%s?user=%s&password=%s".formatted(location(database, servers), user, this.password);
+	}
+
+	private static String location(String database, Member... servers) {
 		String hosts = Stream.of(servers)
 			.map((server) -> server.host() + ":" + server.port())
 			.collect(Collectors.joining(","));
-		return "jdbc:postgresql://%s/%s?user=%s&password=%s".formatted(hosts, database, user, this.password);
+		return "jdbc:postgresql://%s/%s".formatted(hosts, database);
 	}
 
 	/**
