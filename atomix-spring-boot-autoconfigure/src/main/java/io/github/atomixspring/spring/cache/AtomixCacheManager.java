@@ -76,6 +76,14 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 
 	private final Set<String> immediatePuts;
 
+	private final Set<String> keepOnRollback;
+
+	/**
+	 * The caches whose dropped puts were logged. The empty name stands for all undeclared
+	 * ones.
+	 */
+	private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
 	private final boolean dynamic;
 
 	/** Shared by all caches, or null to fail at once. */
@@ -103,6 +111,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		this.known = new LinkedHashMap<>(builder.caches);
 		builder.names.forEach((name) -> this.known.putIfAbsent(name, builder.defaults));
 		this.immediatePuts = Set.copyOf(builder.immediatePuts);
+		this.keepOnRollback = Set.copyOf(builder.keepOnRollback);
 		this.dynamic = builder.dynamic;
 		this.outage = (builder.failFast) ? null : CacheOutage.of(builder.atomix.session());
 		this.budget = new CacheBudget(builder.atomix, builder.maxBytes);
@@ -177,8 +186,9 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 					(declared) ? null : this.directory.listing(name));
 			this.configured.used(name);
 			boolean immediate = this.immediatePuts.contains(name);
-			CachePolicy policy = new CachePolicy(immediate, () -> isTransactionAware() && !immediate,
-					options.loadTimeout(), () -> false);
+			CachePolicy policy = new CachePolicy(immediate, this.keepOnRollback.contains(name),
+					() -> isTransactionAware() && !immediate, options.loadTimeout(), () -> false,
+					() -> this.warned.add((declared) ? name : ""));
 			return new AtomixCache(name, options.allowNullValues(), store,
 					new CacheRules<>(this.atomix, name, store, policy));
 		});
@@ -217,6 +227,8 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		private final Set<String> names = new LinkedHashSet<>();
 
 		private final Set<String> immediatePuts = new LinkedHashSet<>();
+
+		private final Set<String> keepOnRollback = new LinkedHashSet<>();
 
 		private String prefix = DEFAULT_PREFIX;
 
@@ -356,6 +368,18 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		public Builder immediatePuts(Collection<String> names) {
 			this.immediatePuts.addAll(names);
 			return this;
+		}
+
+		/**
+		 * Names caches whose values do not come from the database. Their puts take effect
+		 * at once, and a rollback removes neither puts nor loads. These caches are never
+		 * transaction-aware.
+		 * @param names the names of the caches
+		 * @return this builder
+		 */
+		public Builder keepOnRollback(Collection<String> names) {
+			this.keepOnRollback.addAll(names);
+			return immediatePuts(names);
 		}
 
 		/**

@@ -48,6 +48,8 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 
 	private volatile boolean failFast;
 
+	private volatile boolean blockingFutures = true;
+
 	private volatile @Nullable CacheErrorHandler errorHandler;
 
 	/**
@@ -86,6 +88,16 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 		this.failFast = failFast;
 	}
 
+	/**
+	 * Sets whether the caller of a method that returns a {@code CompletableFuture} waits
+	 * for the lookup, so that the method runs on its thread. By default it does, except
+	 * on an event loop.
+	 * @param blockingFutures whether it waits
+	 */
+	public void setBlockingFutures(boolean blockingFutures) {
+		this.blockingFutures = blockingFutures;
+	}
+
 	@Override
 	public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> context) {
 		Collection<? extends Cache> caches = super.resolveCaches(context);
@@ -94,10 +106,11 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 
 	private Cache optional(Cache cache, CacheOperationInvocationContext<?> context) {
 		if (cache instanceof AtomixCache atomixCache) {
-			boolean blocking = CompletableFuture.class.isAssignableFrom(context.getMethod().getReturnType())
+			boolean blocking = this.blockingFutures
+					&& CompletableFuture.class.isAssignableFrom(context.getMethod().getReturnType())
 					&& !EventLoops.isCurrentThread();
 			Caller caller = (context.getOperation() instanceof CacheableOperation) ? null
-					: new Caller(false, this.reportFailures || this.failFast, 0);
+					: new Caller(false, this.reportFailures || this.failFast, 0, false);
 			return new InvocationCache<>(
 					new Context<>(cache, atomixCache.rules(), this.errorHandler, this.failFast, blocking, false),
 					caller, null);

@@ -321,7 +321,7 @@ final class CacheRules<K, E> {
 			this.store.evict(key, false, caller, pending);
 			return;
 		}
-		change.put(entry, caller.direct());
+		change.put(entry, caller.manual());
 		Reservation<E> place = this.store.reserve(key, entry, caller, pending);
 		// A direct put may only store what was loaded, so an entity has to stay
 		// cacheable.
@@ -367,7 +367,8 @@ final class CacheRules<K, E> {
 		else if (pending != null) {
 			pending.clear();
 		}
-		return this.store.evict(key, immediately, caller, pending) || own;
+		// If a rollback keeps the next value, no instance may keep the old one.
+		return this.store.evict(key, immediately, caller, (this.policy.keepOnRollback()) ? null : pending) || own;
 	}
 
 	// What a decorator has held back arrives after the commit, when the transaction still

@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.spring.cache;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.internal.spring.AfterCommit;
@@ -47,8 +47,6 @@ final class CacheTransactions<K, E> {
 	private final CacheStore<K, E> store;
 
 	private final CachePolicy policy;
-
-	private final AtomicBoolean warnedOfDroppedPut = new AtomicBoolean();
 
 	/** A search of the synchronizations would copy and sort them for each hit. */
 	private final ThreadLocal<@Nullable Binding> bound = new ThreadLocal<>();
@@ -91,11 +89,11 @@ final class CacheTransactions<K, E> {
 	}
 
 	/**
-	 * Returns the transaction of this thread, if it has changed a key.
+	 * Returns the transaction of this thread, if it reads a key from its own changes.
 	 */
 	@Nullable PendingChanges<K, E> covering(K key) {
 		PendingChanges<K, E> pending = find();
-		return (pending != null && pending.covers(key)) ? pending : null;
+		return (pending != null && pending.covers(key) && !this.policy.keepOnRollback()) ? pending : null;
 	}
 
 	/**
@@ -111,6 +109,10 @@ final class CacheTransactions<K, E> {
 	 * transaction has written, so a rollback evicts the value, or takes its claim away.
 	 */
 	void loading(K key) {
+		if (this.policy.keepOnRollback()) {
+			Optional.ofNullable(find()).ifPresent((pending) -> pending.spareIfRoom(key));
+			return;
+		}
 		PendingChanges<K, E> pending = isWriting() ? current() : null;
 		if (pending != null) {
 			// A clear would also remove the puts that are meant to survive.
@@ -124,12 +126,12 @@ final class CacheTransactions<K, E> {
 	 * @param savepoint where the rollback ends, or null for the beginning
 	 */
 	private void undo(PendingChanges<K, E> pending, @Nullable Object savepoint) {
-		if (pending.hasDirectPuts() && !this.warnedOfDroppedPut.getAndSet(true)) {
+		if (pending.hasDirectPuts() && this.policy.warnsOfDroppedPut().getAsBoolean()) {
 			logger.warn("A rollback has dropped a value that was put into cache '" + this.name + "'. If its puts must "
 					+ "survive a rollback, as a count of failed logins must, set '"
 					+ SettingNames.path("atomix.cache.caches", this.name)
-					+ ".immediate-puts=true', or the same option of a cache manager that you create yourself. "
-					+ "This is logged once");
+					+ ".keep-on-rollback=true', or the same option of a cache manager that you create yourself. "
+					+ "This is logged once for each declared cache, and once for all others");
 		}
 		pending.dropValues();
 		this.store.unload(pending.removeLoadedSince(savepoint));
@@ -139,6 +141,9 @@ final class CacheTransactions<K, E> {
 	 * Ends a transaction. If its outcome is unknown, neither old nor new values stay.
 	 */
 	private void complete(PendingChanges<K, E> pending, boolean committed, boolean rolledBack) {
+		if (rolledBack && this.policy.keepOnRollback()) {
+			return;
+		}
 		if (!committed) {
 			undo(pending, null);
 		}

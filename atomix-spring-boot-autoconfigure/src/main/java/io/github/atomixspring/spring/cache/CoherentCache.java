@@ -101,7 +101,7 @@ final class CoherentCache implements Cache, Refusals {
 		CacheErrorHandler handler = this.evictions.errorHandler();
 		long stamp = this.store.stamp();
 		if (!(operation instanceof CacheableOperation)) {
-			return invocation(handler, new Caller(false, handler != null, stamp), null);
+			return invocation(handler, new Caller(false, handler != null, stamp, false), null);
 		}
 		// What such a transaction loads may be private, which only its miss can tell.
 		if (this.rules.transactions().hasChanges()) {

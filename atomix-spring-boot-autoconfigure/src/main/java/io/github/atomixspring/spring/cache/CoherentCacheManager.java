@@ -147,6 +147,16 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 
 	private volatile Set<String> immediatePuts = Set.of();
 
+	private volatile Set<String> keepOnRollback = Set.of();
+
+	private volatile boolean blockingFutures = true;
+
+	/**
+	 * The caches whose dropped puts were logged. The empty name stands for all undeclared
+	 * ones.
+	 */
+	private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
 	private volatile Function<String, @Nullable Duration> loadTimeouts = (name) -> null;
 
 	private volatile Supplier<List<String>> annotated = List::of;
@@ -181,6 +191,26 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 	 */
 	public void setImmediatePuts(Collection<String> names) {
 		this.immediatePuts = Set.copyOf(names);
+	}
+
+	/**
+	 * Names caches whose values do not come from the database. Their puts take effect at
+	 * once, and a rollback removes neither puts nor loads. Call this before the caches
+	 * are used.
+	 * @param names the names of the caches
+	 */
+	public void setKeepOnRollback(Collection<String> names) {
+		this.keepOnRollback = Set.copyOf(names);
+	}
+
+	/**
+	 * Sets whether the caller of a method that returns a future waits until it is known
+	 * who loads, so that the method runs on its thread. By default it does, except on an
+	 * event loop.
+	 * @param blockingFutures whether it waits
+	 */
+	public void setBlockingFutures(boolean blockingFutures) {
+		this.blockingFutures = blockingFutures;
 	}
 
 	/**
@@ -224,8 +254,10 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 	}
 
 	private CachePolicy policy(String name) {
-		return new CachePolicy(this.immediatePuts.contains(name), () -> false, this.loadTimeouts.apply(name),
-				() -> !EventLoops.isCurrentThread());
+		boolean keep = this.keepOnRollback.contains(name);
+		return new CachePolicy(keep || this.immediatePuts.contains(name), keep, () -> false,
+				this.loadTimeouts.apply(name), () -> this.blockingFutures && !EventLoops.isCurrentThread(),
+				() -> this.warned.add(this.annotated.get().contains(name) ? name : ""));
 	}
 
 	private static Cache undecorated(Cache cache) {

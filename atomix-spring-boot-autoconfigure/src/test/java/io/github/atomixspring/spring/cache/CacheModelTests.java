@@ -79,6 +79,9 @@ class CacheModelTests {
 
 	private boolean sync;
 
+	/** With keep-on-rollback, the rows are outside the database, and change at once. */
+	private boolean keep;
+
 	@BeforeAll
 	static void start() {
 		cluster = OneMember.start();
@@ -91,15 +94,18 @@ class CacheModelTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "LOCAL,false", "LOCAL,true", "SHARED,false", "SHARED,true" })
-	void cachesFollowTheRules(Kind kind, boolean sync) {
+	@CsvSource({ "LOCAL,false,false", "LOCAL,true,false", "SHARED,false,false", "SHARED,true,false", "LOCAL,false,true",
+			"LOCAL,true,true", "SHARED,false,true", "SHARED,true,true" })
+	void cachesFollowTheRules(Kind kind, boolean sync, boolean keep) {
 		this.sync = sync;
+		this.keep = keep;
+		List<String> settings = List.of("atomix.cache.caches.prices.keep-on-rollback=" + keep);
 		KEYS.forEach((key) -> this.rows.put(key, -1));
-		try (CachingInstance first = CachingInstance.start(cluster.node(), kind, "model-" + sync, List.of());
-				CachingInstance second = CachingInstance.start(client, kind, "model-" + sync, List.of())) {
+		try (CachingInstance first = CachingInstance.start(cluster.node(), kind, "model-" + sync + keep, settings);
+				CachingInstance second = CachingInstance.start(client, kind, "model-" + sync + keep, settings)) {
 			Stream.of(first, first, second, second).map(Actor::new).forEach(this.actors::add);
 			Actor actor = pick(this.actors);
-			for (int step = 0; step < Integer.getInteger("cache.steps", 1000); step++) {
+			for (int step = 0; step < Integer.getInteger("cache.steps", (keep) ? 400 : 1000); step++) {
 				actor = (this.random.nextInt(3) == 0) ? pick(this.actors) : actor;
 				actor.step(pick(KEYS));
 				KEYS.forEach(
@@ -267,13 +273,14 @@ class CacheModelTests {
 			if (others().anyMatch((other) -> other.written.containsKey(key))) {
 				return;
 			}
-			if (this.transaction == null || !this.transaction.isReadOnly()) {
-				((this.transaction != null) ? this.written : this.model.rows).put(key, this.model.history.size());
+			boolean immediate = this.transaction == null || this.model.keep;
+			if (immediate || !this.transaction.isReadOnly()) {
+				((immediate) ? this.model.rows : this.written).put(key, this.model.history.size());
 			}
 			for (String affected : operation.equals("clear") ? KEYS : List.of(key)) {
-				touch(affected, this.transaction == null);
+				touch(affected, immediate);
 				this.promised.remove(affected);
-				if (this.transaction != null) {
+				if (!immediate) {
 					this.changed.add(affected);
 				}
 			}
@@ -286,7 +293,7 @@ class CacheModelTests {
 					default -> this.instance.prices().clear();
 				}
 			});
-			if (this.transaction == null) {
+			if (immediate) {
 				checkPromises();
 			}
 		}
@@ -295,9 +302,18 @@ class CacheModelTests {
 			this.changed.forEach((key) -> touch(key, commit));
 			this.made.forEach((value) -> value.owner = null);
 			if (commit) {
+				if (this.model.keep) {
+					// The commit repeats its evictions.
+					KEYS.forEach((key) -> touch(key, false));
+				}
 				this.model.rows.putAll(this.written);
 				run("commit", () -> this.model.transactions.commit(this.transaction));
 				checkPromises();
+			}
+			else if (this.model.keep) {
+				List<Integer> before = contents();
+				run("rollback", () -> this.model.transactions.rollback(this.transaction));
+				assertThat(contents()).as("A rollback removes nothing").isEqualTo(before);
 			}
 			else {
 				for (Made value : this.made) {
@@ -309,6 +325,10 @@ class CacheModelTests {
 			this.transaction = null;
 			Stream.of(this.written.keySet(), this.promised.keySet(), this.changed, this.made)
 				.forEach(Collection::clear);
+		}
+
+		private List<Integer> contents() {
+			return this.model.actors.stream().flatMap((actor) -> KEYS.stream().map(actor.instance::cached)).toList();
 		}
 
 		private void checkPromises() {

@@ -58,6 +58,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
@@ -117,10 +118,12 @@ class CacheRulesTests {
 	void droppedPutIsLoggedOnceWithTheSetting(Kind kind, CapturedOutput output) {
 		CachingInstance one = start(kind);
 		rollBack(() -> one.prices().put("tea", () -> 1));
-		assertThat(output).doesNotContain("immediate-puts");
+		assertThat(output).doesNotContain("keep-on-rollback");
 		rollBack(() -> one.cache().put("tea", 1));
 		rollBack(() -> one.cache().put("tea", 1));
-		assertThat(output).containsOnlyOnce("atomix.cache.caches.prices.immediate-puts=true");
+		assertThat(output).containsOnlyOnce("atomix.cache.caches.prices.keep-on-rollback=true");
+		rollBack(() -> List.of("tenant-1", "tenant-2").forEach((name) -> one.manager().getCache(name).put("tea", 1)));
+		assertThat(output).containsOnlyOnce("atomix.cache.caches.tenant-");
 	}
 
 	@ParameterizedTest
@@ -482,6 +485,39 @@ class CacheRulesTests {
 		assertThat(loads).hasValue(2);
 	}
 
+	@Test
+	void droppedPutOfAnAnnotationWithoutOurResolverIsNotLogged(CapturedOutput output) {
+		CachingInstance one = start(Kind.SHARED, List.of(), NamingTheManager.class);
+		rollBack(() -> one.context().getBean(NamingTheManager.class).put(1));
+		assertThat(output).doesNotContain("keep-on-rollback");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void withKeepOnRollbackACommitRepeatsEvictionsButKeepsItsOwnLoads(Kind kind) {
+		CachingInstance one = start(kind, "caches.prices.keep-on-rollback=true", "transaction-aware=true");
+		this.transaction.executeWithoutResult((status) -> {
+			List.of("tea", "milk").forEach(one.prices()::evict);
+			elsewhere(() -> one.prices().get("tea", () -> 1)).join();
+			Object savepoint = status.createSavepoint();
+			one.prices().get("milk", () -> 2);
+			status.rollbackToSavepoint(savepoint);
+		});
+		assertThat(Stream.of("tea", "milk").map(one::cached)).containsExactly(null, 2);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void withoutBlockingFuturesACallerDoesNotWaitForAnotherLoad(Kind kind) {
+		Prices prices = start(kind, "blocking-futures=false").prices();
+		List<CompletableFuture<Integer>> results = new ArrayList<>();
+		this.transaction.executeWithoutResult((status) -> prices.once("tea", () -> {
+			results.add(elsewhere(() -> prices.futureOnce("tea", () -> CompletableFuture.completedFuture(2))).join());
+			return 1;
+		}));
+		assertThat(results.get(0).join()).isOne();
+	}
+
 	/**
 	 * Starts callers one by one, each when the last one waits for a future.
 	 */
@@ -536,6 +572,15 @@ class CacheRulesTests {
 				}
 
 			};
+		}
+
+	}
+
+	static class NamingTheManager {
+
+		@CachePut(cacheNames = "prices", cacheManager = "atomixCacheManager")
+		int put(int key) {
+			return key;
 		}
 
 	}

@@ -104,6 +104,9 @@ public final class AtomixCacheAutoConfiguration {
 				own.setFailFast(properties.isFailFast());
 				aspect.setCacheResolver(own);
 			}
+			if (aspect.getCacheResolver() instanceof AtomixCacheResolver resolver && !properties.isBlockingFutures()) {
+				resolver.setBlockingFutures(false);
+			}
 			if (aspect.getCacheResolver() instanceof AtomixCacheResolver resolver
 					&& aspect.getErrorHandler().getClass() != SimpleCacheErrorHandler.class) {
 				resolver.setReportFailures(true);

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +93,12 @@ public class AtomixCacheProperties {
 	 * Whether puts and evictions wait for the commit of the transaction of their thread.
 	 */
 	private boolean transactionAware = false;
+
+	/**
+	 * Whether the caller of a method that returns a future waits for the lookup, so that
+	 * the method runs on its thread. This also applies to local caches.
+	 */
+	private boolean blockingFutures = true;
 
 	/**
 	 * Settings of individual caches, by cache name.
@@ -180,14 +187,22 @@ public class AtomixCacheProperties {
 		this.transactionAware = transactionAware;
 	}
 
+	public boolean isBlockingFutures() {
+		return this.blockingFutures;
+	}
+
+	public void setBlockingFutures(boolean blockingFutures) {
+		this.blockingFutures = blockingFutures;
+	}
+
 	public Map<String, Cache> getCaches() {
 		return this.caches;
 	}
 
-	List<String> cachesWithImmediatePuts() {
+	List<String> cachesWith(Predicate<Cache> setting) {
 		return this.caches.entrySet()
 			.stream()
-			.filter((cache) -> cache.getValue().isImmediatePuts())
+			.filter((cache) -> setting.test(cache.getValue()))
 			.map(Map.Entry::getKey)
 			.toList();
 	}
@@ -312,6 +327,12 @@ public class AtomixCacheProperties {
 		private boolean immediatePuts;
 
 		/**
+		 * Whether puts take effect at once, and a rollback removes neither puts nor
+		 * loads. This also applies to a local cache.
+		 */
+		private boolean keepOnRollback;
+
+		/**
 		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
@@ -327,6 +348,14 @@ public class AtomixCacheProperties {
 
 		public void setImmediatePuts(boolean immediatePuts) {
 			this.immediatePuts = immediatePuts;
+		}
+
+		public boolean isKeepOnRollback() {
+			return this.keepOnRollback;
+		}
+
+		public void setKeepOnRollback(boolean keepOnRollback) {
+			this.keepOnRollback = keepOnRollback;
 		}
 
 		public @Nullable String getKeyType() {

@@ -109,7 +109,9 @@ public final class AtomixLocalCacheAutoConfiguration {
 			CoherentCacheManager manager = new CoherentCacheManager(atomix, target.getValue(), local.getTopic(),
 					local.getTimeout());
 			manager.setMaxWait(local.getMaxWait());
-			manager.setImmediatePuts(properties.cachesWithImmediatePuts());
+			manager.setImmediatePuts(properties.cachesWith(AtomixCacheProperties.Cache::isImmediatePuts));
+			manager.setKeepOnRollback(properties.cachesWith(AtomixCacheProperties.Cache::isKeepOnRollback));
+			manager.setBlockingFutures(properties.isBlockingFutures());
 			// The default of shared caches would fail calls that have always worked.
 			Duration forAll = Binder.get(environment).bind("atomix.cache.load-timeout", Duration.class).orElse(null);
 			SettingNames configured = new SettingNames("atomix.cache.caches", properties.getCaches().keySet());

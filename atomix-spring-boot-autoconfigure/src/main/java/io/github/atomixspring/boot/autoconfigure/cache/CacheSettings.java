@@ -44,7 +44,8 @@ record CacheSettings(AtomixCacheProperties properties, @Nullable ClassLoader cla
 
 	void applyTo(AtomixCacheManager.Builder builder) {
 		builder.prefix(this.properties.getPrefix()).failFast(this.properties.isFailFast()).defaults(defaults());
-		builder.immediatePuts(this.properties.cachesWithImmediatePuts());
+		builder.immediatePuts(this.properties.cachesWith(AtomixCacheProperties.Cache::isImmediatePuts));
+		builder.keepOnRollback(this.properties.cachesWith(AtomixCacheProperties.Cache::isKeepOnRollback));
 		DataSize maxSize = this.properties.getMaxSize();
 		if (maxSize != null) {
 			if (maxSize.toKilobytes() < 1) {

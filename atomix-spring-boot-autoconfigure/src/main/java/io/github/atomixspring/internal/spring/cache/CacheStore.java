@@ -232,17 +232,22 @@ public interface CacheStore<K, E> {
 	/**
 	 * Who makes a change.
 	 *
-	 * @param direct whether it is the code of the application, and not an annotation
+	 * @param direct whether it calls the cache itself, so that a put may follow a miss or
+	 * a change
 	 * @param strict whether the change fails if the cluster is unavailable
 	 * @param since the stamp of a local cache when the annotated method was called
+	 * @param manual whether it is the code of the application, and not an annotation
 	 */
-	record Caller(boolean direct, boolean strict, long since) {
+	record Caller(boolean direct, boolean strict, long since, boolean manual) {
 
 		/** A direct call that succeeds in an outage. */
-		public static final Caller LENIENT = new Caller(true, false, 0);
+		public static final Caller LENIENT = new Caller(true, false, 0, true);
 
 		/** A direct call that fails in an outage. */
-		public static final Caller STRICT = new Caller(true, true, 0);
+		public static final Caller STRICT = new Caller(true, true, 0, true);
+
+		/** An annotation that does not use the resolver of this library. */
+		public static final Caller UNRESOLVED = new Caller(true, false, 0, false);
 
 	}
 

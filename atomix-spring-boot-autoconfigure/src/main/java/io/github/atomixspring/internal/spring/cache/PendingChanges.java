@@ -143,6 +143,12 @@ public final class PendingChanges<K, E> {
 		}
 	}
 
+	public void spareIfRoom(K key) {
+		if (this.spared.size() < MAX_KEYS) {
+			spare(key);
+		}
+	}
+
 	public void evictAtCommit(K key) {
 		this.provisional.add(key);
 	}

@@ -39,7 +39,8 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 
 	private static final String LOCAL = "atomix.cache.local.enabled";
 
-	private static final Pattern FOR_BOTH_CACHES = Pattern.compile(".*\\.(immediate-puts|load-timeout)");
+	private static final Pattern FOR_BOTH_CACHES = Pattern
+		.compile(".*\\.(blocking-futures|immediate-puts|keep-on-rollback|load-timeout)");
 
 	private static final Pattern MAP_KEY = Pattern
 		.compile("(atomix\\.(?:cache\\.caches|[\\w-]+))\\.([^.\\[]+)(\\..*)?");
