@@ -92,6 +92,9 @@ import org.springframework.util.ClassUtils;
  * the key.
  * <li>In a writing transaction, {@code @CachePut} only evicts if its value is or contains
  * a JPA entity.
+ * <li>A transaction keeps only its most recently used values: as many as Caffeine's
+ * {@code maximumSize}, at most 1,000 with a {@code maximumWeight}, and otherwise 10,000.
+ * The other keys are evicted.
  * <li>A rollback evicts what a writing transaction has loaded.
  * <li>A transaction sends one message for each cache, with all keys to evict. If that
  * message would exceed 256 KB, which is about 4,000 short keys, the whole cache is

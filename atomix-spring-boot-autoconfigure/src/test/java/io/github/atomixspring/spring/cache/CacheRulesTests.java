@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.spring.cache;
 
-import java.lang.ref.SoftReference;
-import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -68,7 +66,6 @@ import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.LoggingCacheErrorHandler;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -451,23 +448,19 @@ class CacheRulesTests {
 	}
 
 	@Test
-	void transactionGivesUpALocalValueWhenMemoryIsShort() {
-		Cache cache = start(Kind.LOCAL).cache();
-		CacheRules<Object, ?> rules = ReflectionTestUtils.invokeMethod(cache, "rules");
-		cache.put("tea", 1);
+	void transactionKeepsNoMoreLocalValuesThanItsCache() {
+		CachingInstance one = start(Kind.LOCAL, List.of(), CaffeineCacheManager.class);
+		one.context().getBean(CaffeineCacheManager.class).setCacheSpecification("maximumSize=2");
+		one.cache().put("tea", 0);
 		this.transaction.executeWithoutResult((status) -> {
-			cache.put("tea", new Object());
-			WeakReference<Object> value = new WeakReference<>(cache.get("tea").get());
-			// The garbage collector does this before it runs out of memory.
-			((SoftReference<?>) ReflectionTestUtils.getField(rules.transactions().covering("tea").changes().get("tea"),
-					"softEntry"))
-				.clear();
-			await().pollInterval(Duration.ofMillis(100)).until(() -> {
-				System.gc();
-				return value.refersTo(null);
-			});
+			one.cache().put("milk", 1);
+			one.cache().put("tea", 2);
+			assertThat(one.cached("milk")).isOne();
+			one.cache().evict("rice");
+			one.prices().get("rice", () -> 3);
+			assertThat(Stream.of("milk", "tea", "rice").map(one::cached)).containsExactly(1, null, 3);
 		});
-		assertThat(cache.get("tea")).isNull();
+		assertThat(Stream.of("milk", "tea").map(one::cached)).containsExactly(1, null);
 	}
 
 	@Test

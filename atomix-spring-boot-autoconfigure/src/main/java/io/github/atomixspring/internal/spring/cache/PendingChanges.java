@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.spring.cache;
 
-import java.lang.ref.SoftReference;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,6 +59,12 @@ public final class PendingChanges<K, E> {
 	private final Limits<E> limits;
 
 	private final Map<K, Change<E>> changes = new LinkedHashMap<>();
+
+	/**
+	 * The values of the changes, the least recently used first. A future may add one on
+	 * another thread.
+	 */
+	private final Map<Change<E>, E> values = new LinkedHashMap<>(16, 0.75f, true);
 
 	/** The keys that it has loaded for everybody, each with the savepoint before it. */
 	private final Map<K, @Nullable Object> loaded = new HashMap<>();
@@ -126,17 +131,29 @@ public final class PendingChanges<K, E> {
 		return begin(key);
 	}
 
-	private Change<E> begin(K key) {
+	private synchronized Change<E> begin(K key) {
 		Change<E> change = new Change<>(this);
-		this.changes.put(key, change);
+		this.values.remove(this.changes.put(key, change));
 		return change;
+	}
+
+	// A change that loses its value remains as an eviction.
+	private synchronized void keep(Change<E> change, E value) {
+		this.values.put(change, value);
+		if (this.values.size() > this.limits.maxValues()) {
+			this.values.remove(this.values.keySet().iterator().next());
+		}
+	}
+
+	private synchronized @Nullable E valueOf(Change<E> change) {
+		return this.values.get(change);
 	}
 
 	/**
 	 * Notes that the end of the transaction has to leave the value of a key alone.
 	 */
-	public void spare(K key) {
-		this.changes.remove(key);
+	public synchronized void spare(K key) {
+		this.values.remove(this.changes.remove(key));
 		this.loaded.remove(key);
 		if (this.cleared) {
 			this.spared.add(key);
@@ -193,7 +210,8 @@ public final class PendingChanges<K, E> {
 	/**
 	 * Turns all changes into evictions.
 	 */
-	public void dropValues() {
+	public synchronized void dropValues() {
+		this.values.clear();
 		this.changes.replaceAll((key, change) -> new Change<>(this));
 		this.weight.set(0);
 	}
@@ -222,7 +240,7 @@ public final class PendingChanges<K, E> {
 		this.cleared = true;
 		this.changes.clear();
 		this.spared.clear();
-		this.weight.set(0);
+		dropValues();
 	}
 
 	/**
@@ -230,10 +248,10 @@ public final class PendingChanges<K, E> {
 	 *
 	 * @param <E> the type of the entries
 	 * @param limitsKeys whether the changed keys have to fit into one message
-	 * @param softValues whether values have to give way before the heap runs out
+	 * @param maxValues how many values a transaction keeps
 	 * @param weigher estimates the bytes of an entry
 	 */
-	public record Limits<E>(boolean limitsKeys, boolean softValues, ToIntFunction<E> weigher) {
+	public record Limits<E>(boolean limitsKeys, long maxValues, ToIntFunction<E> weigher) {
 	}
 
 	/**
@@ -244,11 +262,6 @@ public final class PendingChanges<K, E> {
 	public static final class Change<E> {
 
 		private final PendingChanges<?, E> owner;
-
-		/** A future may bring it on another thread. */
-		private volatile @Nullable E entry;
-
-		private volatile @Nullable SoftReference<E> softEntry;
 
 		/** The running load, which later calls of the transaction share. */
 		private volatile @Nullable CompletableFuture<ValueWrapper> load;
@@ -270,7 +283,7 @@ public final class PendingChanges<K, E> {
 		}
 
 		public void put(E value, boolean directly) {
-			keep(value);
+			this.owner.keep(this, value);
 			this.direct = directly;
 		}
 
@@ -300,7 +313,7 @@ public final class PendingChanges<K, E> {
 			this.current = unchanged;
 			return (value) -> {
 				if (value != null) {
-					keep(value);
+					this.owner.keep(this, value);
 					this.owner.weight
 						.addAndGet(Math.min(this.owner.limits.weigher().applyAsInt(value), MAX_ENTRY_WEIGHT));
 				}
@@ -317,15 +330,8 @@ public final class PendingChanges<K, E> {
 			return this.current.getAsBoolean() ? this.load : null;
 		}
 
-		private void keep(E value) {
-			boolean softly = this.owner.limits.softValues();
-			this.entry = (softly) ? null : value;
-			this.softEntry = (softly) ? new SoftReference<>(value) : null;
-		}
-
 		public @Nullable E entry() {
-			SoftReference<E> soft = this.softEntry;
-			return (soft != null) ? soft.get() : this.entry;
+			return this.owner.valueOf(this);
 		}
 
 		/**

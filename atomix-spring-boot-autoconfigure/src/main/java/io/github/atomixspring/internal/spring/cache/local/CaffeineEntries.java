@@ -33,6 +33,9 @@ import org.springframework.cache.support.SimpleValueWrapper;
  */
 class CaffeineEntries extends LocalEntries {
 
+	/** Caffeine does not show its weigher, and those who have one expect large values. */
+	private static final int MAX_WEIGHTED_VALUES = 1000;
+
 	private final com.github.benmanes.caffeine.cache.Cache<Object, Object> caffeine;
 
 	CaffeineEntries(Cache target, com.github.benmanes.caffeine.cache.Cache<Object, Object> caffeine) {
@@ -56,6 +59,15 @@ class CaffeineEntries extends LocalEntries {
 	@Override
 	@Nullable ValueWrapper peek(Object key) {
 		return wrap(this.caffeine.policy().getIfPresentQuietly(key));
+	}
+
+	@Override
+	long maxPendingValues() {
+		return this.caffeine.policy()
+			.eviction()
+			.map((limit) -> Math.max(1,
+					limit.isWeighted() ? Math.min(limit.getMaximum(), MAX_WEIGHTED_VALUES) : limit.getMaximum()))
+			.orElseGet(super::maxPendingValues);
 	}
 
 	static @Nullable ValueWrapper wrap(@Nullable Object stored) {

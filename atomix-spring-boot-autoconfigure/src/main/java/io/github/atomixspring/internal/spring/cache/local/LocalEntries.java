@@ -43,6 +43,8 @@ class LocalEntries {
 	 */
 	private static final int SLOTS = 1021;
 
+	private static final int MAX_PENDING_VALUES = 10_000;
+
 	private final Cache target;
 
 	private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
@@ -93,6 +95,13 @@ class LocalEntries {
 	 */
 	@Nullable ValueWrapper loadPrivately(Object key) {
 		return null;
+	}
+
+	/**
+	 * Returns how many values a transaction may keep beside the cache.
+	 */
+	long maxPendingValues() {
+		return MAX_PENDING_VALUES;
 	}
 
 	boolean isLoading(Object key) {

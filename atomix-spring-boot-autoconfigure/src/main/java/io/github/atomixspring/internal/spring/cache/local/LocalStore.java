@@ -120,10 +120,10 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 		return entry;
 	}
 
-	// The size of an object is unknown, so only the number of keys is limited.
+	// The size of an object is unknown, so only the number of values is limited.
 	@Override
 	public Limits<ValueWrapper> limits() {
-		return new Limits<>(true, true, (entry) -> 0);
+		return new Limits<>(true, this.entries.maxPendingValues(), (entry) -> 0);
 	}
 
 	@Override
