@@ -121,7 +121,7 @@ import org.springframework.util.ClassUtils;
  * <p>
  * If you have several cache managers, do not set {@code atomix.cache.local.enabled}.
  * Instead, declare a {@code CoherentCacheManager} bean around each of your local
- * managers.
+ * managers. If one of them is {@code @Primary}, move that annotation to its wrapper.
  * <p>
  * Annotations always reach a wrapped manager through its wrapper. It does not matter
  * whether they find it as the default, through a {@code CachingConfigurer}, or by the

@@ -52,6 +52,7 @@ import org.mockito.Answers;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
@@ -509,6 +510,20 @@ class CacheRulesTests {
 			return 1;
 		}));
 		assertThat(results.get(0).join()).isOne();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void wrappedManagerThatIsStillPrimaryGetsAWarning(boolean moved, CapturedOutput output) {
+		CacheManager target = new CaffeineCacheManager();
+		new ApplicationContextRunner().withUserConfiguration(CachingInstance.Caching.class)
+			.withBean(Atomix.class, cluster::node, (bean) -> bean.setDestroyMethodName(""))
+			.withBean("caffeine", CacheManager.class, () -> target, (bean) -> bean.setPrimary(!moved))
+			.withBean(CoherentCacheManager.class,
+					() -> new CoherentCacheManager(cluster.node(), target, this.group, Duration.ofMinutes(1)),
+					(bean) -> bean.setPrimary(moved))
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output.getAll().contains("'caffeine' is @Primary")).isEqualTo(!moved);
 	}
 
 	/**

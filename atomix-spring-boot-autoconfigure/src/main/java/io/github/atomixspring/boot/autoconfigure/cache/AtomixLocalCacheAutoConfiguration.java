@@ -26,6 +26,8 @@ import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.CoherentCacheManager;
 import io.github.atomixspring.spring.cache.CoherentCacheRouting;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -57,6 +59,8 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBean({ Atomix.class, CacheManager.class })
 public final class AtomixLocalCacheAutoConfiguration {
 
+	private static final Log logger = LogFactory.getLog(AtomixLocalCacheAutoConfiguration.class);
+
 	private static final String ENABLED = "atomix.cache.local.enabled";
 
 	private static final String MANAGER = "atomixCoherentCacheManager";
@@ -67,11 +71,28 @@ public final class AtomixLocalCacheAutoConfiguration {
 		return () -> {
 			List<CoherentCacheManager> coherent = managers.stream().toList();
 			if (!coherent.isEmpty()) {
+				warnIfPrimaryIsWrapped(coherent, beanFactory);
 				// An application that declares the wrappers itself may have other caches.
 				aspects.forEach(
 						new CoherentCacheRouting(beanFactory, coherent, beanFactory.containsBean(MANAGER))::applyTo);
 			}
 		};
+	}
+
+	private static void warnIfPrimaryIsWrapped(List<CoherentCacheManager> wrappers,
+			ConfigurableListableBeanFactory beanFactory) {
+		for (String name : beanFactory.getBeanNamesForType(CacheManager.class, false, false)) {
+			if (isPrimary(beanFactory, name) && beanFactory.containsSingleton(name)
+					&& wrappers.stream().anyMatch((wrapper) -> wrapper.getTarget() == beanFactory.getBean(name))) {
+				logger.warn("The cache manager '" + name + "' is @Primary, so code that injects a CacheManager "
+						+ "bypasses its CoherentCacheManager, and its evictions do not reach the other instances. "
+						+ "Move @Primary to the CoherentCacheManager");
+			}
+		}
+	}
+
+	private static boolean isPrimary(ConfigurableListableBeanFactory beanFactory, String name) {
+		return beanFactory.containsBeanDefinition(name) && beanFactory.getBeanDefinition(name).isPrimary();
 	}
 
 	/**
@@ -90,12 +111,15 @@ public final class AtomixLocalCacheAutoConfiguration {
 				ConfigurableListableBeanFactory beanFactory) {
 			Map.Entry<String, CacheManager> target = managers.entrySet().iterator().next();
 			if (managers.size() > 1 || target.getValue() instanceof AtomixCacheManager
-					|| (beanFactory.containsBeanDefinition(target.getKey())
-							&& beanFactory.getBeanDefinition(target.getKey()).isPrimary())) {
+					|| isPrimary(beanFactory, target.getKey())) {
 				throw new InvalidConfigurationPropertyValueException(ENABLED, true,
 						"It needs exactly one cache manager to wrap, which must be local and not @Primary, but the "
 								+ "application has " + managers.keySet()
-								+ ". Declare a CoherentCacheManager for the local " + "one instead.");
+								+ ". If there is only one, and it is local, remove its @Primary. Otherwise, take these steps: "
+								+ "1. Remove the 'atomix.cache.local' properties. "
+								+ "2. Declare a CoherentCacheManager bean around each local manager, and call its setters for settings such as max-wait. "
+								+ "3. If a wrapped manager is @Primary, move that annotation to its wrapper. "
+								+ "4. Inject the wrappers in your own code.");
 			}
 			AtomixCacheProperties.Local local = properties.getLocal();
 			if (local.getTimeout().toMillis() <= 0) {
