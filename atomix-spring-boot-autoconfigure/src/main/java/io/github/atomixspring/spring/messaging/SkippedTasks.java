@@ -16,11 +16,13 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
+import io.github.atomixspring.internal.runtime.SqlFailures;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +55,7 @@ final class SkippedTasks implements ProblemRegister.Source {
 
 	private long skips;
 
-	private boolean lastWasUnanswered;
+	private String lastExplanation = "";
 
 	SkippedTasks(String queue, boolean exactlyOnce, LongSupplier clock) {
 		this.queue = queue;
@@ -63,27 +65,35 @@ final class SkippedTasks implements ProblemRegister.Source {
 
 	/**
 	 * Says why a task was skipped, and what to do about it.
+	 * @param failure what the call has thrown, if anything
 	 * @param unanswered whether the advice has failed for lack of an answer from the
 	 * cluster
 	 */
-	String explain(boolean unanswered) {
+	String explain(@Nullable Throwable failure, boolean unanswered) {
 		if (unanswered) {
 			return "the cluster has not answered in time for a lock, a limit or another advice of the listener. "
 					+ "If that lasts, check the health and the load of the cluster";
+		}
+		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+			// An advice that filters out duplicates may violate a constraint on purpose.
+			if (cause instanceof SQLException sql && !String.valueOf(sql.getSQLState()).startsWith("23")) {
+				return "the database has failed before the listener's method (" + SqlFailures.describe(sql)
+						+ "). If that lasts, check the database and the privileges of its user";
+			}
 		}
 		return (this.exactlyOnce ? "the completion record of exactlyOnce could not be written, or " : "")
 				+ "an advice has not let the call reach the listener's method. If the advice is meant to filter out "
 				+ "tasks, let it call Task.complete(), or set atomix.listeners.advice-settles-tasks=true";
 	}
 
-	synchronized void add(long task, boolean unanswered) {
+	synchronized void add(long task, String explanation) {
 		if (isOver()) {
 			this.tasks.clear();
 			this.first = this.clock.getAsLong();
 			this.skips = 0;
 		}
 		this.last = this.clock.getAsLong();
-		this.lastWasUnanswered = unanswered;
+		this.lastExplanation = explanation;
 		this.skips++;
 		if (this.tasks.size() < MAX_TASKS) {
 			this.tasks.add(task);
@@ -103,8 +113,8 @@ final class SkippedTasks implements ProblemRegister.Source {
 		if (isOver() || this.skips < MIN_SKIPS || this.last - this.first < MIN_DURATION) {
 			return null;
 		}
-		return "Tasks of the queue '" + this.queue + "' are postponed again and again, because "
-				+ explain(this.lastWasUnanswered) + ". The log shows any exception";
+		return "Tasks of the queue '" + this.queue + "' are postponed again and again, because " + this.lastExplanation
+				+ ". The log shows any exception";
 	}
 
 }

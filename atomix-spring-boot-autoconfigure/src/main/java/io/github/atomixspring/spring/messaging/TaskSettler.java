@@ -269,15 +269,16 @@ final class TaskSettler<T> {
 			this.skippedTasks.remove(task.id());
 		}
 		else {
-			boolean unanswered = reason != null && mayBeOutage(reason);
-			this.skippedTasks.add(task.id(), unanswered);
+			String explanation = this.skippedTasks.explain(reason, reason != null && mayBeOutage(reason));
+			this.skippedTasks.add(task.id(), explanation);
 			this.context.get().problems().add(ProblemRegister.Topic.WARNINGS, this.skippedTasks);
 			String obstacle = (reason != null) ? reason.getClass().getName() : "";
 			this.postponements.setAside(task, obstacle, null);
 			if (this.skipWarnings.isDue(obstacle)) {
-				logger.warn(this.listener + " postpones " + TaskNames.of(task) + ", because "
-						+ this.skippedTasks.explain(unanswered)
-						+ ". The task has used no attempt. This is logged at most once a minute", reason);
+				logger.warn(
+						this.listener + " postpones " + TaskNames.of(task) + ", because " + explanation
+								+ ". The task has used no attempt. This is logged at most once a minute for each cause",
+						reason);
 			}
 		}
 	}

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
@@ -35,32 +36,41 @@ class SkippedTasksTests {
 	@Test
 	void problemBeginsWhenSkippingLastsAndEndsWhenTheTaskStaysAway() {
 		for (; this.seconds < 10; this.seconds++) {
-			this.skipped.add(1, false);
+			this.skipped.add(1, this.skipped.explain(null, false));
 			assertThat(this.skipped.problem()).isNull();
 		}
-		this.skipped.add(1, false);
+		this.skipped.add(1, this.skipped.explain(null, false));
 		this.skipped.remove(2);
 		assertThat(this.skipped.problem()).contains("'events'");
 		this.seconds += 61;
 		assertThat(this.skipped.problem()).isNull();
-		this.skipped.add(3, false);
+		this.skipped.add(3, this.skipped.explain(null, false));
 		assertThat(this.skipped.problem()).isNull();
 	}
 
 	@Test
 	void problemNamesTheLatestCause() {
 		for (; this.seconds <= 10; this.seconds++) {
-			this.skipped.add(1, true);
+			this.skipped.add(1, this.skipped.explain(null, true));
 		}
 		assertThat(this.skipped.problem()).contains("has not answered").doesNotContain("advice-settles-tasks");
-		this.skipped.add(1, false);
+		this.skipped.add(1, this.skipped.explain(null, false));
 		assertThat(this.skipped.problem()).contains("advice-settles-tasks").doesNotContain("has not answered");
+	}
+
+	@Test
+	void failureOfTheDatabaseIsNotBlamedOnAnAdvice() {
+		assertThat(this.skipped.explain(new IllegalStateException(new SQLException("It is read-only", "25006")), false))
+			.contains("It is read-only")
+			.doesNotContain("advice-settles-tasks");
+		assertThat(this.skipped.explain(new SQLException("The key exists", "23505"), false))
+			.contains("advice-settles-tasks");
 	}
 
 	@Test
 	void tasksThatRunAfterOneSkipAreNoProblem() {
 		for (; this.seconds < 30; this.seconds++) {
-			this.skipped.add(this.seconds, false);
+			this.skipped.add(this.seconds, this.skipped.explain(null, false));
 			assertThat(this.skipped.problem()).isNull();
 			this.skipped.remove(this.seconds);
 		}
