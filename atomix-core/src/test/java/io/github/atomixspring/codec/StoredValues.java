@@ -36,7 +36,12 @@ final class StoredValues {
 
 	static <T> T readBack(Type type, T value) {
 		Codec<T> codec = Codecs.json(type);
-		return codec.decode(codec.encode(value));
+		byte[] bytes = codec.encode(value);
+		// Whatever can be stored must stay a hit in a cache, with or without a digest.
+		Codec<T> checking = ((JsonCodec<T>) codec).checkingShapes();
+		checking.decode(bytes);
+		checking.decode(checking.encode(value));
+		return codec.decode(bytes);
 	}
 
 	static String json(Type type, Object value) {
