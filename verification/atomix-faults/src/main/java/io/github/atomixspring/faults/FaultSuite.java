@@ -57,7 +57,7 @@ public final class FaultSuite implements Callable<Integer> {
 
 	private static final List<String> SHORT = List.of(
 			"kill-leader+isolate-leader+pause-leader+kill-all+bridge+deaf-leader+rolling-restart+pause-followers",
-			"lagging-follower+replace-member", "persistent-short", "planned-shared-user+switchover+rename");
+			"lagging-follower+replace-member", "persistent-short", "planned-shared-user+switchover+backup");
 
 	/**
 	 * The faults that share a row, since each row takes its time.
