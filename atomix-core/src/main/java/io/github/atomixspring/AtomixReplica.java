@@ -749,8 +749,9 @@ public final class AtomixReplica extends AbstractNode {
 		 * Keeps a node with a registry from becoming a voter until its application has
 		 * started, so that a crash during the start does not pause the other nodes. The
 		 * node can use the cluster meanwhile. It still becomes a voter earlier if no
-		 * voter that has finished its own start stays in the cluster. By default, a node
-		 * does not wait. Fixed members ignore this setting.
+		 * voter that has finished its own start stays in the cluster, or if the cluster
+		 * has only one voter and no archive. By default, a node does not wait. Fixed
+		 * members ignore this setting.
 		 * @param newStarted completes normally when the application has started
 		 * @return this builder
 		 */

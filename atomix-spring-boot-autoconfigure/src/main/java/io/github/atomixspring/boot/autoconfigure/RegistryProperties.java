@@ -65,6 +65,7 @@ public class RegistryProperties {
 	 * Whether a new instance remains a spare until its application is ready, so that a
 	 * crash during its start does not pause the others. It waits for its runners for at
 	 * most 45 seconds. If false, it can become a voter while its beans are created.
+	 * Without an archive, the second voter never waits.
 	 */
 	private boolean voteWhenReady = true;
 
