@@ -2,7 +2,7 @@
 # Runs what a release needs beyond CI, and ends with a table of all checks. It leaves out those that
 # have passed on this commit, so calling it again resumes it.
 # Usage: scripts/release-checks.sh [--any-commit] [--minutes N] [STEP|CHECK ...]
-#   STEP          long, mutants, seeds, faults or upgrades. The default is all of them.
+#   STEP          long, mutants, seeds, mysql, faults or upgrades. The default is all of them.
 #   CHECK         A name in the table, such as faults/kill-leader, or its start up to a slash.
 #   --any-commit  Also accepts checks that have passed on another commit.
 #   --minutes N   Begins no check after N minutes. With 0, it only prints the table.
@@ -37,7 +37,7 @@ list_checks() {
 	# The steps 'seeds' and 'upgrades' run the two classes that are left out.
 	git grep -l -F '@Tag("long")' -- '*Tests.java' | sed -E 's,.*/(.*)\.java,long/\1,' \
 		| grep -v -x -e long/SimulationTests -e long/JobsUpgradeIntegrationTests || return
-	echo mutants seeds
+	echo mutants seeds mysql
 	java -jar "$suite" --list | sed 's,^,faults/,' || return
 	echo faults/red-gate
 	for release in $(ls atomix-core/src/test/resources/released); do
@@ -95,6 +95,7 @@ run() {
 		mutants) mvn -B -Pquick,mutation -DskipUnitTests -pl atomix-spring-boot-autoconfigure -am test ;;
 		# Unlike the other tests, these run long enough to gain from the optimizing compiler.
 		seeds) long_test SimulationTests '-Dtest.jvm-arguments=-Xms1g -Xmx1g -XX:+UseSerialGC' ;;
+		mysql) scripts/mysql-tests.sh ;;
 		faults/red-gate) java -jar "$suite" --red-gate ;;
 		faults/*) java -jar "$suite" --faults "$name" --report "${2%.log}.html" ;;
 		upgrades/*) upgrade "${name%/*}" "${name#*/}" ;;
@@ -150,7 +151,7 @@ while [ $# -gt 0 ]; do
 	esac
 	shift
 done
-[ ${#names[@]} -gt 0 ] || names=(long mutants seeds faults upgrades)
+[ ${#names[@]} -gt 0 ] || names=(long mutants seeds mysql faults upgrades)
 
 mkdir -p "$directory/logs" "$directory/releases"
 touch "$results"

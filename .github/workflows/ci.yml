@@ -24,6 +24,9 @@ jobs:
       matrix:
         java: [17, 25]
         step: [quick_tests, slow_core, slow_modules, faults, jpa_tests, release, style]
+        include:
+          - java: 17
+            step: mysql
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -32,7 +35,9 @@ jobs:
           java-version: ${{ matrix.java }}
           cache: maven
       - run: sudo scripts/install-test-packages.sh
-        if: matrix.step != 'release' && matrix.step != 'style'
+        if: matrix.step != 'release' && matrix.step != 'style' && matrix.step != 'mysql'
+      - uses: mamba-org/setup-micromamba@v2
+        if: matrix.step == 'mysql'
       - run: .ci/run ${{ matrix.step }}
         env:
           REQUIRE_TEST_DATABASES: true

@@ -26,6 +26,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.UUID;
 
 import io.github.atomixspring.boot.autoconfigure.FreePort;
 import org.h2.tools.Server;
@@ -40,12 +41,17 @@ import static org.awaitility.Awaitility.await;
  * A database on loopback with its own data, from Debian's packages. Where they are
  * missing, the test is skipped, or fails if the environment variable
  * {@code REQUIRE_TEST_DATABASES} is set.
+ * <p>
+ * Under {@code scripts/mysql-tests.sh}, a test that asks for MariaDB gets a new database
+ * on the MySQL server of that script.
  */
 public final class DatabaseServer implements AutoCloseable {
 
 	private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
 
-	private final String port = Integer.toString(FreePort.find());
+	private static final String MYSQL_PORT = System.getProperty("mysql.port");
+
+	private String port = Integer.toString(FreePort.find());
 
 	private final Deque<AutoCloseable> cleanups = new ArrayDeque<>();
 
@@ -118,7 +124,7 @@ public final class DatabaseServer implements AutoCloseable {
 	}
 
 	public String mariaDb() throws Exception {
-		return startMariaDb(mariaDbDirectory(), "--skip-grant-tables", "");
+		return (MYSQL_PORT != null) ? mySql() : startMariaDb(mariaDbDirectory(), "--skip-grant-tables", "");
 	}
 
 	/**
@@ -127,11 +133,21 @@ public final class DatabaseServer implements AutoCloseable {
 	 * @throws Exception if it cannot be started
 	 */
 	public String mariaDbWithUsers() throws Exception {
+		if (MYSQL_PORT != null) {
+			return mySql();
+		}
 		String data = mariaDbDirectory();
 		assertThat(start("nobody", "/usr/bin/mariadb-install-db", "--no-defaults", "--datadir=" + data,
 				"--auth-root-authentication-method=normal", "--skip-test-db")
 			.waitFor()).isZero();
 		return startMariaDb(data, "--skip-name-resolve", "&user=root");
+	}
+
+	private String mySql() {
+		this.port = MYSQL_PORT;
+		String database = "test" + UUID.randomUUID().toString().substring(0, 8);
+		return awaitConnection(
+				"jdbc:mysql://127.0.0.1:" + this.port + "/" + database + "?createDatabaseIfNotExist=true&user=root");
 	}
 
 	private String mariaDbDirectory() throws IOException {

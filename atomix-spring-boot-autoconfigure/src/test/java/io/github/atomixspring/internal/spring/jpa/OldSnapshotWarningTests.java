@@ -113,7 +113,10 @@ class OldSnapshotWarningTests {
 		try (Registration request = LockedEntitiesTests.openInView(this.factory)) {
 			find();
 			this.work.joining();
-			this.work.withoutRefresh();
+			// MySQL does not tell that the connection has no snapshot now.
+			if (this.pool.getJdbcUrl().startsWith("jdbc:mariadb:")) {
+				this.work.withoutRefresh();
+			}
 			assertThat(output).doesNotContain(WARNING);
 			for (long id = 2; id < 4; id++) {
 				SharedEntityManagerCreator.createSharedEntityManager(this.factory).find(Rate.class, id);

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.internal.spring.outbox;
 
+import java.util.Collections;
+
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.spring.testing.DatabaseServer;
@@ -34,7 +36,7 @@ import org.springframework.jdbc.datasource.init.ScriptUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that MariaDB does not scan a backlog whose statistics are outdated.
+ * Tests that MariaDB and MySQL do not scan a backlog whose statistics are outdated.
  */
 @Tag("slow")
 class MariaDbBacklogCostTests {
@@ -98,12 +100,14 @@ class MariaDbBacklogCostTests {
 				"""
 						INSERT INTO ATOMIX_OUTBOX (TOKEN, CLUSTER_NAME, DESTINATION, KEY_DIGEST, CANCELS, BYTES, WRITTEN_AT, CONTENT)
 						SELECT N.seq, CLUSTER_NAME, DESTINATION, %s, %d, BYTES, WRITTEN_AT, CONTENT
-						FROM ATOMIX_OUTBOX, seq_1_to_%d N"""
-					.formatted(key, cancels, count));
+						FROM ATOMIX_OUTBOX, JSON_TABLE('%s', '$[*]' COLUMNS (seq FOR ORDINALITY)) N"""
+					.formatted(key, cancels, Collections.nCopies(count, 0)));
 	}
 
 	private long rowsRead() {
-		return this.jdbc.queryForObject("SHOW SESSION STATUS LIKE 'Rows_read'", (row, index) -> row.getLong(2));
+		return this.jdbc.query("SHOW SESSION STATUS LIKE 'Handler_read%'", (row, index) -> row.getLong(2))
+			.stream()
+			.reduce(0L, Long::sum);
 	}
 
 }
