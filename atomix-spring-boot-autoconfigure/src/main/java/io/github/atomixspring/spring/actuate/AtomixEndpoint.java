@@ -173,29 +173,13 @@ public class AtomixEndpoint implements BeanFactoryAware {
 	 * it, or to restore a backup over existing data; null means false
 	 * @param partition the number of the partition whose leadership is handed over, or
 	 * null for all that this member leads
-	 * @param clearCaches whether to restore a backup without the entries of its shared
-	 * caches, which may be stale; null means false
 	 * @return the result; if the operation was not performed, the message says what to do
 	 */
 	@WriteOperation
 	public AtomixOperationDescriptor perform(@Selector AtomixOperation operation, @Nullable String name,
-			@Nullable Long token, @Nullable String member, @Nullable Boolean force, @Nullable Integer partition,
-			@Nullable Boolean clearCaches) {
-		if (operation != AtomixOperation.RESTORE || !Boolean.TRUE.equals(clearCaches)) {
-			// A subclass may have overridden that method.
-			return perform(operation, name, token, member, force, partition);
-		}
+			@Nullable Long token, @Nullable String member, @Nullable Boolean force, @Nullable Integer partition) {
 		return this.operations.perform(operation,
-				new OperationArguments(name, token, member, Boolean.TRUE.equals(force), partition, true));
-	}
-
-	/**
-	 * Performs an operation without the option {@code clearCaches}.
-	 */
-	public AtomixOperationDescriptor perform(AtomixOperation operation, @Nullable String name, @Nullable Long token,
-			@Nullable String member, @Nullable Boolean force, @Nullable Integer partition) {
-		return this.operations.perform(operation,
-				new OperationArguments(name, token, member, Boolean.TRUE.equals(force), partition, false));
+				new OperationArguments(name, token, member, Boolean.TRUE.equals(force), partition));
 	}
 
 	@Nullable AtomixPersistenceDescriptor persistence() {

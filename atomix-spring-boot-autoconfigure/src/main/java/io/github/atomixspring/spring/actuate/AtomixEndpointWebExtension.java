@@ -85,30 +85,13 @@ public class AtomixEndpointWebExtension {
 	 * it, or to restore a backup over existing data; null means false
 	 * @param partition the number of the partition whose leadership is handed over, or
 	 * null for all that this member leads
-	 * @param clearCaches whether to restore a backup without the entries of its shared
-	 * caches, which may be stale; null means false
 	 * @return the result
 	 */
 	@WriteOperation
 	public WebEndpointResponse<AtomixOperationDescriptor> perform(@Selector AtomixOperation operation,
 			@Nullable String name, @Nullable Long token, @Nullable String member, @Nullable Boolean force,
-			@Nullable Integer partition, @Nullable Boolean clearCaches) {
-		if (operation != AtomixOperation.RESTORE || !Boolean.TRUE.equals(clearCaches)) {
-			// A subclass may have overridden that method.
-			return perform(operation, name, token, member, force, partition);
-		}
-		return respond(this.endpoint.perform(operation, name, token, member, force, partition, true));
-	}
-
-	/**
-	 * Performs an operation without the option {@code clearCaches}.
-	 */
-	public WebEndpointResponse<AtomixOperationDescriptor> perform(AtomixOperation operation, @Nullable String name,
-			@Nullable Long token, @Nullable String member, @Nullable Boolean force, @Nullable Integer partition) {
-		return respond(this.endpoint.perform(operation, name, token, member, force, partition));
-	}
-
-	private static WebEndpointResponse<AtomixOperationDescriptor> respond(AtomixOperationDescriptor result) {
+			@Nullable Integer partition) {
+		AtomixOperationDescriptor result = this.endpoint.perform(operation, name, token, member, force, partition);
 		return new WebEndpointResponse<>(result, switch (result.outcome()) {
 			case DONE -> WebEndpointResponse.STATUS_OK;
 			case INVALID -> WebEndpointResponse.STATUS_BAD_REQUEST;

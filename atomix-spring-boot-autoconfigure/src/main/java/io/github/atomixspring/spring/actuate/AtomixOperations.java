@@ -45,6 +45,7 @@ import io.github.atomixspring.election.AsyncDistributedLeaderElection;
 import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.actuate.ClearCachesOption;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.LockHolder;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -246,11 +247,11 @@ class AtomixOperations {
 		if (arguments.force()) {
 			options.add(RestoreOption.FORCE);
 		}
-		if (arguments.clearCaches()) {
+		if (ClearCachesOption.isSet()) {
 			options.add(RestoreOption.CLEAR_CACHES);
 		}
 		await(replica.restore(file, options));
-		return "The cluster was restored from " + file + "; all sessions have ended" + (arguments.clearCaches() ? ""
+		return "The cluster was restored from " + file + "; all sessions have ended" + (ClearCachesOption.isSet() ? ""
 				: ". If you use shared caches, clear them: without 'clearCaches', they may be stale");
 	}
 

@@ -27,9 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param force whether to remove a member although there may be no majority without it,
  * or to bring a backup back in the place of what is there
  * @param partition the number of a partition, or null for all
- * @param clearCaches whether to restore a backup without the entries of its caches
  */
 record OperationArguments(@Nullable String name, @Nullable Long token, @Nullable String member, boolean force,
-		@Nullable Integer partition, boolean clearCaches) {
+		@Nullable Integer partition) {
 
 }

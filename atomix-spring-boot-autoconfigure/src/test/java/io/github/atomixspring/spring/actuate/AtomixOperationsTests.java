@@ -109,8 +109,7 @@ class AtomixOperationsTests {
 	}
 
 	private AtomixOperationDescriptor anoint(String node) {
-		return this.operations.perform(AtomixOperation.ANOINT,
-				new OperationArguments("jobs", null, node, false, null, false));
+		return this.operations.perform(AtomixOperation.ANOINT, new OperationArguments("jobs", null, node, false, null));
 	}
 
 	@Test
@@ -124,11 +123,11 @@ class AtomixOperationsTests {
 	@Test
 	void leadershipOfOnePartitionIsTransferred() {
 		AtomixOperationDescriptor first = this.operations.perform(AtomixOperation.TRANSFER_LEADERSHIP,
-				new OperationArguments(null, null, "n1", false, 0, false));
+				new OperationArguments(null, null, "n1", false, 0));
 		assertThat(first.outcome()).isEqualTo(Outcome.DONE);
 		assertThat(first.message()).isEqualTo("Member 'n1' leads partition 0");
 		AtomixOperationDescriptor absent = this.operations.perform(AtomixOperation.TRANSFER_LEADERSHIP,
-				new OperationArguments(null, null, "n1", false, 1, false));
+				new OperationArguments(null, null, "n1", false, 1));
 		assertThat(absent.outcome()).isEqualTo(Outcome.INVALID);
 		assertThat(absent.message()).contains("no partition 1");
 	}
@@ -161,7 +160,7 @@ class AtomixOperationsTests {
 		assertThat(stranger.outcome()).isEqualTo(Outcome.REFUSED);
 		assertThat(stranger.message()).contains("'n9'", "[n1]");
 		AtomixOperationDescriptor last = this.operations.perform(AtomixOperation.REMOVE_MEMBER,
-				new OperationArguments(null, null, "n1", true, null, false));
+				new OperationArguments(null, null, "n1", true, null));
 		assertThat(last.outcome()).isEqualTo(Outcome.REFUSED);
 		assertThat(last.message()).contains("'n1'", "only member");
 	}
@@ -191,7 +190,7 @@ class AtomixOperationsTests {
 		assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
 		assertThat(refused.message()).contains("restore with force");
 		assertThat(this.operations
-			.perform(AtomixOperation.RESTORE, new OperationArguments("b-1.bin", null, null, true, null, false))
+			.perform(AtomixOperation.RESTORE, new OperationArguments("b-1.bin", null, null, true, null))
 			.outcome()).isEqualTo(Outcome.DONE);
 		assertThat(this.replica.atomicLong("kept").get()).isEqualTo(42);
 		for (String name : Arrays.asList(null, "", "../b-1.bin", "a/b", ".hidden", "a\u0000b")) {
@@ -264,11 +263,11 @@ class AtomixOperationsTests {
 	}
 
 	private static OperationArguments named(@Nullable String name, @Nullable Long token) {
-		return new OperationArguments(name, token, null, false, null, false);
+		return new OperationArguments(name, token, null, false, null);
 	}
 
 	private static OperationArguments ofMember(String member) {
-		return new OperationArguments(null, null, member, false, null, false);
+		return new OperationArguments(null, null, member, false, null);
 	}
 
 }

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 import javax.management.MBeanServer;
@@ -30,6 +31,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.internal.spring.actuate.web.ClearCachesWebExtension;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.actuate.AtomixOperationDescriptor.Outcome;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
@@ -45,6 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.endpoint.jmx.JmxEndpointAutoConfiguration;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.jmx.JmxAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -128,8 +132,22 @@ class RestoredCachesTests {
 	}
 
 	@Test
-	void jmxClientMayLeaveTheOptionOut() {
+	void subclassOfTheEndpointSeesEachRestore() {
 		perform(AtomixOperation.BACKUP, null);
+		List<AtomixOperation> seen = new ArrayList<>();
+		this.endpoint = new AtomixEndpoint(this.node, null, null, this.directory, Duration.ofSeconds(10)) {
+
+			@Override
+			@WriteOperation
+			public AtomixOperationDescriptor perform(@Selector AtomixOperation operation, @Nullable String name,
+					@Nullable Long token, @Nullable String member, @Nullable Boolean force,
+					@Nullable Integer partition) {
+				seen.add(operation);
+				return super.perform(operation, name, token, member, force, partition);
+			}
+
+		};
+		assertThat(perform(AtomixOperation.RESTORE, true)).doesNotContain(WARNING);
 		new ApplicationContextRunner().withBean(AtomixEndpoint.class, () -> this.endpoint)
 			.withBean("mbeanServer", MBeanServer.class, () -> MBeanServerFactory.newMBeanServer())
 			.withConfiguration(AutoConfigurations.of(EndpointAutoConfiguration.class, JmxAutoConfiguration.class,
@@ -140,12 +158,13 @@ class RestoredCachesTests {
 				ObjectName name = new ObjectName("org.springframework.boot:type=Endpoint,name=Atomix");
 				Object[] arguments = { "RESTORE", "nightly", null, null, true, null };
 				assertThat(context.getBean(MBeanServer.class).invoke(name, "perform", arguments, null)).asString()
-					.contains("DONE");
+					.contains("DONE", WARNING);
 			});
+		assertThat(seen).containsExactly(AtomixOperation.RESTORE, AtomixOperation.RESTORE);
 	}
 
 	private String perform(AtomixOperation operation, @Nullable Boolean clearCaches) {
-		AtomixOperationDescriptor result = new AtomixEndpointWebExtension(this.endpoint)
+		AtomixOperationDescriptor result = new ClearCachesWebExtension(this.endpoint)
 			.perform(operation, "nightly", null, null, true, null, clearCaches)
 			.getBody();
 		assertThat(result.outcome()).as(result.message()).isEqualTo(Outcome.DONE);

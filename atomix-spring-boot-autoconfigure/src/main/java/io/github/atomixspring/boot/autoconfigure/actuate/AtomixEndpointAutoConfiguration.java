@@ -24,6 +24,7 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesConfiguration;
+import io.github.atomixspring.internal.spring.actuate.web.ClearCachesWebExtension;
 import io.github.atomixspring.spring.actuate.AtomixEndpoint;
 import io.github.atomixspring.spring.actuate.AtomixEndpointWebExtension;
 
@@ -63,10 +64,10 @@ public final class AtomixEndpointAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean
+	@ConditionalOnMissingBean(AtomixEndpointWebExtension.class)
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
-	AtomixEndpointWebExtension atomixEndpointWebExtension(AtomixEndpoint endpoint) {
-		return new AtomixEndpointWebExtension(endpoint);
+	ClearCachesWebExtension atomixEndpointWebExtension(AtomixEndpoint endpoint) {
+		return new ClearCachesWebExtension(endpoint);
 	}
 
 }
