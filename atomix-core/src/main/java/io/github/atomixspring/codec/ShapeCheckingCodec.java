@@ -107,10 +107,14 @@ final class ShapeCheckingCodec<T> implements Codec<T> {
 			throw new CodecException(
 					"it was stored by another version of its classes, and lacks a property of this version", null);
 		}
-		if (this.accepted.size() >= MAX_ACCEPTED) {
+		// With more values than fit, making room would let each hit check its value
+		// again.
+		if (same && this.accepted.size() >= 2 * MAX_ACCEPTED) {
 			this.accepted.clear();
 		}
-		this.accepted.add(hash(bytes, (same) ? DIGEST_LENGTH : bytes.length));
+		if (same || this.accepted.size() < MAX_ACCEPTED) {
+			this.accepted.add(hash(bytes, (same) ? DIGEST_LENGTH : bytes.length));
+		}
 	}
 
 	private boolean isComplete(Map<Path, Integer> stored, boolean otherShape, T value) {

@@ -274,12 +274,16 @@ final class CacheRules<K, E> {
 	void put(K key, @Nullable Object value, Caller caller) {
 		PendingChanges<K, E> pending = transaction(false);
 		// A saved entity still changes in the flush, and may lack what a finder fetches.
-		if (pending != null && !caller.direct() && CacheTransactions.isWriting() && EntitySearch.hasEntity(value)) {
+		if (pending != null && !caller.direct() && CacheTransactions.isWriting() && !this.policy.keepOnRollback()
+				&& EntitySearch.isEntityResult(value)) {
 			if (!this.policy.immediatePuts()) {
 				evict(key, false, caller);
 				return;
 			}
 			pending.evictAtCommit(key);
+		}
+		else if (pending != null) {
+			pending.keepAtCommit(key);
 		}
 		try {
 			put(key, value, caller, pending);
@@ -323,10 +327,9 @@ final class CacheRules<K, E> {
 		}
 		change.put(entry, caller.manual());
 		Reservation<E> place = this.store.reserve(key, entry, caller, pending);
-		// A direct put may only store what was loaded, so an entity has to stay
-		// cacheable.
-		change.reserve((place != null && caller.direct() && CacheTransactions.isWriting())
-				? this.store.unlessEntityChanges(value, place) : place);
+		// An entity stays cacheable in a direct put, and as a part of another value.
+		change.reserve((place != null && CacheTransactions.isWriting()) ? this.store.unlessEntityChanges(value, place)
+				: place);
 	}
 
 	/**

@@ -90,11 +90,12 @@ import org.springframework.util.ClassUtils;
  * <li>A transaction keeps what it puts to itself, and also what it loads for a key that
  * it has evicted. The commit stores the value of a put, unless somebody else has changed
  * the key.
- * <li>In a writing transaction, {@code @CachePut} only evicts if its value is or contains
- * a JPA entity.
+ * <li>In a writing transaction, {@code @CachePut} only evicts if its value is a JPA
+ * entity, or a collection, page or {@code Optional} of entities.
  * <li>A transaction keeps only its most recently used values: as many as Caffeine's
- * {@code maximumSize}, at most 1,000 with a {@code maximumWeight}, and otherwise 10,000.
- * The other keys are evicted.
+ * {@code maximumSize}, and otherwise up to 10,000. With a {@code maximumWeight}, the
+ * number is estimated from the cached values, or is at most 1,000 if there are none. The
+ * other keys are evicted.
  * <li>A rollback evicts what a writing transaction has loaded.
  * <li>A transaction sends one message for each cache, with all keys to evict. If that
  * message would exceed 256 KB, which is about 4,000 short keys, the whole cache is

@@ -77,8 +77,7 @@ class CachedEntitiesTests {
 			Articles articles = one.context().getBean(Articles.class);
 			Cache cache = one.manager().getCache("articles");
 			Article article = request.entities.find(Article.class, 0L);
-			for (Runnable put : List.<Runnable>of(() -> articles.one(article), () -> articles.page(article),
-					() -> articles.shelf(Map.of("top", List.of(Optional.of(article)))))) {
+			for (Runnable put : List.<Runnable>of(() -> articles.one(article), () -> articles.page(article))) {
 				put.run();
 				assertThat(cache.get(0)).isNotNull();
 				request.save(() -> {
@@ -87,8 +86,38 @@ class CachedEntitiesTests {
 				});
 				assertThat(cache.get(0)).isNull();
 			}
-			request.save(() -> articles.shelf(Map.of()));
+			request.save(() -> {
+				articles.one(article);
+				articles.shelf(Map.of());
+			});
 			assertThat(cache.get(0)).isNotNull();
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void valueAroundAnEntityIsCachedUnlessItsCopyIsOutdated(Kind kind) {
+		try (CachingInstance one = start(kind)) {
+			Articles articles = one.context().getBean(Articles.class);
+			Cache cache = one.manager().getCache("articles");
+			Article article = request.entities.find(Article.class, 0L);
+			Map<String, List<Optional<Article>>> rows = Map.of("top", List.of(Optional.of(article)));
+			request.save(() -> articles.shelf(rows));
+			assertThat(cache.get(0)).isNotNull();
+			request.save(() -> {
+				article.price++;
+				articles.shelf(rows);
+			});
+			assertThat(cache.get(0, Shelf.class)).isEqualTo((kind == Kind.LOCAL) ? new Shelf(rows) : null);
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void cacheThatDoesNotDependOnTheDatabaseKeepsADraft(Kind kind) {
+		try (CachingInstance one = start(kind, "caches.articles.keep-on-rollback=true")) {
+			request.save(() -> one.context().getBean(Articles.class).one(new Article()));
+			assertThat(one.manager().getCache("articles").get(0)).isNotNull();
 		}
 	}
 

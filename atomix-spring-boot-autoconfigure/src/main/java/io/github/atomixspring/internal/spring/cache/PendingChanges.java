@@ -170,6 +170,10 @@ public final class PendingChanges<K, E> {
 		this.provisional.add(key);
 	}
 
+	public void keepAtCommit(K key) {
+		this.provisional.remove(key);
+	}
+
 	public void prepareCommit() {
 		this.provisional.forEach(this::evict);
 	}

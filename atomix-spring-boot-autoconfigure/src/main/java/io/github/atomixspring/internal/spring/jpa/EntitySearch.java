@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 import io.github.atomixspring.internal.runtime.HibernateProxies;
 import io.github.atomixspring.internal.runtime.ObjectGraphs;
@@ -58,16 +59,29 @@ public final class EntitySearch {
 	}
 
 	/**
+	 * Returns whether a value is an entity, or a container of entities such as a
+	 * repository returns.
+	 */
+	public static boolean isEntityResult(@Nullable Object value) {
+		return search(value, (field) -> field.getDeclaringClass().getName().startsWith("org.springframework."));
+	}
+
+	/**
 	 * Returns whether a value is or contains an entity, or an association that is not
 	 * loaded.
 	 */
 	public static boolean hasEntity(@Nullable Object value) {
+		return search(value, (field) -> true);
+	}
+
+	private static boolean search(@Nullable Object value, Predicate<Field> followed) {
 		Set<Class<?>> checked = new HashSet<>();
 		try {
 			return LockedEntities.JPA && value != null
 					&& ObjectGraphs.visit(value,
 							(part) -> FIELDS.get(part.getClass())
 								.stream()
+								.filter(followed)
 								.map((field) -> ReflectionUtils.getField(field, part)),
 							(part) -> !part.getClass().getName().startsWith("java.")
 									&& ((checked.add(part.getClass()) && EntityArguments.isMapped(part))

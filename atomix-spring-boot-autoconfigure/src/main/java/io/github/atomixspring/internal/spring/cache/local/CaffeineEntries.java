@@ -66,8 +66,15 @@ class CaffeineEntries extends LocalEntries {
 		return this.caffeine.policy()
 			.eviction()
 			.map((limit) -> Math.max(1,
-					limit.isWeighted() ? Math.min(limit.getMaximum(), MAX_WEIGHTED_VALUES) : limit.getMaximum()))
+					limit.isWeighted() ? estimateCapacity(limit.getMaximum(), limit.weightedSize().orElse(0))
+							: limit.getMaximum()))
 			.orElseGet(super::maxPendingValues);
+	}
+
+	// The cached values tell what a typical one weighs.
+	private long estimateCapacity(long maxWeight, long weight) {
+		return (weight > 0) ? Math.min((long) ((double) maxWeight / weight * this.caffeine.estimatedSize()),
+				super.maxPendingValues()) : Math.min(maxWeight, MAX_WEIGHTED_VALUES);
 	}
 
 	static @Nullable ValueWrapper wrap(@Nullable Object stored) {
