@@ -175,6 +175,11 @@ class DatabaseChangeTests {
 	void directCallsWorkWhileThereIsNoPrimary() {
 		runner(this.pool).run((context) -> {
 			commitAndAwait(context, 1);
+			new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+				.executeWithoutResult((status) -> {
+					queue(context).submit("rolled back");
+					status.setRollbackOnly();
+				});
 			makeReadOnly();
 			int before = this.logins.get();
 			await().untilAsserted(() -> {

@@ -126,8 +126,7 @@ final class CompletionTable {
 	 * @return the position of the work that keeps expired records, if there are any
 	 */
 	OptionalLong cleanUp(Connection connection, Unfinished work, Duration retention) throws SQLException {
-		long now = this.database.execute(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS,
-				"SELECT " + this.database.epochSeconds());
+		long now = this.database.readEpochSeconds(connection);
 		long lifetime = Math.min(2 * retention.toSeconds(), MAX_RESERVATION_SECONDS);
 		long oldest = reserve(connection, work, writtenBefore(now - lifetime));
 		Horizons horizons = horizons(connection);

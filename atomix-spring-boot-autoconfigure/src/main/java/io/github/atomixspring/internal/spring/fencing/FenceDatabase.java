@@ -105,9 +105,11 @@ public final class FenceDatabase {
 	public FenceDatabase(DataSource dataSource, String table, String cluster, BooleanSupplier create) {
 		Assert.isTrue(SqlDialect.isTableName(table), "'table' must be a name of letters, digits and underscores");
 		this.dataSource = dataSource;
-		// Statements of the fence wait for rows on purpose.
+		// Statements of the fence wait for rows on purpose. Its connections are those of
+		// the application, so a new one would lack the same privileges.
 		this.connections = new ConnectionBorrower(dataSource, Schedulers.fallback()::nanoTime,
-				(failure) -> SUPPORTED.stream().anyMatch((candidate) -> candidate.isTimeout(failure)));
+				(failure) -> SqlDialect.isRefusedStatement(failure)
+						|| SUPPORTED.stream().anyMatch((candidate) -> candidate.isTimeout(failure)));
 		this.table = table;
 		this.cluster = cluster;
 		this.dialect = SingletonSupplier
@@ -334,7 +336,14 @@ public final class FenceDatabase {
 				+ ((dialect() == SqlDialect.POSTGRESQL) ? " ON CONFLICT (NAME) DO NOTHING" : "");
 	}
 
-	public String epochSeconds() {
+	/**
+	 * Reads the clock of the database, which a scan would otherwise convert for each row.
+	 */
+	public long readEpochSeconds(Connection connection) throws SQLException {
+		return execute(connection, HOUSEKEEPING_TIMEOUT_SECONDS, "SELECT " + epochSeconds());
+	}
+
+	String epochSeconds() {
 		return dialect().isMySql() ? "UNIX_TIMESTAMP()" : "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) AS BIGINT)";
 	}
 

@@ -56,9 +56,9 @@ final class PrimaryCheck {
 	}
 
 	/**
-	 * Notes that the application has written a row, and so has a writable server.
+	 * Notes that the application has committed a row, and so has a writable server.
 	 */
-	void rowWritten() {
+	void rowCommitted() {
 		this.hasUnreadRow = true;
 	}
 
@@ -90,7 +90,7 @@ final class PrimaryCheck {
 	}
 
 	/**
-	 * Like {@link #require}, but accepts a read-only server until the application writes
+	 * Like {@link #require}, but accepts a read-only server until the application commits
 	 * a row. Calls outside of transactions thus keep working while there is no primary.
 	 */
 	<T> T prefer(SqlFunction<OutboxStatements, T> queries) {

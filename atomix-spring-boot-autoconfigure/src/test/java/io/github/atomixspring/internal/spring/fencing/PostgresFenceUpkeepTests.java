@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -45,6 +46,7 @@ import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter
 import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
@@ -121,6 +123,16 @@ class PostgresFenceUpkeepTests {
 		this.jdbc.execute("GRANT SELECT, INSERT, DELETE ON fence TO clerk; SET ROLE clerk");
 		start(this.connection);
 		assertThat(output.getAll()).containsOnlyOnce("GRANT UPDATE ON fence");
+	}
+
+	@Test
+	void cleanupWithoutItsPrivilegeLeavesTheConnectionOpen() {
+		createTable("bytes");
+		this.jdbc
+			.execute("INSERT INTO fence VALUES ('lock:old', 1, 0); GRANT SELECT ON fence TO clerk; SET ROLE clerk");
+		FenceTable table = new FenceTable(this.connection, "fence", "shop", () -> false);
+		assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> table.deleteUnused(Duration.ofDays(7)));
+		assertThat(this.jdbc.queryForList("SELECT * FROM fence")).hasSize(1);
 	}
 
 	@Test
