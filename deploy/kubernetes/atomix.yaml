@@ -121,7 +121,7 @@ spec:
           command:
             - java
             - -XX:MaxRAMPercentage=50
-            - -XX:MaxDirectMemorySize=192m
+            - -XX:MaxDirectMemorySize=64m
             - -XX:+ExitOnOutOfMemoryError
             - -Dsun.net.inetaddr.ttl=5
             - -Dnetworkaddress.cache.ttl=5

@@ -148,7 +148,7 @@ spec:
           command:
             - java
             - -XX:MaxRAMPercentage=50
-            - -XX:MaxDirectMemorySize=192m
+            - -XX:MaxDirectMemorySize=64m
             - -XX:+ExitOnOutOfMemoryError
             - -jar
             - /opt/atomix/atomix-spring-sample.jar
