@@ -26,7 +26,7 @@ spec:
           image: example.com/shop:1.0  # your image
           env:
             - name: JAVA_TOOL_OPTIONS
-              value: -XX:MaxRAMPercentage=50 -XX:MaxDirectMemorySize=192m -XX:+ExitOnOutOfMemoryError
+              value: -XX:MaxRAMPercentage=50 -XX:MaxDirectMemorySize=64m -XX:+ExitOnOutOfMemoryError
             - name: ATOMIX_CLUSTER_NAME  # your cluster name; overrides application.yml
               value: shop
             - name: ATOMIX_CLUSTER_REGISTRY
