@@ -328,6 +328,9 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 			}
 			assertThatExceptionOfType(RegistryException.class)
 				.isThrownBy(() -> archive.put("shop", "first", new byte[1]));
+			assertThat(pool.getHikariPoolMXBean().getActiveConnections()).as("after a conflict").isOne();
+			assertThatExceptionOfType(RegistryException.class)
+				.isThrownBy(() -> archive.put("shop", "too long".repeat(100), new byte[1]));
 			assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
 			assertThat(archive.list("shop")).hasSize(2);
 			assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isOne();
