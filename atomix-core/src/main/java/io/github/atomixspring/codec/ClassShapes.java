@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.StateFields.StateField;
 import io.github.atomixspring.codec.StateModule.Scope;
-import io.github.atomixspring.internal.runtime.ObjectGraphs;
-import io.github.atomixspring.internal.runtime.Sha256;
+import io.github.atomixspring.internal.digest.Sha256;
+import io.github.atomixspring.internal.reflect.ObjectGraphs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

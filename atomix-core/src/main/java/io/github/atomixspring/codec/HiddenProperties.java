@@ -32,7 +32,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Difference.Kind;
-import io.github.atomixspring.internal.runtime.HibernateProxies;
+import io.github.atomixspring.internal.reflect.HibernateProxies;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

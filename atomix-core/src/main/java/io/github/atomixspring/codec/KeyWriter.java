@@ -24,10 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.digest.Sha256;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.UnsetFields;
 import io.github.atomixspring.internal.keyform.WrittenKey;
-import io.github.atomixspring.internal.runtime.Sha256;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 

@@ -17,7 +17,7 @@
 package io.github.atomixspring.codec;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import io.github.atomixspring.internal.runtime.HibernateProxies;
+import io.github.atomixspring.internal.reflect.HibernateProxies;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.session.StableHash;
+import io.github.atomixspring.internal.settings.Arguments;
 
 /**
  * A consistent hash ring, which assigns each key to a member. When a member joins or

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 
-import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.session.StableHash;
+import io.github.atomixspring.internal.settings.Arguments;
 
 /**
  * The assignment of members to partitions, by rendezvous hashing: each partition ranks

@@ -21,7 +21,7 @@ import java.util.Objects;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.proxy.Durations;
-import io.github.atomixspring.internal.runtime.Arguments;
+import io.github.atomixspring.internal.settings.Arguments;
 import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
 

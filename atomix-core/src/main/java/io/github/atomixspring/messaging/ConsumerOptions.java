@@ -19,7 +19,7 @@ package io.github.atomixspring.messaging;
 import java.util.Objects;
 
 import io.github.atomixspring.internal.protocol.TaskMessages;
-import io.github.atomixspring.internal.runtime.Arguments;
+import io.github.atomixspring.internal.settings.Arguments;
 
 /**
  * How a consumer takes tasks.

@@ -17,7 +17,7 @@
 package io.github.atomixspring.messaging;
 
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
-import io.github.atomixspring.internal.runtime.StackTraceText;
+import io.github.atomixspring.internal.text.StackTraceText;
 
 /**
  * Turns exceptions into the text of limited size that the cluster keeps with a task.

@@ -23,7 +23,7 @@ import java.util.Objects;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Names;
-import io.github.atomixspring.internal.runtime.Texts;
+import io.github.atomixspring.internal.text.Texts;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -24,6 +24,7 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.internal.bridge.BoundedPublisher;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.ReceiptMessages;
@@ -33,7 +34,6 @@ import io.github.atomixspring.internal.protocol.TopicMessages;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.runtime.BoundedPublisher;
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;

@@ -24,7 +24,7 @@ import io.github.atomixspring.internal.protocol.OutboxMessages.Call;
 import io.github.atomixspring.internal.protocol.TaskControlMessages.WholeTask;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.protocol.ValueFormat;
-import io.github.atomixspring.internal.runtime.Arguments;
+import io.github.atomixspring.internal.settings.Arguments;
 import io.github.atomixspring.internal.task.TaskHeaders;
 import io.github.atomixspring.internal.task.TaskTransfer;
 import org.jspecify.annotations.Nullable;

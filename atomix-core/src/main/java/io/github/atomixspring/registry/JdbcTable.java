@@ -27,13 +27,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.internal.runtime.ConnectionBorrower;
-import io.github.atomixspring.internal.runtime.ConnectionSettings;
-import io.github.atomixspring.internal.runtime.SqlDialect;
-import io.github.atomixspring.internal.runtime.SqlFailures;
-import io.github.atomixspring.internal.runtime.StatementIsolation;
-import io.github.atomixspring.internal.runtime.StatementRunner;
-import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
+import io.github.atomixspring.internal.jdbc.ConnectionBorrower;
+import io.github.atomixspring.internal.jdbc.ConnectionSettings;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
+import io.github.atomixspring.internal.jdbc.SqlFailures;
+import io.github.atomixspring.internal.jdbc.StatementIsolation;
+import io.github.atomixspring.internal.jdbc.StatementRunner;
+import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -23,8 +23,8 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-import io.github.atomixspring.internal.runtime.PossiblyTransientException;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.storecall.PossiblyTransientException;
 import io.github.atomixspring.registry.ApiServer.Answer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

@@ -19,7 +19,7 @@ package io.github.atomixspring.registry;
 import java.time.Duration;
 import java.util.Objects;
 
-import io.github.atomixspring.internal.runtime.Arguments;
+import io.github.atomixspring.internal.settings.Arguments;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,7 +17,7 @@
 package io.github.atomixspring.value;
 
 import io.github.atomixspring.internal.protocol.IdMessages;
-import io.github.atomixspring.internal.runtime.Arguments;
+import io.github.atomixspring.internal.settings.Arguments;
 
 /**
  * The options of an id generator on this node.

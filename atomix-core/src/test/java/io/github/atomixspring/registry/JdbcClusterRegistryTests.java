@@ -31,7 +31,7 @@ import java.util.concurrent.Callable;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

@@ -16,10 +16,11 @@
 
 package io.github.atomixspring.released;
 
+import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.runtime.PermitSource;
 
 /**
  * A rate limit of five permits in a century, of which three are taken.
@@ -47,9 +48,18 @@ final class StoredPermits implements Stored {
 
 	// The wall clock stands still, so that no answer depends on today's date.
 	private static long take(Atomix node, int wanted) {
-		return ((PermitSource) node.map(MAP, Long.class, byte[].class))
-			.takePermits(-1, wanted, LIMIT, PERIOD.toMillis(), 10, 1_800_000_000_000L)
-			.join();
+		Object map = node.map(MAP, Long.class, byte[].class);
+		try {
+			// Earlier releases run this too, and have PermitSource in another package.
+			Method take = map.getClass()
+				.getMethod("takePermits", long.class, int.class, int.class, long.class, int.class, long.class);
+			take.setAccessible(true);
+			Object taken = take.invoke(map, -1, wanted, LIMIT, PERIOD.toMillis(), 10, 1_800_000_000_000L);
+			return (Long) ((CompletableFuture<?>) taken).join();
+		}
+		catch (ReflectiveOperationException ex) {
+			throw new IllegalStateException(ex);
+		}
 	}
 
 }

@@ -371,7 +371,9 @@ class ArchitectureTests {
 		noClasses().should()
 			.dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(INTERNAL + "..", "org.apache.ratis..")
 				.and(JavaClass.Predicates.resideOutsideOfPackages(INTERNAL + ".spring..", INTERNAL + ".runtime",
-						INTERNAL + ".task", INTERNAL + ".keyform", INTERNAL + ".settings")))
+						INTERNAL + ".task", INTERNAL + ".keyform", INTERNAL + ".settings", INTERNAL + ".bridge",
+						INTERNAL + ".digest", INTERNAL + ".jdbc", INTERNAL + ".problem", INTERNAL + ".ratelimit",
+						INTERNAL + ".reflect", INTERNAL + ".text")))
 			.check(CLASSES);
 	}
 

@@ -18,7 +18,7 @@ package io.github.atomixspring.docs;
 
 import java.nio.file.Path;
 
-import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;

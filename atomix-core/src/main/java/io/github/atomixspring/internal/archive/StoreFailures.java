@@ -20,7 +20,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.concurrent.TimeoutException;
 
-import io.github.atomixspring.internal.runtime.Texts;
+import io.github.atomixspring.internal.text.Texts;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.RegistryException;
 import io.github.atomixspring.registry.RegistrySetupException;

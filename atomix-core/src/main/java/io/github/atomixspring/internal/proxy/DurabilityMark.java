@@ -20,10 +20,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.atomixspring.internal.bridge.MarkedPrimitives;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.runtime.MarkedPrimitives;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import org.slf4j.Logger;

@@ -16,7 +16,7 @@
 
 /**
  * The scheduler, from which a node gets all time, randomness and delayed work, and the
- * loops that run on it. Small tools that several layers share belong here too.
+ * threads, loops and waits that go with it.
  */
 @NullMarked
 package io.github.atomixspring.internal.runtime;

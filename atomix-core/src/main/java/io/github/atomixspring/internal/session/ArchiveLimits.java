@@ -18,7 +18,7 @@ package io.github.atomixspring.internal.session;
 
 import java.time.Duration;
 
-import io.github.atomixspring.internal.runtime.Arguments;
+import io.github.atomixspring.internal.settings.Arguments;
 import org.jspecify.annotations.Nullable;
 
 /**

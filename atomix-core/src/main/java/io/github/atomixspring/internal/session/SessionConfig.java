@@ -22,8 +22,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.protocol.Command;
-import io.github.atomixspring.internal.runtime.Arguments;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.settings.Arguments;
 import io.github.atomixspring.internal.task.CallerContext;
 import org.jspecify.annotations.Nullable;
 

@@ -15,8 +15,8 @@
  */
 
 /**
- * The rules that the settings of a node must follow. A rule belongs here if both the
- * builders and the Spring module apply it.
+ * The rules that settings and arguments must follow. A rule for a setting belongs here if
+ * both the builders and the Spring module apply it.
  */
 @NullMarked
 package io.github.atomixspring.internal.settings;

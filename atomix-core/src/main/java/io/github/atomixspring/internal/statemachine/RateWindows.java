@@ -22,7 +22,7 @@ import java.util.Objects;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.MapMessages.TakePermits;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.runtime.RateSlots;
+import io.github.atomixspring.internal.ratelimit.RateSlots;
 import io.github.atomixspring.internal.statemachine.Cells.Cell;
 
 /**

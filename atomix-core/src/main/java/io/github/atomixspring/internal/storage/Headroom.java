@@ -24,7 +24,7 @@ import io.github.atomixspring.cluster.StorageStatus;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.peer.MemberConfig;
-import io.github.atomixspring.internal.runtime.Problems;
+import io.github.atomixspring.internal.problem.Problems;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

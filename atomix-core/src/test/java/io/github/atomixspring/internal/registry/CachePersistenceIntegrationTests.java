@@ -22,7 +22,7 @@ import java.util.List;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.internal.archive.MemoryArchive;
-import io.github.atomixspring.internal.runtime.MarkedPrimitives;
+import io.github.atomixspring.internal.bridge.MarkedPrimitives;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.registry.ClusterArchive;

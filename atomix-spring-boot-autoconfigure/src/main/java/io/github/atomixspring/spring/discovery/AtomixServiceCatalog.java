@@ -26,7 +26,7 @@ import io.github.atomixspring.group.DistributedGroup;
 import io.github.atomixspring.group.GroupEvent;
 import io.github.atomixspring.group.GroupMember;
 import io.github.atomixspring.group.GroupView;
-import io.github.atomixspring.internal.runtime.MarkedPrimitives;
+import io.github.atomixspring.internal.bridge.MarkedPrimitives;
 import io.github.atomixspring.internal.spring.NonTransactionalEvents;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;

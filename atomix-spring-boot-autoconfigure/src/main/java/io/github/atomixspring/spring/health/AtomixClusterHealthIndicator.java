@@ -27,7 +27,7 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.StorageStatus;
-import io.github.atomixspring.internal.runtime.Problems;
+import io.github.atomixspring.internal.problem.Problems;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;

@@ -19,7 +19,7 @@ package io.github.atomixspring.spring.integration;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-import io.github.atomixspring.internal.runtime.Sha256;
+import io.github.atomixspring.internal.digest.Sha256;
 
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;

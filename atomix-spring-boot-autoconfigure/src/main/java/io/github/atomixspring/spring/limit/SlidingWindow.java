@@ -25,9 +25,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.runtime.PermitSource;
-import io.github.atomixspring.internal.runtime.RateSlots;
-import io.github.atomixspring.internal.runtime.Sha256;
+import io.github.atomixspring.internal.digest.Sha256;
+import io.github.atomixspring.internal.ratelimit.PermitSource;
+import io.github.atomixspring.internal.ratelimit.RateSlots;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.legacy.LegacyWindow;
 import io.github.atomixspring.map.AsyncDistributedMap;

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-import io.github.atomixspring.internal.runtime.SqlFailures;
+import io.github.atomixspring.internal.jdbc.SqlFailures;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import org.jspecify.annotations.Nullable;
 

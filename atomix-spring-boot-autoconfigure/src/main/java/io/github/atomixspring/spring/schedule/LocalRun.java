@@ -23,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.runtime.StackTraceText;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
 import io.github.atomixspring.internal.spring.work.Conclusion;
@@ -31,6 +30,7 @@ import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.Reason;
 import io.github.atomixspring.internal.spring.work.WorkInDoubtException;
 import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.internal.text.StackTraceText;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.Registration;
 import org.apache.commons.logging.Log;

@@ -32,7 +32,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
-import io.github.atomixspring.internal.runtime.RateSlots;
+import io.github.atomixspring.internal.ratelimit.RateSlots;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.annotation.Locked;

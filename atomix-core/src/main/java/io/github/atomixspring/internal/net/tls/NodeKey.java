@@ -37,7 +37,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
-import io.github.atomixspring.internal.runtime.Sha256;
+import io.github.atomixspring.internal.digest.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**

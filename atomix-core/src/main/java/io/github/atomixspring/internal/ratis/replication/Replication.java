@@ -29,7 +29,7 @@ import io.github.atomixspring.internal.net.calls.TermClient;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.runtime.Problems;
+import io.github.atomixspring.internal.problem.Problems;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;

@@ -27,7 +27,7 @@ import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
-import io.github.atomixspring.internal.runtime.Problems;
+import io.github.atomixspring.internal.problem.Problems;
 import io.github.atomixspring.internal.spring.DatabaseProblem;
 import io.github.atomixspring.internal.spring.NodePersistence;
 import io.github.atomixspring.registry.PersistenceStatus;

@@ -20,7 +20,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
-import io.github.atomixspring.internal.runtime.ReadinessProblems;
+import io.github.atomixspring.internal.problem.ReadinessProblems;
 import io.github.atomixspring.session.SessionState;
 
 import org.springframework.boot.health.contributor.Health;

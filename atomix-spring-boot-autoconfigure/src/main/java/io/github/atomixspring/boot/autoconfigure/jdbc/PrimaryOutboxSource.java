@@ -23,7 +23,7 @@ import javax.sql.DataSource;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties.SchemaInitialization;
-import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
 import io.github.atomixspring.internal.spring.outbox.OutboxConnections;
 import io.github.atomixspring.internal.spring.outbox.OutboxSource;

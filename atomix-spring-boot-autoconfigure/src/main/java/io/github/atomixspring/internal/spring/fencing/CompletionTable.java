@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce.Unfinished;
 
 /**

@@ -21,7 +21,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -26,10 +26,10 @@ import java.util.function.Function;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.jdbc.SqlDialect;
+import io.github.atomixspring.internal.jdbc.SqlFailures;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.runtime.SqlDialect;
-import io.github.atomixspring.internal.runtime.SqlFailures;
 import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;

@@ -31,12 +31,12 @@ import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.internal.runtime.ConnectionBorrower;
-import io.github.atomixspring.internal.runtime.Sha256;
-import io.github.atomixspring.internal.runtime.SqlDialect;
-import io.github.atomixspring.internal.runtime.SqlFailures;
-import io.github.atomixspring.internal.runtime.StatementRunner;
-import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
+import io.github.atomixspring.internal.digest.Sha256;
+import io.github.atomixspring.internal.jdbc.ConnectionBorrower;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
+import io.github.atomixspring.internal.jdbc.SqlFailures;
+import io.github.atomixspring.internal.jdbc.StatementRunner;
+import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.WorkScope;

@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.runtime.SqlDialect;
-import io.github.atomixspring.internal.runtime.StatementRunner;
-import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
+import io.github.atomixspring.internal.jdbc.StatementRunner;
+import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 
 /**
  * The rows of the fence table whose names have one prefix. The cleanup reads each of them

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-import io.github.atomixspring.internal.runtime.StrictWaits;
+import io.github.atomixspring.internal.bridge.StrictWaits;
 import io.github.atomixspring.internal.spring.guard.LockQueue.Waiter;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.lock.AsyncDistributedLock;

@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.internal.runtime.ConnectionEviction;
+import io.github.atomixspring.internal.jdbc.ConnectionEviction;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jdbc.HikariPools.Copy;

@@ -18,7 +18,7 @@ package io.github.atomixspring.internal.spring.outbox;
 
 import java.sql.SQLException;
 
-import io.github.atomixspring.internal.runtime.SqlFailures;
+import io.github.atomixspring.internal.jdbc.SqlFailures;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.InsufficientStorageException;

@@ -21,7 +21,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Function;
 
-import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
+import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;

@@ -18,8 +18,8 @@ package io.github.atomixspring.internal.spring.outbox;
 
 import java.sql.SQLException;
 
-import io.github.atomixspring.internal.runtime.SqlDialect;
-import io.github.atomixspring.internal.runtime.SqlFailures;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
+import io.github.atomixspring.internal.jdbc.SqlFailures;
 
 import org.springframework.dao.DataAccessResourceFailureException;
 

@@ -24,12 +24,12 @@ import java.util.function.Consumer;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.internal.runtime.ConnectionBorrower;
-import io.github.atomixspring.internal.runtime.ConnectionSettings;
-import io.github.atomixspring.internal.runtime.SqlDialect;
-import io.github.atomixspring.internal.runtime.StatementIsolation;
-import io.github.atomixspring.internal.runtime.StatementRunner;
-import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
+import io.github.atomixspring.internal.jdbc.ConnectionBorrower;
+import io.github.atomixspring.internal.jdbc.ConnectionSettings;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
+import io.github.atomixspring.internal.jdbc.StatementIsolation;
+import io.github.atomixspring.internal.jdbc.StatementRunner;
+import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 import io.github.atomixspring.internal.spring.Schedulers;
 import org.jspecify.annotations.Nullable;
 

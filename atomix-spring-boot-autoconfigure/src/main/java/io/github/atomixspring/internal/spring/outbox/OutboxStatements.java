@@ -20,8 +20,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
-import io.github.atomixspring.internal.runtime.StatementRunner;
-import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
+import io.github.atomixspring.internal.jdbc.StatementRunner;
+import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;

@@ -18,9 +18,9 @@ package io.github.atomixspring.internal.spring.outbox;
 
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.jdbc.SqlFailures;
+import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.runtime.SqlFailures;
-import io.github.atomixspring.internal.runtime.StatementRunner.SqlFunction;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.TransientDataAccessResourceException;

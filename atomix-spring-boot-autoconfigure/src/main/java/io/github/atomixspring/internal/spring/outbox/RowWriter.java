@@ -29,8 +29,8 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.runtime.SqlDialect;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.internal.task.OutboxCall;

@@ -28,7 +28,7 @@ import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
-import io.github.atomixspring.internal.runtime.Problems;
+import io.github.atomixspring.internal.problem.Problems;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.SessionState;

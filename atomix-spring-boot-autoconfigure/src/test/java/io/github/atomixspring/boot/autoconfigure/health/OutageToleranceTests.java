@@ -26,7 +26,7 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
-import io.github.atomixspring.internal.runtime.ReadinessProblems;
+import io.github.atomixspring.internal.problem.ReadinessProblems;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.registry.RegistryStatus;

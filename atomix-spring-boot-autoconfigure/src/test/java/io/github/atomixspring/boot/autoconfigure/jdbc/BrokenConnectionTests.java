@@ -22,7 +22,7 @@ import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.atomixspring.internal.runtime.ConnectionBorrower;
+import io.github.atomixspring.internal.jdbc.ConnectionBorrower;
 import io.github.atomixspring.internal.spring.outbox.OutboxConnections;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.registry.RegistryException;

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.internal.runtime.SqlDialect;
+import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.registry.JdbcClusterRegistry;

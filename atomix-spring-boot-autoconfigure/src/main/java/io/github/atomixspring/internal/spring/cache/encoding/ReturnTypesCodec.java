@@ -29,7 +29,7 @@ import java.util.function.Function;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.internal.runtime.HibernateProxies;
+import io.github.atomixspring.internal.reflect.HibernateProxies;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.type.TypeFactory;
 

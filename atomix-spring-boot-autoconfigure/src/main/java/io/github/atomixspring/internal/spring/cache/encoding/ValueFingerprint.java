@@ -40,7 +40,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.github.atomixspring.internal.runtime.Sha256;
+import io.github.atomixspring.internal.digest.Sha256;
 import io.github.atomixspring.internal.spring.cache.CacheLogs;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;

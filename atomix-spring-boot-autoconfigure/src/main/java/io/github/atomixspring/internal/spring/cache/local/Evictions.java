@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.runtime.BoundedPublisher;
+import io.github.atomixspring.internal.bridge.BoundedPublisher;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.DelayedTasks;

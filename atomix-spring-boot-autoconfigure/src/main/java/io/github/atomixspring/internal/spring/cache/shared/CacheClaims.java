@@ -27,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.runtime.Sha256;
-import io.github.atomixspring.internal.runtime.StrictWaits;
+import io.github.atomixspring.internal.bridge.StrictWaits;
+import io.github.atomixspring.internal.digest.Sha256;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.cache.CacheFutures;
 import io.github.atomixspring.internal.spring.cache.CacheLogs;

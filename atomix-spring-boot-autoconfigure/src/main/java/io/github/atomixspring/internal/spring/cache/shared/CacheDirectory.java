@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.runtime.MarkedPrimitives;
+import io.github.atomixspring.internal.bridge.MarkedPrimitives;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;

@@ -30,8 +30,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.bridge.MarkedPrimitives;
 import io.github.atomixspring.internal.keyform.WrittenKey;
-import io.github.atomixspring.internal.runtime.MarkedPrimitives;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.cache.CacheFutures;
 import io.github.atomixspring.internal.spring.cache.CacheStore;
