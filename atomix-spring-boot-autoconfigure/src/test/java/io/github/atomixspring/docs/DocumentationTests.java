@@ -81,6 +81,12 @@ class DocumentationTests {
 
 	private static final Pattern FILE = Pattern.compile("^<!-- file: (\\S+) -->$");
 
+	/**
+	 * The manual leaves out this wrong comment. The SQL scripts have to keep it, because
+	 * Flyway and Liquibase have stored their checksums.
+	 */
+	private static final String OUTDATED_COMMENT = "-- Only used with atomix.fencing.enabled=true.\n";
+
 	private static final Pattern NOT_RUN = Pattern.compile("^<!-- not run: .+ -->$");
 
 	private static final Pattern DEPENDENCY = Pattern
@@ -133,7 +139,7 @@ class DocumentationTests {
 			Matcher file = FILE.matcher(block.marker());
 			if (file.matches()) {
 				assertThat(block.text()).as("%s in %s", block.marker(), page)
-					.isEqualTo(Pages.read(Pages.root().resolve(file.group(1))).strip());
+					.isEqualTo(Pages.read(Pages.root().resolve(file.group(1))).replace(OUTDATED_COMMENT, "").strip());
 			}
 		});
 	}
