@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringApplication;
@@ -139,7 +140,13 @@ class StartFailureTests {
 		assertThat(this.directory).isEmptyDirectory();
 	}
 
-	@Test
+	@ParameterizedTest
+@CsvSource(delimiter = '|', quoteCharacter = '"', value = { "work.start= | 'context', 'ready', 'never'", "work.start=${NOT_SET:} | 'ready'", "mode= | 'replica', 'client'", "cluster.registry= | 'jdbc'", "session.timeout= | a value" })
+void emptyValue(String setting, String choices) {
+assertFails("--atomix." + setting).containsSubsequence(setting.split("=")[0] + "' is empty", "Action:", choices);
+}
+
+@Test
 	void clientWithoutMembers() {
 		assertFails("--atomix.mode=client").contains("'atomix.cluster.members' is not set")
 			.contains("Set atomix.cluster.members");

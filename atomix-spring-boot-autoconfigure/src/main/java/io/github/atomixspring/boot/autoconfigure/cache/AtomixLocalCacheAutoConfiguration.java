@@ -109,7 +109,10 @@ public final class AtomixLocalCacheAutoConfiguration {
 		CoherentCacheManager atomixCoherentCacheManager(Atomix atomix, Map<String, CacheManager> managers,
 				AtomixCacheProperties properties, Environment environment,
 				ConfigurableListableBeanFactory beanFactory) {
-			Map.Entry<String, CacheManager> target = managers.entrySet().iterator().next();
+			if (managers.containsKey("atomixCacheManager") && properties.isEnabled()) {
+throw new InvalidConfigurationPropertyValueException(ENABLED, true, "It cannot be combined with 'atomix.cache.enabled=true'. Keep '" + ENABLED + "' for caches in the memory of each instance, or 'atomix.cache.enabled' for caches in the cluster, and remove the other property.");
+}
+Map.Entry<String, CacheManager> target = managers.entrySet().iterator().next();
 			if (managers.size() > 1 || target.getValue() instanceof AtomixCacheManager
 					|| isPrimary(beanFactory, target.getKey())) {
 				throw new InvalidConfigurationPropertyValueException(ENABLED, true,

@@ -47,7 +47,7 @@ import org.springframework.util.StringUtils;
  * that are switched off. They are the names that Spring Boot's binder looks for. No value
  * is converted, so a value that is never used cannot fail the start.
  */
-final class PropertyNames {
+public final class PropertyNames {
 
 	static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("atomix");
 
@@ -77,7 +77,7 @@ final class PropertyNames {
 	 * @param root the class that is bound to {@link #ROOT}
 	 * @param sources provide the keys of maps, such as the names of declared primitives
 	 */
-	PropertyNames(Class<?> root, Iterable<ConfigurationPropertySource> sources) {
+	public PropertyNames(Class<?> root, Iterable<ConfigurationPropertySource> sources) {
 		this.root = root;
 		List<ConfigurationPropertySource> all = new ArrayList<>();
 		sources.forEach(all::add);
@@ -134,7 +134,7 @@ final class PropertyNames {
 	 * Returns all names with their types.
 	 * @return properties, groups and map entries
 	 */
-	Map<ConfigurationPropertyName, Class<?>> types() {
+	public Map<ConfigurationPropertyName, Class<?>> types() {
 		return this.types;
 	}
 
@@ -151,7 +151,7 @@ final class PropertyNames {
 	/**
 	 * Returns whether a name stands for a group of properties, which takes no value.
 	 */
-	boolean isGroup(ConfigurationPropertyName name) {
+	public boolean isGroup(ConfigurationPropertyName name) {
 		Class<?> type = this.types.get(name);
 		return type != null
 				&& (isMap(type) || (isOwnClass(type) && this.types.keySet().stream().anyMatch(name::isParentOf)));
