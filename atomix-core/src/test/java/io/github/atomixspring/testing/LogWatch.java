@@ -40,11 +40,16 @@ public final class LogWatch implements AutoCloseable {
 
 	private final List<String> lines = new CopyOnWriteArrayList<>();
 
-	private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+	private final List<String> warnings = new CopyOnWriteArrayList<>();
+
+private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
 
 		@Override
 		protected void append(ILoggingEvent event) {
-			if (event.getLevel().isGreaterOrEqual(Level.INFO)) {
+			if (event.getLevel().isGreaterOrEqual(Level.WARN)) {
+LogWatch.this.warnings.add(event.getFormattedMessage());
+}
+if (event.getLevel().isGreaterOrEqual(Level.INFO)) {
 				LogWatch.this.lines.add(event.getLoggerName() + ": " + event.getFormattedMessage()
 						+ ((event.getThrowableProxy() != null) ? " !" + event.getThrowableProxy().getMessage() : ""));
 			}
@@ -92,6 +97,13 @@ public final class LogWatch implements AutoCloseable {
 	public List<String> lines() {
 		return List.copyOf(this.lines);
 	}
+
+/**
+ * Returns the messages that were logged through SLF4J from WARN on.
+ */
+public List<String> warnings() {
+return List.copyOf(this.warnings);
+}
 
 	/**
 	 * Waits until a member has said that its server failed and will be rebuilt. Its state

@@ -51,7 +51,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class MissingMembersIntegrationTests {
 
-	private static final String WAITING = "is waiting for the other instances";
+	private static final String WAITING = "Waiting for members: reachable";
 
 	@TempDir
 	private Path root;
@@ -101,7 +101,7 @@ class MissingMembersIntegrationTests {
 	private List<String> lines(CapturedOutput output, int index, String text) {
 		return output.toString()
 			.lines()
-			.filter((line) -> line.contains("Node '" + this.members.get(index) + "': " + text))
+			.filter((line) -> line.contains("Instance '" + this.members.get(index) + "': " + text))
 			.toList();
 	}
 

@@ -129,7 +129,8 @@ final class ClusterHealthMonitor {
 
 	private void reportAbsences(@Nullable String problem) {
 		long now = this.config.scheduler().nanoTime();
-		if (this.absences == null) {
+		// Until this member is ready, the report of its wait names the absent ones.
+if (this.absences == null || !this.ready) {
 			this.absencesSince = now;
 		}
 		this.absences = problem;
@@ -154,14 +155,15 @@ final class ClusterHealthMonitor {
 		else if (this.config.scheduler().nanoTime() - this.leaderSeenAt > NO_LEADER_TIMEOUT) {
 			Map<String, NodeDescription> answers = this.peers.poll(this.view.request());
 			this.removalCheck.check(answers.values());
-			this.reporter.waits(NodeState.RUNNING, describeQuorum(answers, this.storage.metadata().clusterId()), true);
+			reportQuorum(answers, this.storage.metadata().clusterId());
 		}
 	}
 
-	private String describeQuorum(Map<String, NodeDescription> known, @Nullable String clusterId) {
+	private void reportQuorum(Map<String, NodeDescription> known, @Nullable String clusterId) {
 		List<String> reachable = new ArrayList<>(List.of(this.config.self().id()));
 		List<String> missing = new ArrayList<>();
 		StringBuilder problems = new StringBuilder();
+boolean misconfigured = false;
 		for (Member member : this.memberList.others()) {
 			NodeDescription answer = known.get(member.id());
 			String name = member.id() + ((member.listener()) ? " (listener)" : "");
@@ -179,6 +181,7 @@ final class ClusterHealthMonitor {
 			}
 			if (problem != null) {
 				problems.append("; ").append(problem);
+misconfigured = true;
 			}
 			else if (answer.leads()) {
 				problems.append("; node '")
@@ -193,7 +196,7 @@ final class ClusterHealthMonitor {
 		if (!refusals.isEmpty()) {
 			problems.append("; ").append(refusals);
 		}
-		return "Waiting for a leader: reachable " + reachable + ", missing " + missing + problems;
+		this.reporter.waits(NodeState.RUNNING, "Waiting for a leader: reachable " + reachable + ", missing " + missing + problems, this.ready || misconfigured || !refusals.isEmpty());
 	}
 
 }

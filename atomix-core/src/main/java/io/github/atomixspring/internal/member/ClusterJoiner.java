@@ -133,7 +133,7 @@ final class ClusterJoiner {
 			this.leaderHint = reply.leader();
 			if (!reply.accepted()) {
 				String text = "Waiting to be admitted to cluster '" + this.config.cluster() + "': " + reply.reason();
-				this.reporter.waits(NodeState.JOINING, text, true);
+				this.reporter.waits(NodeState.JOINING, text, false);
 			}
 		}
 	}

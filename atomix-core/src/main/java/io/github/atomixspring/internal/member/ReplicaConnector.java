@@ -46,6 +46,8 @@ public class ReplicaConnector implements Connector {
 
 	private volatile @Nullable String hint;
 
+private volatile boolean waitingForMembers;
+
 	public ReplicaConnector(ServingEngine engine, Supplier<Optional<LeaderFinder>> finder, Dialer links) {
 		this.engine = engine;
 		this.finder = finder;
@@ -56,6 +58,7 @@ public class ReplicaConnector implements Connector {
 	public Link connect(LinkHandler handler) {
 		Optional<LeaderFinder> gossip = this.finder.get();
 		String leader = leader(gossip);
+this.waitingForMembers = gossip.isEmpty() && leader == null && !this.engine.isLeading();
 		if (leader == null) {
 			// The gateway of this member serves, or it redirects and closes the link.
 			return this.engine.acceptor().accept(handler);
@@ -99,6 +102,11 @@ public class ReplicaConnector implements Connector {
 	public boolean isMember() {
 		return true;
 	}
+
+@Override
+public boolean isWaitingForMembers() {
+return this.waitingForMembers;
+}
 
 	@Override
 	public void redirect(@Nullable String leader) {

@@ -38,13 +38,22 @@ final class WaitReporter {
 	 */
 	private static final long START_ALLOWANCE = TimeUnit.MINUTES.toNanos(1);
 
-	private final String node;
+	/**
+ * Until they have had the time to answer, running members seem to be missing too.
+ */
+private static final long ANSWER_ALLOWANCE = TimeUnit.SECONDS.toNanos(2);
+
+private final String node;
 
 	private final Scheduler scheduler;
 
 	private final MemberView view;
 
-	private final Interval logTimer;
+	private final Interval warningTimer;
+
+private final Interval infoTimer;
+
+private @Nullable String announced;
 
 	private @Nullable Long waitingSince;
 
@@ -52,24 +61,30 @@ final class WaitReporter {
 		this.node = context.config().self().id();
 		this.scheduler = context.scheduler();
 		this.view = context.view();
-		this.logTimer = context.interval(TimeUnit.SECONDS.toNanos(10));
+		this.infoTimer = context.interval(TimeUnit.SECONDS.toNanos(5));
+this.warningTimer = context.interval(TimeUnit.SECONDS.toNanos(10));
 	}
 
 	/**
 	 * Reports a wait.
-	 * @param warn whether the wait is a sign of a problem
+	 * @param warn whether the wait is a sign of a problem even before it has lasted for long
 	 */
 	void waits(NodeState state, String text, boolean warn) {
 		this.view.set(state, text);
 		long now = this.scheduler.nanoTime();
-		if (!warn && this.waitingSince == null) {
-			this.waitingSince = now;
-			logger.info("Instance '{}' is waiting for the other instances of its cluster", this.node);
-		}
-		boolean late = this.waitingSince != null && now - this.waitingSince > START_ALLOWANCE;
-		if ((warn || late) && this.logTimer.isDue()) {
-			logger.warn("Node '{}': {}", this.node, text);
-		}
-	}
+if (this.waitingSince == null) {
+this.waitingSince = now;
+}
+long waited = now - this.waitingSince;
+if (warn || waited > START_ALLOWANCE) {
+if (this.warningTimer.isDue()) {
+logger.warn("Instance '{}': {}", this.node, text);
+}
+}
+else if (waited >= ANSWER_ALLOWANCE && !text.equals(this.announced) && this.infoTimer.isDue()) {
+this.announced = text;
+logger.info("Instance '{}': {}", this.node, text);
+}
+}
 
 }

@@ -48,9 +48,9 @@ final class RegistryNodeReporter {
 
 	/**
 	 * After how many election timeouts a step of each start is logged as a problem. It
-	 * can take seconds on a busy machine, or with much data.
+	 * can take many seconds on a busy machine, or with much data.
 	 */
-	private static final int SLOW_START_TIMEOUTS = 20;
+	private static final int SLOW_START_TIMEOUTS = 60;
 
 	/**
 	 * For how long the lease must go on being renewed, while no voter answers, until the

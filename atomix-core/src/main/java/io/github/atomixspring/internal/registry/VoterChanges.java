@@ -39,6 +39,7 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The leader's configuration changes, which it applies to the log and to the record. One
@@ -77,6 +78,11 @@ final class VoterChanges {
 	 * The peer with which the last step failed. Other peers are tried first.
 	 */
 	private volatile @Nullable String failed;
+
+/**
+ * Whether this node or another one is shutting down. A step can then cross a handover or an exit, and the leaving node warns if it is not released in time.
+ */
+private volatile boolean shutdownUnderWay;
 
 	VoterChanges(RegistryNodeContext context,
 			Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
@@ -173,7 +179,8 @@ final class VoterChanges {
 	 */
 	boolean advance(Consensus node, RegistryView view, Gossip self) {
 		RaftStatus status = this.context.log().status();
-		transferLeadershipIfNeeded(node, Objects.requireNonNull(view.record()), self);
+		this.shutdownUnderWay = self.leaving() || this.context.peers().answers().stream().anyMatch(Gossip::leaving);
+transferLeadershipIfNeeded(node, Objects.requireNonNull(view.record()), self);
 		if (!this.pending.isDone() || !this.context.store().isReady() || status == null) {
 			return false;
 		}
@@ -295,10 +302,11 @@ final class VoterChanges {
 	}
 
 	private void track(CompletableFuture<?> step, String what, @Nullable String peer) {
-		this.pending = step.thenApply((done) -> true).exceptionallyCompose((failure) -> {
+		boolean expected = this.shutdownUnderWay;
+this.pending = step.thenApply((done) -> true).exceptionallyCompose((failure) -> {
 			this.failed = peer;
 			if (this.warnings.isDue()) {
-				logger.warn("Node '{}' could not {}, and tries again: {}", this.context.node(), what,
+				logger.atLevel((expected || this.shutdownUnderWay) ? Level.INFO : Level.WARN).log("Node '{}' could not {}, and tries again: {}", this.context.node(), what,
 						AtomixException.unwrap(failure).toString());
 			}
 			return this.context.scheduler().delay(this.context.electionTimeouts(1) / 2).thenApply((elapsed) -> false);

@@ -184,8 +184,18 @@ final class LeaderConnection {
 	 * Writes a line now and then while there is a problem.
 	 */
 	void logProblem() {
-		this.problem.log(this.section.now());
-	}
+		long now = this.section.now();
+if (hadConnectedBy(now) || !this.connector.isWaitingForMembers()) {
+this.problem.log(now);
+}
+}
+
+/**
+ * Returns whether a link had been ready between the start and a monotonic time.
+ */
+boolean hadConnectedBy(long time) {
+return this.problem.hadConnectedBy(time);
+}
 
 	boolean hasLoggedProblem() {
 		return this.problem.wasLogged();

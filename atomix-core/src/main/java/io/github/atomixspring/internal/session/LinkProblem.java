@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.session;
 
 import java.util.concurrent.TimeUnit;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +49,8 @@ final class LinkProblem {
 
 	private boolean logged;
 
+private @Nullable Long firstConnectedAt;
+
 	LinkProblem(SessionConfig config, boolean member) {
 		this.config = config;
 		this.member = member;
@@ -63,8 +66,15 @@ final class LinkProblem {
 			this.since = now;
 			this.loggedAt = now;
 		}
-		this.text = problem;
+		if (problem.isEmpty() && this.firstConnectedAt == null) {
+this.firstConnectedAt = now;
+}
+this.text = problem;
 	}
+
+boolean hadConnectedBy(long time) {
+return this.firstConnectedAt != null && time - this.firstConnectedAt >= 0;
+}
 
 	/**
 	 * Takes note that the node was started.
@@ -75,6 +85,7 @@ final class LinkProblem {
 		this.loggedAt = now + ((this.member) ? START_ALLOWANCE : 0);
 		this.text = "no member has answered yet";
 		this.logged = false;
+this.firstConnectedAt = null;
 	}
 
 	/**

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.internal.runtime.StartupDelay;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.jspecify.annotations.Nullable;
@@ -134,13 +135,13 @@ final class PendingCommand {
 	 * Completes the command when its time is up.
 	 * @param within says how long it has waited
 	 */
-	void completeLate(long session, String within) {
+	void completeLate(long session, String within, boolean atStartup) {
 		if (this.sequence == 0) {
 			this.future
-				.completeExceptionally(new UnavailableException("The cluster could not be reached" + within, null));
+				.completeExceptionally(StartupDelay.markIf(atStartup, new UnavailableException("The cluster could not be reached" + within, null)));
 		}
 		else {
-			completeLost(session, "there was no answer" + within);
+			completeLost(session, "there was no answer" + within, atStartup);
 		}
 	}
 
@@ -150,14 +151,18 @@ final class PendingCommand {
 	 * @param reason why there will be no answer
 	 */
 	void completeLost(long session, String reason) {
+completeLost(session, reason, false);
+}
+
+private void completeLost(long session, String reason, boolean atStartup) {
 		Result kept = this.result;
 		if (kept != null && this.barrier == 0) {
 			Failures.complete(this.future, kept);
 			return;
 		}
 		String operation = session + "/" + this.sequence;
-		this.future.completeExceptionally(new UnknownOutcomeException(operation,
-				"The outcome of operation " + operation + " is unknown: " + reason, null));
+		this.future.completeExceptionally(StartupDelay.markIf(atStartup, new UnknownOutcomeException(operation,
+				"The outcome of operation " + operation + " is unknown: " + reason, null)));
 	}
 
 }

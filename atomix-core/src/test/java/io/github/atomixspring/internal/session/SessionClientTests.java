@@ -46,6 +46,7 @@ import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.runtime.CapturedLog;
+import io.github.atomixspring.internal.runtime.StartupDelay;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
@@ -226,6 +227,23 @@ class SessionClientTests {
 	}
 
 	@Test
+void onlyTimeoutsFromBeforeTheFirstConnectionAreMarked() {
+this.network.setDown(true);
+this.session.start();
+CompletableFuture<Result> early = add(1);
+pass(Duration.ofSeconds(16));
+assertThat(failure(early)).isExactlyInstanceOf(UnavailableException.class).matches(StartupDelay::explains);
+this.network.setDown(false);
+pass(Duration.ofSeconds(2));
+this.network.setDown(true);
+this.network.cut();
+settle();
+CompletableFuture<Result> later = add(1);
+pass(Duration.ofSeconds(16));
+assertThat(StartupDelay.explains(failure(later))).isFalse();
+}
+
+@Test
 	void operationsFailSoonOnceTheClusterIsAwayForLong() {
 		connect();
 		this.network.setDown(true);

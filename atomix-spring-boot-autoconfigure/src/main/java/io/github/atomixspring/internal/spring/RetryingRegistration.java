@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.StartupDelay;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
@@ -180,7 +181,7 @@ public final class RetryingRegistration<T> {
 			this.underWay = false;
 			again = !this.closed && (this.retryWhenPrimitiveClosed || !(failure instanceof PrimitiveClosedException));
 			if (again) {
-				log(String.valueOf(failure.getMessage()));
+				log(failure);
 				this.nextAttempt = DelayedTasks.schedule(this.scheduler, RETRY_DELAY, this::open);
 			}
 		}
@@ -192,21 +193,18 @@ public final class RetryingRegistration<T> {
 		}
 	}
 
-	private void log(String failure) {
-		// The addresses, times and counts in the message change with each attempt.
-		String kind = failure.replaceAll("\\S+:\\d+|\\d+", "");
-		if (kind.equals(this.lastFailure)) {
-			return;
-		}
-		this.lastFailure = kind;
-		String message = this.description + " is not registered yet and keeps retrying: " + failure;
-		if (this.quiet) {
-			logger.debug(message);
-		}
-		else {
-			logger.warn(message);
-		}
-	}
+private void log(Throwable failure) {
+String message = this.description + " is not registered yet and keeps retrying: " + failure.getMessage();
+// The addresses, times and counts in the message change with each attempt.
+String kind = message.replaceAll("\\S+:\\d+|\\d+", "");
+if (this.quiet || StartupDelay.explains(failure)) {
+logger.debug(message);
+}
+else if (!kind.equals(this.lastFailure)) {
+this.lastFailure = kind;
+logger.warn(message);
+}
+}
 
 	/**
 	 * Returns what is registered, as soon as it is.

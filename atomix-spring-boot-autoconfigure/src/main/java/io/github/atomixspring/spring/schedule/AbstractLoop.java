@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.runtime.StartupDelay;
 import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -81,7 +82,11 @@ abstract class AbstractLoop implements Runnable {
 		Throwable cause = AtomixException.unwrap(thrown);
 		Throwable before = this.failure;
 		this.failure = cause;
-		if (!this.stopped && (before == null || before.getClass() != cause.getClass())) {
+		boolean logged = before != null && before.getClass() == cause.getClass() && !StartupDelay.explains(before);
+if (StartupDelay.explains(cause)) {
+this.logger.debug(failure());
+}
+else if (!this.stopped && !logged) {
 			this.logger.warn(failure(), (cause instanceof AtomixException) ? null : cause);
 		}
 	}

@@ -189,7 +189,7 @@ class AtomixAutoConfigurationTests {
 							"reachable [w1]", "missing [n2]"));
 				await().atMost(TIMEOUT)
 					.untilAsserted(
-							() -> assertThat(output).contains("'w1' is waiting").contains("2 members", "failure of 0"));
+							() -> assertThat(output).contains("reachable [w1], missing [n2]").contains("2 members", "failure of 0"));
 			});
 		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NodeThreads.of("w1")).isEmpty());
 	}

@@ -24,6 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.StartupDelay;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -90,6 +91,17 @@ class RetryingRegistrationTests {
 	}
 
 	@Test
+@ExtendWith(OutputCaptureExtension.class)
+void failureIsLoggedOnlyIfItOutlastsTheWaitForTheFirstConnection(CapturedOutput output) throws InterruptedException {
+this.registration.open();
+this.attempts.remove().completeExceptionally(StartupDelay.markIf(true, new UnavailableException("no quorum", null)));
+assertThat(output).doesNotContain("no quorum");
+this.timers.remove(0).run();
+this.attempts.poll(1, TimeUnit.MINUTES).completeExceptionally(new UnavailableException("no quorum", null));
+await().untilAsserted(() -> assertThat(output).contains("no quorum"));
+}
+
+@Test
 	void closeCancelsTheNextAttempt() {
 		this.registration.open();
 		this.attempts.remove().completeExceptionally(new UnavailableException("no quorum", null));

@@ -32,6 +32,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.StartupDelay;
 import io.github.atomixspring.internal.spring.fencing.CompletionTable.Completion;
 import io.github.atomixspring.internal.spring.fencing.CompletionTable.Horizons;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
@@ -185,8 +186,10 @@ public final class ExactlyOnce {
 				}
 			}
 			catch (RuntimeException ex) {
-				logger.warn("Old completion records of '" + this.name
+				if (!StartupDelay.explains(ex)) {
+logger.warn("Old completion records of '" + this.name
 						+ "' could not be deleted; this will be retried in an hour: " + ex);
+}
 			}
 		}
 

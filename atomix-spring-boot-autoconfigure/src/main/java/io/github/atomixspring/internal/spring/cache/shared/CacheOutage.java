@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.StartupDelay;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.cache.CacheLogs;
 import io.github.atomixspring.session.Session;
@@ -74,6 +75,11 @@ public final class CacheOutage {
 
 	private final Interval warnings;
 
+/**
+ * Whether the node has yet to connect, and so logs by itself what it waits for.
+ */
+private volatile boolean starting;
+
 	CacheOutage(Scheduler scheduler) {
 		this.warnings = new Interval(WARNING_INTERVAL.toNanos(), scheduler::nanoTime);
 		this.scheduler = scheduler;
@@ -87,12 +93,17 @@ public final class CacheOutage {
 	 */
 	public static CacheOutage of(Session session) {
 		CacheOutage outage = new CacheOutage(Schedulers.of(session));
-		session.addListener((id, state) -> {
+		outage.starting = true;
+session.addListener((id, state) -> {
 			if (state == SessionState.CONNECTED) {
+outage.starting = false;
 				outage.answered();
 			}
 		});
-		return outage;
+		if (session.id() != 0) {
+outage.starting = false;
+}
+return outage;
 	}
 
 	/**
@@ -123,7 +134,7 @@ public final class CacheOutage {
 	 * Takes note that an operation has failed because the cluster is unavailable.
 	 */
 	void failed(Throwable failure) {
-		if (!this.told.get() && isWarningDue()) {
+		if (!this.told.get() && !StartupDelay.explains(failure) && isWarningDue()) {
 			warn("A cache operation has failed: " + failure.getMessage());
 		}
 	}
@@ -133,7 +144,13 @@ public final class CacheOutage {
 	}
 
 	private void warn(String reason) {
-		if (this.told.compareAndSet(false, true)) {
+		if (!this.told.compareAndSet(false, true)) {
+return;
+}
+if (this.starting) {
+logger.info("Shared caches are bypassed until this instance is connected to its cluster");
+}
+else {
 			logger.warn("Shared caches are bypassed until the cluster is available, and failed evictions are "
 					+ "repeated then. " + reason);
 		}
