@@ -210,7 +210,7 @@ final class PrimitiveRegistry {
 				return (P) primitive;
 			}
 			else {
-				throw new IllegalArgumentException(type + " '" + name + "' is in use on this node with "
+				throw new IllegalArgumentException(type + " '" + name + "' is in use on this instance with "
 						+ instance.options + " and cannot be obtained with " + options + ": use the same options "
 						+ "everywhere, or close it first");
 			}
@@ -219,7 +219,7 @@ final class PrimitiveRegistry {
 
 	private <O> Instance create(PrimitiveId id, O options, Factory<?, O> factory) {
 		if (this.closed.get()) {
-			throw new PrimitiveClosedException("Node '" + this.sessions.of(0).node() + "' was closed");
+			throw new PrimitiveClosedException("Instance '" + this.sessions.of(0).node() + "' was closed");
 		}
 		DistributedPrimitive created = factory.create(this.sessions.of(id.name()), id.name(), options,
 				() -> this.instances.remove(id));

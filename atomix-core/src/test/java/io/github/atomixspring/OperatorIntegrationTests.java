@@ -96,7 +96,7 @@ class OperatorIntegrationTests {
 		follower.atomicLong("after").incrementAndGet();
 		assertThat(failure(leader.transferLeadership(target, Duration.ofSeconds(5))))
 			.isInstanceOf(NotLeadingException.class)
-			.hasMessageContaining("ask node '" + target + "'");
+			.hasMessageContaining("ask instance '" + target + "'");
 		assertThat(failure(leader.verifyDigests())).isInstanceOf(NotLeadingException.class);
 		assertThat(failure(follower.transferLeadership("x", Duration.ofSeconds(5))))
 			.isInstanceOf(IllegalArgumentException.class)

@@ -176,7 +176,7 @@ class PartitionsIntegrationTests {
 		stranger.start();
 		await().atMost(PartedCluster.TIMEOUT)
 			.until(() -> String.valueOf(stranger.status().problem()),
-					(problem) -> problem.contains("has 4 partition(s), node 'n4' has 2"));
+					(problem) -> problem.contains("has 4 partition(s), instance 'n4' has 2"));
 		this.cluster.stop("n4");
 		this.cluster.start("n3", "n1", "n2", "n3");
 		this.cluster.awaitConnected();
@@ -215,7 +215,7 @@ class PartitionsIntegrationTests {
 		AtomixReplica leader = this.cluster.replica(giver);
 		assertThat(PartedCluster.failure(this.cluster.replica(receiver).transferLeadership(giver, partition, SOON)))
 			.isInstanceOf(NotLeadingException.class)
-			.hasMessageContaining("ask node '" + giver + "'");
+			.hasMessageContaining("ask instance '" + giver + "'");
 		assertThat(PartedCluster.failure(leader.transferLeadership(receiver, 4, SOON)))
 			.isInstanceOf(IllegalArgumentException.class)
 			.hasMessageContaining("partition 4");

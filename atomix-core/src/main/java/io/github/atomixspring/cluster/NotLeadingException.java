@@ -35,8 +35,8 @@ public class NotLeadingException extends AtomixException {
 	 * @param leader the Raft leader, or null if none is known
 	 */
 	public NotLeadingException(String node, @Nullable String leader) {
-		super("Node '" + node + "' is not the Raft leader: "
-				+ ((leader != null) ? "ask node '" + leader + "'" : "there is no leader at the moment"));
+		super("Instance '" + node + "' is not the Raft leader: "
+				+ ((leader != null) ? "ask instance '" + leader + "'" : "there is no leader at the moment"));
 		this.leader = leader;
 	}
 

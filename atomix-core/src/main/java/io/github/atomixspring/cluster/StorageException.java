@@ -110,7 +110,7 @@ public class StorageException extends AtomixException {
 	 * @param cause the cause, or null
 	 */
 	public StorageException(Path path, String reason, String remedy, @Nullable Throwable cause) {
-		super("The directory of the node cannot be used: " + path + " " + reason + ". " + remedy, cause);
+		super("The directory of the instance cannot be used: " + path + " " + reason + ". " + remedy, cause);
 		this.path = path;
 		this.reason = reason;
 		this.remedy = remedy;

@@ -35,7 +35,7 @@ public class StorageLockedException extends StorageException {
 	 * @param cause the cause, or null
 	 */
 	public StorageLockedException(Path path, String holder, @Nullable Throwable cause) {
-		super(path, "is in use by " + holder, "Stop it first, or give each node its own directory", cause);
+		super(path, "is in use by " + holder, "Stop it first, or give each instance its own directory", cause);
 	}
 
 }

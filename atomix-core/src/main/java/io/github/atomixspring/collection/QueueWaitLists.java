@@ -270,7 +270,7 @@ final class QueueWaitLists {
 			String what = this.takes ? "an element that was being delivered is lost"
 					: "the element may have been added";
 			return new UnknownOutcomeException(QueueWaitLists.this.sessionId + "/0",
-					"The session of this node ended while it waited for the queue '" + QueueWaitLists.this.id.name()
+					"The session of this instance ended while it waited for the queue '" + QueueWaitLists.this.id.name()
 							+ "': " + what,
 					null);
 		}

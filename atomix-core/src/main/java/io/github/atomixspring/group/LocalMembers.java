@@ -104,7 +104,7 @@ final class LocalMembers {
 	CompletableFuture<LocalGroupMember> join(String member, boolean persistent, Map<String, String> metadata) {
 		if (this.members.containsKey(member)) {
 			return CompletableFuture.failedFuture(new MemberExistsException(
-					"The member '" + member + "' of the group '" + this.id.name() + "' joined through this node"));
+					"The member '" + member + "' of the group '" + this.id.name() + "' joined through this instance"));
 		}
 		CompletableFuture<LocalGroupMember> caller = new CompletableFuture<>();
 		JoinedMember joined = new JoinedMember(this, member, persistent, metadata,
@@ -153,12 +153,12 @@ final class LocalMembers {
 		}
 		else {
 			if (!member.hasCaller()) {
-				logger.warn("Member '{}' of the group '{}' was taken over by the node '{}'", member.id(),
+				logger.warn("Member '{}' of the group '{}' was taken over by the instance '{}'", member.id(),
 						this.id.name(), found.node());
 			}
 			this.members.remove(member.id(), member);
 			member.end(new MemberExistsException("The member '" + member.id() + "' of the group '" + this.id.name()
-					+ "' belongs to the node '" + found.node() + "'"));
+					+ "' belongs to the instance '" + found.node() + "'"));
 		}
 	}
 

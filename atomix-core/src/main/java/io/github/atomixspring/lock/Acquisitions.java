@@ -185,7 +185,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	LockLostException lost(Grant grant) {
-		String reason = grant.reason().isEmpty() ? "the session of this node is suspended" : grant.reason();
+		String reason = grant.reason().isEmpty() ? "the session of this instance is suspended" : grant.reason();
 		return new LockLostException(
 				"Lock '" + this.id.name() + "', fencing token " + grant.token() + ": was lost because " + reason);
 	}
@@ -308,9 +308,9 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		switch (state) {
 			case CONNECTED -> this.sessionId = id;
 			case SUSPENDED -> List.copyOf(this.held.values())
-				.forEach((grant) -> forfeit(grant, "the session of this node was suspended"));
+				.forEach((grant) -> forfeit(grant, "the session of this instance was suspended"));
 			default ->
-				List.copyOf(this.held.values()).forEach((grant) -> lose(grant, "the session of this node ended"));
+				List.copyOf(this.held.values()).forEach((grant) -> lose(grant, "the session of this instance ended"));
 		}
 		this.waits.onState(state);
 	}

@@ -216,7 +216,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 		ThreadHold hold = this.holds.get(Thread.currentThread());
 		if (hold == null) {
 			throw new NotLockOwnerException("Lock '" + name() + "' is not held by the thread '"
-					+ Thread.currentThread().getName() + "' of the node '" + session().node() + "'");
+					+ Thread.currentThread().getName() + "' of the instance '" + session().node() + "'");
 		}
 		return hold;
 	}

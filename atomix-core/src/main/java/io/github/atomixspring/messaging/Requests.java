@@ -82,7 +82,7 @@ final class Requests<E> {
 
 			@Override
 			public Throwable lost() {
-				return unknown("the session of this node was lost", null);
+				return unknown("the session of this instance was lost", null);
 			}
 
 		});

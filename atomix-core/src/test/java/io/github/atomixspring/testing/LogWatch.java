@@ -115,7 +115,7 @@ return List.copyOf(this.warnings);
 		Awaitility.await()
 			.atMost(TestCluster.TIMEOUT)
 			.until(this::lines, (lines) -> lines.stream()
-				.anyMatch((line) -> line.contains("Node '" + id + "' no longer takes part") && line.contains(reason)));
+				.anyMatch((line) -> line.contains("Instance '" + id + "' no longer takes part") && line.contains(reason)));
 	}
 
 	@Override

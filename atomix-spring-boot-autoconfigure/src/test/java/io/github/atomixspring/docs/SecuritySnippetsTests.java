@@ -82,7 +82,7 @@ class SecuritySnippetsTests {
 						StandardCopyOption.REPLACE_EXISTING);
 				await().atMost(Duration.ofMinutes(1))
 					.until(() -> output.toString()
-						.contains("new connections of the node use TlsCredentials of [CN=reports]"));
+						.contains("new connections of the instance use TlsCredentials of [CN=reports]"));
 				assertThat(atomix.atomicLong("n").incrementAndGet()).isEqualTo(2);
 			});
 		assertThat(output).doesNotContain(TestKeyStores.PASSWORD);

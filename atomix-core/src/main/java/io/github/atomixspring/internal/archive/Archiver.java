@@ -98,9 +98,9 @@ public final class Archiver implements AutoCloseable {
 		this.check = check;
 		this.wanted = wanted;
 		this.problem = new Problem(logger,
-				(text) -> "Node '" + node + "' cannot write to its archive (" + archive
+				(text) -> "Instance '" + node + "' cannot write to its archive (" + archive
 						+ "), and writes fail if that lasts: " + text,
-				(last) -> "Node '" + node + "' writes to its archive again");
+				(last) -> "Instance '" + node + "' writes to its archive again");
 		this.scheduler = scheduler;
 		this.loop = scheduler.newEventLoop("atomix-" + node + "-archiver");
 		this.poller = new AsyncPoller(scheduler, this::execute, 0, this::step);

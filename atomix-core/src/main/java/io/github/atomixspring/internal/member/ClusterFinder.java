@@ -94,7 +94,7 @@ final class ClusterFinder {
 			return metadata.with(clusterId, NodeMetadata.Phase.FORMED, form.peers());
 		}
 		else if (decision instanceof ClusterFormation.Adopt adopt) {
-			logger.debug("Node '{}' takes part in cluster '{}' with the id {}", metadata.node(), this.config.cluster(),
+			logger.debug("Instance '{}' takes part in cluster '{}' with the id {}", metadata.node(), this.config.cluster(),
 					adopt.clusterId());
 			return metadata.with(adopt.clusterId(), NodeMetadata.Phase.FORMED, adopt.peers());
 		}
@@ -122,7 +122,7 @@ final class ClusterFinder {
 		}
 		if (this.config.scheduler().nanoTime() - this.created < LONE_MEMBER_DELAY && this.config.isReachable()) {
 			this.reporter.waits(NodeState.FORMING,
-					"Waiting briefly before creating a single-node cluster, in case another node lists this one as "
+					"Waiting briefly before creating a cluster of one, in case another instance lists this one as "
 							+ "a member",
 					false);
 			return false;

@@ -116,17 +116,17 @@ final class ClusterFormation {
 	static @Nullable String checkIdentity(ServerConfig config, Member member, NodeDescription answer) {
 		if (!ClusterNames.areSame(answer.cluster(), config.cluster())) {
 			return "the address " + member.address() + " belongs to a member of cluster '" + answer.cluster()
-					+ "', node '" + answer.node() + "', not of cluster '" + config.cluster()
+					+ "', instance '" + answer.node() + "', not of cluster '" + config.cluster()
 					+ "': correct the address or the cluster name";
 		}
 		if (!answer.node().equals(member.id())) {
-			return "the address " + member.address() + " belongs to node '" + answer.node() + "', not '" + member.id()
+			return "the address " + member.address() + " belongs to instance '" + answer.node() + "', not '" + member.id()
 					+ "': correct the addresses of the members";
 		}
 		if (answer.partitions() != config.partitions()) {
-			return "node '" + answer.node() + "' has " + answer.partitions() + " partition(s), node '"
+			return "instance '" + answer.node() + "' has " + answer.partitions() + " partition(s), instance '"
 					+ config.self().id() + "' has " + config.partitions() + ": set the same number "
-					+ "(atomix.partitions) on all nodes. It cannot be changed after the cluster was created";
+					+ "(atomix.partitions) on all instances. It cannot be changed after the cluster was created";
 		}
 		return null;
 	}
@@ -139,8 +139,8 @@ final class ClusterFormation {
 	static @Nullable String checkMembers(ServerConfig config, NodeDescription answer) {
 		List<String> members = NodeDescription.describe(config.listed());
 		if (!answer.members().equals(members)) {
-			return "node '" + answer.node() + "' has the members " + answer.members() + ", node '" + config.self().id()
-					+ "' has " + members + ": configure the same list on all nodes";
+			return "instance '" + answer.node() + "' has the members " + answer.members() + ", instance '" + config.self().id()
+					+ "' has " + members + ": configure the same list on all instances";
 		}
 		return null;
 	}
@@ -150,7 +150,7 @@ final class ClusterFormation {
 		for (NodeDescription answer : valid) {
 			if (NodeState.FAILED.name().equals(answer.state())) {
 				// It may have yielded to another cluster, and its own may be given up.
-				problems.add("node '" + answer.node() + "' is out of service: " + answer.problem());
+				problems.add("instance '" + answer.node() + "' is out of service: " + answer.problem());
 			}
 			else if (answer.isIn(NodeMetadata.Phase.FORMED) && answer.clusterId() != null) {
 				formed.add(answer);

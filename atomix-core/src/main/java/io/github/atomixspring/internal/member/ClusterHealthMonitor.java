@@ -121,7 +121,7 @@ final class ClusterHealthMonitor {
 		}
 		String split = (this.memberList.members().size() == 1) ? this.splitDetector.contradiction() : null;
 		if (split != null && this.splitLogTimer.isDue()) {
-			logger.error("Node '{}': {}", this.config.self().id(), split);
+			logger.error("Instance '{}': {}", this.config.self().id(), split);
 		}
 		this.view.setWarning(new Problems().add(split).add(this.foreign.problem()).add(this.absences).text());
 		checkLeaders(server);
@@ -173,7 +173,7 @@ boolean misconfigured = false;
 			}
 			String problem = ClusterFormation.checkIdentity(this.config, member, answer);
 			if (problem == null && answer.clusterId() != null && !Objects.equals(answer.clusterId(), clusterId)) {
-				problem = "node '" + member.id() + "' belongs to another cluster of the same name";
+				problem = "instance '" + member.id() + "' belongs to another cluster of the same name";
 			}
 			if (problem == null) {
 				problem = ClusterFormation.checkMembers(this.config, answer);
@@ -184,9 +184,9 @@ boolean misconfigured = false;
 misconfigured = true;
 			}
 			else if (answer.leads()) {
-				problems.append("; node '")
+				problems.append("; instance '")
 					.append(member.id())
-					.append("' is the leader, but has not contacted this node yet");
+					.append("' is the leader, but has not contacted this instance yet");
 			}
 		}
 		if (missing.isEmpty() && problems.isEmpty()) {

@@ -96,7 +96,7 @@ final class ClusterJoiner {
 		if (partition == this.config.partitions() && first != null) {
 			this.storage.update(metadata.with(Objects.requireNonNull(metadata.clusterId()), NodeMetadata.Phase.FORMED,
 					first.peers()));
-			logger.debug("Node '{}' has joined cluster '{}'", metadata.node(), this.config.cluster());
+			logger.debug("Instance '{}' has joined cluster '{}'", metadata.node(), this.config.cluster());
 			this.view.set(NodeState.RUNNING, null);
 		}
 		else {

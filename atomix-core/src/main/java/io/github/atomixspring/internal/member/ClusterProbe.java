@@ -149,7 +149,7 @@ public final class ClusterProbe {
 		NodeClient current = client();
 		if (current == null) {
 			return new ClusterReport(
-					asked.stream().map((member) -> new MemberReport(member, null, "This node is stopped")).toList());
+					asked.stream().map((member) -> new MemberReport(member, null, "This instance is stopped")).toList());
 		}
 		current.retain(asked.stream().map(Member::address).toList());
 		DescribeRequest request = new DescribeRequest(NodeDescription.VERSION, this.cluster, null, this.node,
@@ -175,7 +175,7 @@ public final class ClusterProbe {
 		String own = this.clusterId.get();
 		if (own != null && answer.clusterId() != null && !own.equals(answer.clusterId())) {
 			return new MemberReport(member, null, "It belongs to the cluster with the id " + answer.clusterId()
-					+ ", but this node belongs to " + own);
+					+ ", but this instance belongs to " + own);
 		}
 		return new MemberReport(member, answer.toStatus(answer.peers().stream().map(PeerInfo::toMember).toList()),
 				null);

@@ -73,7 +73,7 @@ final class CommitWatermarks {
 		}
 		catch (IOException ex) {
 			// If the disk has failed, the next write to the log reports that.
-			logger.debug("Node '{}' could not take note of the end of its log", this.storage.metadata().node(), ex);
+			logger.debug("Instance '{}' could not take note of the end of its log", this.storage.metadata().node(), ex);
 		}
 	}
 

@@ -103,11 +103,11 @@ final class ConfigurationChanger {
 		RaftStatus status = this.view.raftStatus(request.partition());
 		NodeMetadata metadata = this.storage.metadata();
 		if (!metadata.belongsTo(request.cluster(), request.clusterId())) {
-			return reply(ChangeReply.refused("node '" + metadata.node() + "' belongs to cluster '" + metadata.cluster()
+			return reply(ChangeReply.refused("instance '" + metadata.node() + "' belongs to cluster '" + metadata.cluster()
 					+ "' with the id " + metadata.clusterId()));
 		}
 		if (server == null || status == null || !status.leaderReady()) {
-			return reply(ChangeReply.again("node '" + metadata.node() + "' is not the Raft leader"));
+			return reply(ChangeReply.again("instance '" + metadata.node() + "' is not the Raft leader"));
 		}
 		if (status.isChanging()) {
 			return reply(ChangeReply.again("another change of members is under way"));
@@ -134,14 +134,14 @@ final class ConfigurationChanger {
 				return reply(ChangeReply.done());
 			}
 			if (same || peer.address().equals(member.address())) {
-				return reply(ChangeReply.refused("node '" + peer.node() + "' is a member already, at " + peer.address()
+				return reply(ChangeReply.refused("instance '" + peer.node() + "' is a member already, at " + peer.address()
 						+ ((peer.listener()) ? " and without a vote" : "")
-						+ ": remove or promote it, or correct the node to add, " + member));
+						+ ": remove or promote it, or correct the instance to add, " + member));
 			}
 		}
 		return this.client.describe(member, this.view.request(), DESCRIBE_TIMEOUT)
 			.handle((answer, failure) -> (failure != null)
-					? reply(ChangeReply.again("node '" + member.id() + "' does not answer at " + member.address()))
+					? reply(ChangeReply.again("instance '" + member.id() + "' does not answer at " + member.address()))
 					: add(leader, request, member, answer))
 			.thenCompose((reply) -> reply);
 	}
@@ -153,16 +153,16 @@ final class ConfigurationChanger {
 			return reply(ChangeReply.refused(mismatch));
 		}
 		if (answer.isIn(NodeMetadata.Phase.NEW)) {
-			return reply(ChangeReply.again("node '" + member.id()
+			return reply(ChangeReply.again("instance '" + member.id()
 					+ "' has not found the cluster: its configuration must list the members and itself"));
 		}
 		if (!answer.isIn(NodeMetadata.Phase.JOINING) || !Objects.equals(answer.clusterId(), request.clusterId())) {
 			return reply(ChangeReply
-				.refused("node '" + member.id() + "' has data of another cluster or of a member that was removed: "
+				.refused("instance '" + member.id() + "' has data of another cluster or of a member that was removed: "
 						+ "delete its whole directory and start it again"));
 		}
 		if (!answer.waitsToJoin()) {
-			return reply(ChangeReply.again("node '" + member.id() + "' is still starting"
+			return reply(ChangeReply.again("instance '" + member.id() + "' is still starting"
 					+ ((answer.problem() != null) ? ": " + answer.problem() : "")));
 		}
 		String objection = this.levels.objection(answer);
@@ -200,7 +200,7 @@ final class ConfigurationChanger {
 		PeerInfo added = (first != null) ? find(first.peers(), request) : null;
 		if (added == null) {
 			return reply(ChangeReply.again("the leader of partition " + request.partition()
-					+ " has yet to hear that node '" + request.node() + "' is a member"));
+					+ " has yet to hear that instance '" + request.node() + "' is a member"));
 		}
 		return (peers.contains(added)) ? reply(ChangeReply.done())
 				: admit(leader, request.partition(), this.memberList.member(added), added);
@@ -217,7 +217,7 @@ final class ConfigurationChanger {
 		return this.client.describe(this.memberList.member(peer), this.view.request(), DESCRIBE_TIMEOUT)
 			.handle((answer, failure) -> {
 				if (failure != null) {
-					return reply(ChangeReply.again("node '" + request.node() + "' does not answer"));
+					return reply(ChangeReply.again("instance '" + request.node() + "' does not answer"));
 				}
 				if (answer.isIn(NodeMetadata.Phase.JOINING)) {
 					return reply(rejoining(answer));
@@ -227,9 +227,9 @@ final class ConfigurationChanger {
 				if (status == null || !answer.peer().equals(peer.id())
 						|| answer.lastIndex(request.partition()) + MAX_PROMOTION_LAG < status.commitIndex()) {
 					return reply(ChangeReply
-						.again("node '" + request.node() + "' is too far behind to become a " + "voter"));
+						.again("instance '" + request.node() + "' is too far behind to become a " + "voter"));
 				}
-				logger.info("Node '{}' asks node '{}' to rejoin as a voter", this.config.self().id(), request.node());
+				logger.info("Instance '{}' asks instance '{}' to rejoin as a voter", this.config.self().id(), request.node());
 				return requestRejoin(peer, JoinRole.VOTER)
 					.thenApply((notified) -> (notified.outcome() == ChangeReply.DONE) ? rejoining(answer) : notified);
 			})
@@ -250,7 +250,7 @@ final class ConfigurationChanger {
 	private CompletableFuture<ChangeReply> demote(Consensus leader, PeerInfo peer, ChangeRequest request) {
 		return requestRejoin(peer, JoinRole.LISTENER)
 			.thenCompose((notified) -> (notified.outcome() == ChangeReply.DONE)
-					? commit("takes the vote of node '" + request.node() + "' in partition " + request.partition(),
+					? commit("takes the vote of instance '" + request.node() + "' in partition " + request.partition(),
 							() -> leader.removePeer(request.partition(), request.node()))
 					: reply(notified))
 			.thenApply((taken) -> (taken.outcome() == ChangeReply.DONE && request.partition() == 0)
@@ -269,10 +269,10 @@ final class ConfigurationChanger {
 				Objects.requireNonNull(metadata.clusterId()), peer.id(), role);
 		return this.client.rejoin(member, request, DESCRIBE_TIMEOUT)
 			.exceptionally((ex) -> (NodeClient.isUnimplemented(ex))
-					? ChangeReply.refused("node '" + member.id() + "' runs an older version that cannot be "
+					? ChangeReply.refused("instance '" + member.id() + "' runs an older version that cannot be "
 							+ "promoted or demoted safely: upgrade it first")
 					: ChangeReply.again(
-							"node '" + member.id() + "' does not answer: " + AtomixException.unwrap(ex).getMessage()));
+							"instance '" + member.id() + "' does not answer: " + AtomixException.unwrap(ex).getMessage()));
 	}
 
 	/**
@@ -296,7 +296,7 @@ final class ConfigurationChanger {
 	}
 
 	private static String describeRejoin(String node, @Nullable String problem) {
-		return "node '" + node + "' is rejoining the cluster" + ((problem != null) ? ": " + problem : "");
+		return "instance '" + node + "' is rejoining the cluster" + ((problem != null) ? ": " + problem : "");
 	}
 
 	private static @Nullable PeerInfo find(List<PeerInfo> peers, ChangeRequest request) {
@@ -315,7 +315,7 @@ final class ConfigurationChanger {
 		}
 		// The member may still expect to rejoin, after a demotion that was abandoned.
 		Supplier<CompletableFuture<ChangeReply>> removal = () -> requestRejoin(peer, JoinRole.AS_BEFORE).thenCompose(
-				(notified) -> commit("removes node '" + request.node() + "' from partition " + request.partition(),
+				(notified) -> commit("removes instance '" + request.node() + "' from partition " + request.partition(),
 						() -> leader.removePeer(request.partition(), request.node())));
 		return (peer.listener()) ? removal.get()
 				: removeVoter(leader, peers, request, "start the others first, or force the removal", removal);
@@ -332,7 +332,7 @@ final class ConfigurationChanger {
 			.filter((peer) -> !peer.listener() && !peer.node().equals(request.node()))
 			.toList();
 		if (remaining.isEmpty()) {
-			return reply(ChangeReply.refused("node '" + request.node() + "' is the only member"
+			return reply(ChangeReply.refused("instance '" + request.node() + "' is the only member"
 					+ ((peers.size() > 1) ? " with a vote: promote another member first" : "")));
 		}
 		CompletableFuture<@Nullable String> objection = (request.forced()) ? CompletableFuture.completedFuture(null)
@@ -359,7 +359,7 @@ final class ConfigurationChanger {
 			if (up.size() > remaining.size() / 2) {
 				return null;
 			}
-			return "without node '" + request.node() + "' the voters would be " + nodes(remaining) + ", of which only "
+			return "without instance '" + request.node() + "' the voters would be " + nodes(remaining) + ", of which only "
 					+ nodes(up) + " are running, which is not a majority: ";
 		});
 	}
@@ -380,7 +380,7 @@ final class ConfigurationChanger {
 	}
 
 	private CompletableFuture<ChangeReply> commit(String what, Supplier<CompletableFuture<Void>> change) {
-		logger.info("Node '{}' {}", this.config.self().id(), what);
+		logger.info("Instance '{}' {}", this.config.self().id(), what);
 		return outcome(what, this.levels.exclusively(change));
 	}
 
@@ -392,7 +392,7 @@ final class ConfigurationChanger {
 				if (ex.getCause() instanceof UnavailableException) {
 					return ChangeReply.again(FeatureLevelUpgrader.message(ex));
 				}
-				logger.warn("Node '{}' {}, but the change is not known to be committed", this.config.self().id(), what,
+				logger.warn("Instance '{}' {}, but the change is not known to be committed", this.config.self().id(), what,
 						ex);
 				return ChangeReply.unknown(String.valueOf(ex.getMessage()));
 			});

@@ -52,7 +52,7 @@ final class DigestChecks {
 	}
 
 	private Long notVerified(Throwable failure) {
-		logger.debug("Node '{}' could not have the digests computed; it tries again later",
+		logger.debug("Instance '{}' could not have the digests computed; it tries again later",
 				this.context.config().self().id(), failure);
 		return -1L;
 	}

@@ -176,7 +176,7 @@ public final class EarlyElection implements AutoCloseable {
 		private void takeTurn() {
 			// This happens only once, since a leader that is known again has been heard.
 			if (!this.suspected && this.server.forgetLeader(this.partition, this.status.term())) {
-				logger.debug("Node '{}' no longer waits for the Raft leader '{}', whose port refuses connections",
+				logger.debug("Instance '{}' no longer waits for the Raft leader '{}', whose port refuses connections",
 						EarlyElection.this.config.self().id(), this.status.leaderNode());
 				EarlyElection.this.whenLeaderIsLost.run();
 			}

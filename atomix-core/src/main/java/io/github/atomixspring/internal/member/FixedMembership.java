@@ -302,7 +302,7 @@ final class FixedMembership implements Membership {
 
 	@Override
 	public Gossip gossip(Gossip caller) {
-		throw new IllegalArgumentException("node '" + this.context.config().self().id() + "' has no registry");
+		throw new IllegalArgumentException("instance '" + this.context.config().self().id() + "' has no registry");
 	}
 
 	@Override

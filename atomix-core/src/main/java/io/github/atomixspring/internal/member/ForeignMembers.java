@@ -120,23 +120,23 @@ final class ForeignMembers {
 	private String describe() {
 		String others = this.sightings.entrySet()
 			.stream()
-			.map((entry) -> ", node '" + entry.getKey() + "' of " + entry.getValue().clusterId())
+			.map((entry) -> ", instance '" + entry.getKey() + "' of " + entry.getValue().clusterId())
 			.collect(Collectors.joining());
-		return "The members have the data of different clusters: this node, with the directory "
+		return "The members have the data of different clusters: this instance, with the directory "
 				+ this.context.storage().path() + ", is part of " + this.context.storage().metadata().clusterId()
 				+ others + ". "
-				+ ((this.mustYield) ? "This node serves no calls, since each cluster would grant the same locks. "
-						: "This node carries on without them. ")
+				+ ((this.mustYield) ? "This instance serves no calls, since each cluster would grant the same locks. "
+						: "This instance carries on without them. ")
 				+ REMEDY;
 	}
 
 	private void report(@Nullable String text) {
 		String node = this.context.config().self().id();
 		if (text != null && !text.equals(this.problem)) {
-			logger.error("Node '{}': {}", node, text);
+			logger.error("Instance '{}': {}", node, text);
 		}
 		else if (text == null && this.problem != null) {
-			logger.info("Node '{}' no longer finds a member with the data of another cluster", node);
+			logger.info("Instance '{}' no longer finds a member with the data of another cluster", node);
 		}
 		this.problem = text;
 	}

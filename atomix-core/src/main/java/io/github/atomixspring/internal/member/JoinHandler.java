@@ -75,18 +75,18 @@ final class JoinHandler {
 
 	CompletableFuture<JoinReply> join(JoinRequest request) {
 		if (request.version() > NodeDescription.VERSION) {
-			return done(JoinReply.no(PeerRequestHandler.versionMismatch(this.config, "node '" + request.node() + "'",
+			return done(JoinReply.no(PeerRequestHandler.versionMismatch(this.config, "instance '" + request.node() + "'",
 					request.version())));
 		}
 		Consensus server = this.view.server();
 		RaftStatus status = this.view.raftStatus(request.partition());
 		NodeMetadata metadata = this.storage.metadata();
 		if (!metadata.belongsTo(request.cluster(), request.clusterId())) {
-			return done(JoinReply.no("node '" + metadata.node() + "' belongs to cluster '" + metadata.cluster()
+			return done(JoinReply.no("instance '" + metadata.node() + "' belongs to cluster '" + metadata.cluster()
 					+ "' with the id " + metadata.clusterId()));
 		}
 		if (server == null || status == null) {
-			return done(JoinReply.no("node '" + metadata.node() + "' does not take part at the moment"));
+			return done(JoinReply.no("instance '" + metadata.node() + "' does not take part at the moment"));
 		}
 		if (!status.leaderReady()) {
 			String leaderNode = status.leaderNode();
@@ -111,7 +111,7 @@ final class JoinHandler {
 			.orElse(null);
 		Member member = find(request, former);
 		if (member == null) {
-			return done(JoinReply.no("node '" + request.node() + "' is not a member: add it with the operation "
+			return done(JoinReply.no("instance '" + request.node() + "' is not a member: add it with the operation "
 					+ "add-member, or restart the leader '" + metadata.node() + "' with a configuration that lists "
 					+ "it"));
 		}
@@ -153,7 +153,7 @@ final class JoinHandler {
 				: null;
 		return (peer != null)
 				? verifyAndAdmit(server, Member.parse(peer.node() + "=" + peer.address()), request, peer.listener())
-				: done(JoinReply.no("the leader of partition " + request.partition() + " has yet to hear that node '"
+				: done(JoinReply.no("the leader of partition " + request.partition() + " has yet to hear that instance '"
 						+ request.node() + "' is a member"));
 	}
 
@@ -186,16 +186,16 @@ final class JoinHandler {
 		}
 		if (!metadata.belongsTo(request.cluster(), request.clusterId()) || !request.peer().equals(metadata.peer())
 				|| metadata.phase() != NodeMetadata.Phase.FORMED) {
-			return ChangeReply.again("node '" + metadata.node() + "' is another incarnation now");
+			return ChangeReply.again("instance '" + metadata.node() + "' is another incarnation now");
 		}
 		switch (request.role()) {
 			case JoinRole.VOTER -> {
 				Consensus server = this.view.server();
 				if (server == null) {
-					return ChangeReply.again("node '" + metadata.node() + "' is starting its server");
+					return ChangeReply.again("instance '" + metadata.node() + "' is starting its server");
 				}
 				if (hasVote(server)) {
-					return ChangeReply.refused("node '" + metadata.node()
+					return ChangeReply.refused("instance '" + metadata.node()
 							+ "' has a vote in some partitions and none in others: demote it, then promote it");
 				}
 				this.rejoin.begin(JoinRole.VOTER);

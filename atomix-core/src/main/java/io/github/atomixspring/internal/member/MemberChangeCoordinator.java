@@ -80,7 +80,7 @@ final class MemberChangeCoordinator {
 		String clusterId = this.storage.metadata().clusterId();
 		if (clusterId == null) {
 			return CompletableFuture.failedFuture(new UnavailableException(
-					"Node '" + this.config.self().id() + "' has not joined a cluster yet", null));
+					"Instance '" + this.config.self().id() + "' has not joined a cluster yet", null));
 		}
 		int count = this.config.partitions();
 		ChangeRequest request = new ChangeRequest(NodeDescription.VERSION, this.config.cluster(), clusterId,
@@ -96,7 +96,7 @@ final class MemberChangeCoordinator {
 	private CompletableFuture<ChangeReply> ask(ChangeRequest request, long nanos) {
 		RaftStatus status = this.view.raftStatus(request.partition());
 		if (status == null) {
-			return reply(ChangeReply.again("node '" + this.config.self().id() + "' does not take part at the moment"));
+			return reply(ChangeReply.again("instance '" + this.config.self().id() + "' does not take part at the moment"));
 		}
 		if (status.isLeader()) {
 			return this.changer.perform(request);

@@ -99,7 +99,7 @@ final class PartitionLeaderClient implements PartitionLeaders {
 		if (!metadata.belongsTo(request.cluster(), request.clusterId()) || partition < 0
 				|| partition >= this.engines.size()) {
 			return CompletableFuture.completedFuture(BackupReply.failed(new BackupException(
-					"Node '" + metadata.node() + "' belongs to cluster '" + metadata.cluster() + "' with the id "
+					"Instance '" + metadata.node() + "' belongs to cluster '" + metadata.cluster() + "' with the id "
 							+ metadata.clusterId() + " and " + this.engines.size() + " partition(s)",
 					null)));
 		}
@@ -143,7 +143,7 @@ final class PartitionLeaderClient implements PartitionLeaders {
 		return this.client.backup(leader, request, CALL_TIMEOUT)
 			.exceptionally(
 					(failure) -> new BackupReply((piece != null) ? BackupReply.UNKNOWN : BackupReply.AGAIN,
-							ChangeReply.printable("Node '" + leader.id() + "' has not answered: "
+							ChangeReply.printable("Instance '" + leader.id() + "' has not answered: "
 									+ FeatureLevelUpgrader.message(failure)),
 							0, 0, 0))
 			.thenApply(BackupReply::orThrow);

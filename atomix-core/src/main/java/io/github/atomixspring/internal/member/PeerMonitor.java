@@ -165,7 +165,7 @@ final class PeerMonitor {
 				this.answers.put(node, new Answer(done.askedAt(), description));
 			}
 			else if (AtomixException.unwrap(failure) instanceof PeerProblemException problem) {
-				this.refusals.put(node, "node '" + node + "' " + problem.getMessage());
+				this.refusals.put(node, "instance '" + node + "' " + problem.getMessage());
 			}
 		});
 	}

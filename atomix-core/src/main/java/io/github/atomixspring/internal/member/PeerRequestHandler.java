@@ -152,24 +152,24 @@ final class PeerRequestHandler implements NodeService.Handler {
 	 * @param sender who has sent the request
 	 */
 	static String versionMismatch(ServerConfig config, String sender, int version) {
-		return "node '" + config.self().id() + "' uses version " + NodeDescription.VERSION
+		return "instance '" + config.self().id() + "' uses version " + NodeDescription.VERSION
 				+ " of the protocol between members, but " + sender + " uses version " + version
-				+ ": upgrade the node with the lower version first";
+				+ ": upgrade the instance with the lower version first";
 	}
 
 	private void warnOfMismatch(DescribeRequest request) {
 		String problem = null;
 		if (!ClusterNames.areSame(request.cluster(), this.config.cluster())) {
-			problem = "a member of cluster '" + request.cluster() + "', node '" + request.node()
+			problem = "a member of cluster '" + request.cluster() + "', instance '" + request.node()
 					+ "', has the address of this member of cluster '" + this.config.cluster() + "'";
 		}
 		else if (!request.members().isEmpty()
 				&& !request.members().equals(NodeDescription.describe(this.config.listed()))) {
-			problem = "node '" + request.node() + "' has the members " + request.members() + ", this node has "
+			problem = "instance '" + request.node() + "' has the members " + request.members() + ", this instance has "
 					+ NodeDescription.describe(this.config.listed());
 		}
 		if (problem != null && this.warnings.isDue(request.node())) {
-			logger.warn("Node '{}': {}", this.config.self().id(), problem);
+			logger.warn("Instance '{}': {}", this.config.self().id(), problem);
 		}
 	}
 

@@ -252,7 +252,7 @@ public final class RaftMember implements AutoCloseable {
 
 	private CompletableFuture<Void> stopped() {
 		return CompletableFuture
-			.failedFuture(new UnavailableException("Node '" + this.config.self().id() + "' is stopped", null));
+			.failedFuture(new UnavailableException("Instance '" + this.config.self().id() + "' is stopped", null));
 	}
 
 	public ServerConfig config() {
@@ -300,7 +300,7 @@ public final class RaftMember implements AutoCloseable {
 			return new ClusterReport(this.config.members()
 				.stream()
 				.map((member) -> (member.equals(this.config.self())) ? new MemberReport(member, status(), null)
-						: new MemberReport(member, null, "This node is stopped"))
+						: new MemberReport(member, null, "This instance is stopped"))
 				.toList());
 		}
 		return current.view().report(timeout).join();

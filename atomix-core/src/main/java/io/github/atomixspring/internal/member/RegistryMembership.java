@@ -176,11 +176,11 @@ final class RegistryMembership implements Membership {
 				String problem = Optional.ofNullable(this.registryNode.status().problem())
 					.orElseGet(() -> this.registryNode.persistenceStatus().problem());
 				logger.warn(
-						"Node '{}' could not leave the voters within {} s (atomix.registry.leave-timeout), and "
+						"Instance '{}' could not leave the voters within {} s (atomix.registry.leave-timeout), and "
 								+ "counts as lost: {}",
 						this.self, TimeUnit.NANOSECONDS.toSeconds(this.context.scheduler().nanoTime() - start),
 						(problem != null) ? problem : Objects.requireNonNullElse(this.context.view().status().problem(),
-								"no remaining node has taken its place"));
+								"no remaining instance has taken its place"));
 			}
 		}
 		catch (InterruptedException ex) {
@@ -205,7 +205,7 @@ final class RegistryMembership implements Membership {
 			TemporaryDirectories.discard(this.context.storage().path());
 		}
 		catch (StorageException ex) {
-			logger.warn("Node '{}': {}", this.self, ex.getMessage());
+			logger.warn("Instance '{}': {}", this.self, ex.getMessage());
 		}
 	}
 

@@ -63,8 +63,8 @@ final class RemovalCheck {
 				}
 				throw new ClusterMismatchException(this.storage.path(),
 						(replaced ? "The directory " + this.storage.path() + " belongs to an earlier installation of "
-								+ "node '" + metadata.node() + "' that was replaced in cluster '" + metadata.cluster()
-								: "Node '" + metadata.node() + "' with the directory " + this.storage.path()
+								+ "instance '" + metadata.node() + "' that was replaced in cluster '" + metadata.cluster()
+								: "Instance '" + metadata.node() + "' with the directory " + this.storage.path()
 										+ " was removed from cluster '" + metadata.cluster())
 								+ "': delete the whole directory to rejoin as a new member");
 			}

@@ -307,7 +307,7 @@ final class RunningMember implements Supervised<RaftNode> {
 				.get(millis, TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException | TimeoutException | RuntimeException ex) {
-			logger.debug("Leadership of node '{}' was not handed over: {}", this.config.self().id(), ex.toString());
+			logger.debug("Leadership of instance '{}' was not handed over: {}", this.config.self().id(), ex.toString());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

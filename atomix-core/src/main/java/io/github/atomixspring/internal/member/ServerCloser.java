@@ -64,7 +64,7 @@ final class ServerCloser {
 				closing.run();
 			}
 			catch (RuntimeException ex) {
-				logger.warn("Raft server of node '{}' was not closed cleanly", this.node, ex);
+				logger.warn("Raft server of instance '{}' was not closed cleanly", this.node, ex);
 			}
 			finally {
 				loop.stop();
@@ -88,7 +88,7 @@ final class ServerCloser {
 		}
 		if (!this.logged) {
 			this.logged = true;
-			logger.error("Node '{}': {}. Its threads:{}", this.node, STUCK, stacks());
+			logger.error("Instance '{}': {}. Its threads:{}", this.node, STUCK, stacks());
 		}
 		return STUCK;
 	}
@@ -126,10 +126,10 @@ final class ServerCloser {
 			this.last.get(Math.max(0, deadline - this.scheduler.nanoTime()), TimeUnit.NANOSECONDS);
 		}
 		catch (TimeoutException ex) {
-			logger.error("Node '{}' was stopped, but its Raft server is still closing in the background", this.node);
+			logger.error("Instance '{}' was stopped, but its Raft server is still closing in the background", this.node);
 		}
 		catch (ExecutionException ex) {
-			logger.warn("Node '{}' did not close its Raft server cleanly", this.node, ex);
+			logger.warn("Instance '{}' did not close its Raft server cleanly", this.node, ex);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -226,7 +226,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	 * unprotected server to the network without having been asked to
 	 */
 	void checkBindHost() {
-		RULES.checkExposure("node '" + this.self.id() + "'", "atomix.node.bind-host", this.bindHost,
+		RULES.checkExposure("instance '" + this.self.id() + "'", "atomix.node.bind-host", this.bindHost,
 				this.insecure || this.tls != null, "");
 	}
 

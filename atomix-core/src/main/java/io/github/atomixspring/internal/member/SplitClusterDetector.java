@@ -101,9 +101,9 @@ final class SplitClusterDetector {
 	@Nullable String objection() {
 		String listedBy = describe(false);
 		return (listedBy != null && !this.config.single())
-				? listedBy + ", but this node was configured without the others, so it does not create its own "
-						+ "cluster. Configure the same members (atomix.cluster.members) on all nodes, or set "
-						+ "atomix.cluster.single=true if this node is meant to run alone"
+				? listedBy + ", but this instance was configured without the others, so it does not create its own "
+						+ "cluster. Configure the same members (atomix.cluster.members) on all instances, or set "
+						+ "atomix.cluster.single=true if this instance is meant to run alone"
 				: null;
 	}
 
@@ -114,7 +114,7 @@ final class SplitClusterDetector {
 	@Nullable String contradiction() {
 		String listedBy = describe(true);
 		return (listedBy != null) ? listedBy
-				+ ", but this node is a separate cluster: it elects its own leaders and grants its own "
+				+ ", but this instance is a separate cluster: it elects its own leaders and grants its own "
 				+ "locks, with the data in its directory " + this.config.directory() + ". " + ForeignMembers.REMEDY
 				: null;
 	}
@@ -134,7 +134,7 @@ final class SplitClusterDetector {
 				.map(Map.Entry::getKey)
 				.toList();
 			return (nodes.isEmpty()) ? null
-					: "Nodes " + nodes + " of cluster '" + this.config.cluster() + "' list this node as one of the "
+					: "Instances " + nodes + " of cluster '" + this.config.cluster() + "' list this instance as one of the "
 							+ "members " + Objects.requireNonNull(this.listings.get(nodes.get(0))).members();
 		}
 	}

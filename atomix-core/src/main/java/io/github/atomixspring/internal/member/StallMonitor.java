@@ -133,7 +133,7 @@ final class StallMonitor implements AutoCloseable {
 		}
 		catch (RuntimeException ex) {
 			// The server is being closed, and the next check sees its successor.
-			logger.debug("The server of node '{}' cannot be watched just now", this.self, ex);
+			logger.debug("The server of instance '{}' cannot be watched just now", this.self, ex);
 		}
 		return (this.idle) ? this.unit : this.interval;
 	}
@@ -188,7 +188,7 @@ final class StallMonitor implements AutoCloseable {
 			}
 			case HAND_OVER -> {
 				String successor = Objects.requireNonNull(stall.successor());
-				logger.warn("Node '{}' hands the leadership over to '{}': {}", this.self, PeerInfo.nodeOf(successor),
+				logger.warn("Instance '{}' hands the leadership over to '{}': {}", this.self, PeerInfo.nodeOf(successor),
 						text);
 				LeadershipTransfers.handOver(server, partition, successor);
 			}

@@ -127,7 +127,7 @@ final class StrayPeerRemover {
 					: CompletableFuture.completedFuture(ChangeReply.again("it is a member")))
 			.handle((reply, failure) -> {
 				logger.info(
-						"Node '{}' is not a member, but still takes part in partition {}. Result of its removal: {}",
+						"Instance '{}' is not a member, but still takes part in partition {}. Result of its removal: {}",
 						stray, partition, (failure != null) ? failure : reply);
 				return null;
 			});

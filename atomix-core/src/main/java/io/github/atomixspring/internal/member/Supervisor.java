@@ -178,7 +178,7 @@ public final class Supervisor<S extends ServerHandle> {
 		String text = "The member " + reason + " and starts its server again";
 		this.failure.set(new Failure(text, null, 0));
 		this.member.report(NodeState.JOINING, text);
-		logger.info("Node '{}' of cluster '{}' {} and starts its server again", this.config.self().id(),
+		logger.info("Instance '{}' of cluster '{}' {} and starts its server again", this.config.self().id(),
 				this.config.cluster(), reason);
 		closeServer();
 	}
@@ -187,7 +187,7 @@ public final class Supervisor<S extends ServerHandle> {
 		Failure current = this.failure.get();
 		if (this.server != null && current != null) {
 			this.member.report(NodeState.FAILED, current.reason());
-			logger.error("Node '{}' no longer takes part in cluster '{}' and will be restarted in {} ms: {}",
+			logger.error("Instance '{}' no longer takes part in cluster '{}' and will be restarted in {} ms: {}",
 					this.config.self().id(), this.config.cluster(), this.backOff.failed(current.pauseMillis()),
 					current.reason(), current.cause());
 			closeServer();
@@ -202,14 +202,14 @@ public final class Supervisor<S extends ServerHandle> {
 		this.failure.set(null);
 		try {
 			startServer();
-			logger.info("Node '{}' was restarted", this.config.self().id());
+			logger.info("Instance '{}' was restarted", this.config.self().id());
 			this.poller.wake();
 		}
 		catch (RuntimeException | Error ex) {
 			String reason = (ex instanceof AtomixException) ? String.valueOf(ex.getMessage()) : ex.toString();
 			this.failure.set(new Failure(reason, ex, 0));
 			this.member.report(NodeState.FAILED, reason);
-			logger.error("Node '{}' cannot be restarted and will try again in {} ms: {}", this.config.self().id(),
+			logger.error("Instance '{}' cannot be restarted and will try again in {} ms: {}", this.config.self().id(),
 					this.backOff.failed(), reason);
 		}
 	}
@@ -229,7 +229,7 @@ public final class Supervisor<S extends ServerHandle> {
 	void awaitHalted(long deadline) {
 		try {
 			if (!this.loop.awaitTermination(deadline - this.config.scheduler().nanoTime())) {
-				logger.error("Node '{}' was stopped, but its supervisor is still closing in the background",
+				logger.error("Instance '{}' was stopped, but its supervisor is still closing in the background",
 						this.config.self().id());
 			}
 		}

@@ -463,7 +463,7 @@ public final class Connection implements FrameSink, Backlog {
 	 */
 	public static void abortAll(Collection<Connection> connections) {
 		List<Connection> all = List.copyOf(connections);
-		all.forEach((connection) -> connection.abort(new IOException("the node is stopped")));
+		all.forEach((connection) -> connection.abort(new IOException("the instance is stopped")));
 		long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(JOIN_MILLIS);
 		try {
 			for (Connection connection : all) {

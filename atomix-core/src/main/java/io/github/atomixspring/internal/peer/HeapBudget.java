@@ -43,7 +43,7 @@ public record HeapBudget(String node, long tasks, long limit) {
 	 */
 	public String describe() {
 		return "Waiting tasks have filled the " + (this.tasks >> 20)
-				+ " MB of heap that atomix.memory.max-heap-use leaves for them on node '" + this.node
+				+ " MB of heap that atomix.memory.max-heap-use leaves for them on instance '" + this.node
 				+ "', where other objects take at least " + (Math.max(0, this.limit - this.tasks) >> 20)
 				+ " MB. Queues with a backlog accept new tasks only as others leave. "
 				+ "Resume paused queues, add consumers, delete dead tasks, keep fewer other objects, or use a larger heap (-Xmx)";

@@ -56,7 +56,7 @@ public final class Problem {
 	 * repeats only the first sentence, and not the advice that follows.
 	 */
 	public static Problem ofNode(Logger logger, String node) {
-		String prefix = "Node '" + node + "': ";
+		String prefix = "Instance '" + node + "': ";
 		return new Problem(logger, (text) -> prefix + text, (last) -> prefix + "resolved: " + last.split("\\. ", 2)[0]);
 	}
 

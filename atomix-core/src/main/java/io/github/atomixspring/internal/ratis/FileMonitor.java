@@ -123,7 +123,7 @@ public final class FileMonitor {
 		try {
 			report(files.repair());
 			long lost = files.lostEntry();
-			String problem = (lost < 0) ? null : "Part or all of the Raft log of node '" + node() + "' in "
+			String problem = (lost < 0) ? null : "Part or all of the Raft log of instance '" + node() + "' in "
 					+ files.directory() + " was deleted, starting at entry " + lost + ". " + ADVICE;
 			if (problem != null && this.temporary) {
 				logger.warn(problem);
@@ -146,14 +146,14 @@ public final class FileMonitor {
 
 	private void report(List<Path> missing) {
 		if (!missing.isEmpty()) {
-			logger.warn("Files of node '{}' were deleted while it was running, and are being rewritten from "
+			logger.warn("Files of instance '{}' were deleted while it was running, and are being rewritten from "
 					+ "memory: {}. {}", node(), missing, ADVICE);
 		}
 	}
 
 	private void failed(Exception failure) {
 		if (this.failureLog.isDue()) {
-			logger.error("The files of node '{}' in {} cannot be checked or repaired", node(), this.storage.path(),
+			logger.error("The files of instance '{}' in {} cannot be checked or repaired", node(), this.storage.path(),
 					failure);
 		}
 	}

@@ -118,7 +118,7 @@ final class PeerChange {
 				.filter(this.newPeers::contains)
 				.toList();
 			if (!silent.isEmpty() && isUnchanged()) {
-				this.reason = "node '" + PeerInfo.nodeOf(silent.get(0)) + "' stopped answering while it was added";
+				this.reason = "instance '" + PeerInfo.nodeOf(silent.get(0)) + "' stopped answering while it was added";
 				Replication.of(this.division).checkNewPeers(this.division);
 			}
 			watchNewPeers(change);

@@ -61,7 +61,7 @@ public final class StartFailures {
 				return new PortInUseException(config.bindHost(), config.bindPort(), failure);
 			}
 			if (text.contains("already locked")) {
-				return new StorageLockedException(directory, "another node", failure);
+				return new StorageLockedException(directory, "another instance", failure);
 			}
 			StorageException disk = StorageFailures.ofDisk(directory, text, failure);
 			if (disk != null) {
@@ -76,7 +76,7 @@ public final class StartFailures {
 			return new StorageException(directory, "has data that cannot be used (" + reported + ")",
 					StorageFailures.REPLACE, failure);
 		}
-		return new AtomixException("The Raft server of node '" + config.self().id() + "' did not start in " + directory
+		return new AtomixException("The Raft server of instance '" + config.self().id() + "' did not start in " + directory
 				+ ": " + root(failure), failure);
 	}
 

@@ -120,7 +120,7 @@ final class ArchiveLosses {
 		if (origin != null && origin.successor() > this.afterLoss && lacksKnownEntries(origin)) {
 			this.afterLoss = origin.successor();
 			logger.error("Cluster '{}' has lost data. It was restored from an archive that ended at entry {} of history"
-					+ " {}, but node '{}' knows that the archive had reached entry {} of history {}. The database has"
+					+ " {}, but instance '{}' knows that the archive had reached entry {} of history {}. The database has"
 					+ " lost committed writes, as after a failover to an asynchronous standby. Former voters that are"
 					+ " still running write their data to a backup (see 'Automatic backups' in the manual)",
 					this.member.cluster(), origin.index(), origin.history(), this.member.self().id(),

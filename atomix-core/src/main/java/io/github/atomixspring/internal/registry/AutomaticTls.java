@@ -94,7 +94,7 @@ public final class AutomaticTls implements KeyDirectory {
 		if (this.keys != null) {
 			return CompletableFuture.completedFuture(null);
 		}
-		logger.debug("Node '{}' uses automatic TLS, and publishes the fingerprint {} of its key in the registry ({})",
+		logger.debug("Instance '{}' uses automatic TLS, and publishes the fingerprint {} of its key in the registry ({})",
 				this.owner.node(), this.owner.fingerprint(), this.registry);
 		PublishedKeys started = new PublishedKeys(
 				AsyncStore.of(this.registry, "registry", this.owner.node(), this.scheduler), this.cluster, this.owner,
@@ -120,7 +120,7 @@ public final class AutomaticTls implements KeyDirectory {
 			return null;
 		}
 		String problem = (current != null) ? current.problem() : null;
-		return (problem != null) ? problem : "this node has yet to publish its key in the registry";
+		return (problem != null) ? problem : "this instance has yet to publish its key in the registry";
 	}
 
 	/**
@@ -142,7 +142,7 @@ public final class AutomaticTls implements KeyDirectory {
 	public void check(KeyRole role, String fingerprint) throws UntrustedKeyException {
 		PublishedKeys current = this.keys;
 		if (current == null) {
-			throw new UntrustedKeyException("this node is stopped", true);
+			throw new UntrustedKeyException("this instance is stopped", true);
 		}
 		current.check(role, fingerprint);
 	}

@@ -237,7 +237,7 @@ final class FastReturn {
 		}
 		// The newcomer may have led, and answered entries that the voter never applied.
 		if (record.joining() != null) {
-			return "node '" + record.joining().node() + "' was being added, and may have become a voter";
+			return "instance '" + record.joining().node() + "' was being added, and may have become a voter";
 		}
 		// A forced takeover is the only write that does not need the voter.
 		if (record.epoch().number() == note.epoch() && !record.abandoned()
@@ -277,7 +277,7 @@ final class FastReturn {
 		}
 		else if (this.warnings.isDue()) {
 			logger.warn(
-					"Node '{}' cannot compare the log of the killed voter with the archive ({}), and tries again: {}",
+					"Instance '{}' cannot compare the log of the killed voter with the archive ({}), and tries again: {}",
 					this.context.node(), archive, StoreFailures.describe(failure));
 		}
 	}
@@ -299,7 +299,7 @@ final class FastReturn {
 	private void refuse(Leftover leftover, String reason) {
 		if (this.warnings.isDue(leftover.toString())) {
 			logger.warn(
-					"Node '{}' does not take over the log of the only voter in {}: {}. It goes on as if that voter had run on another machine",
+					"Instance '{}' does not take over the log of the only voter in {}: {}. It goes on as if that voter had run on another machine",
 					this.context.node(), leftover, reason);
 		}
 	}

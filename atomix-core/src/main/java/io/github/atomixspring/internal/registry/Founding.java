@@ -153,7 +153,7 @@ final class Founding implements AutoCloseable {
 
 	private void failed(CompletionException failure) {
 		if (this.context.persistence().restoreProblem() == null) {
-			logger.warn("Node '{}' cannot restore cluster '{}' from its archive, and tries again: {}",
+			logger.warn("Instance '{}' cannot restore cluster '{}' from its archive, and tries again: {}",
 					this.context.node(), this.context.member().cluster(), StoreFailures.describe(failure));
 			logger.debug("The restore has failed", failure);
 		}
@@ -164,7 +164,7 @@ final class Founding implements AutoCloseable {
 	private void refuse(RegistrySetupException refusal) {
 		RegistrySetupException before = this.context.persistence().refusal();
 		if (before == null || !before.problem().equals(refusal.problem())) {
-			logger.error("Node '{}' does not start the cluster. {}", this.context.node(), refusal.getMessage());
+			logger.error("Instance '{}' does not start the cluster. {}", this.context.node(), refusal.getMessage());
 		}
 		this.context.persistence().setRestoreOutcome(refusal, null);
 		this.retryAt = this.context.scheduler().nanoTime() + RETRY_DELAY_AFTER_REFUSAL;

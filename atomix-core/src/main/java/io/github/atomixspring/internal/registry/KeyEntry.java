@@ -90,8 +90,8 @@ final class KeyEntry {
 		this.role = role;
 		this.owner = owner;
 		this.scheduler = scheduler;
-		this.problem = new Problem(logger, (text) -> "Node '" + owner.node() + "': " + text,
-				(last) -> "Node '" + owner.node() + "' can use the " + role.label() + " keys in its registry again");
+		this.problem = new Problem(logger, (text) -> "Instance '" + owner.node() + "': " + text,
+				(last) -> "Instance '" + owner.node() + "' can use the " + role.label() + " keys in its registry again");
 		this.grace = new RefusalGrace(scheduler);
 		this.exchanges = new AsyncPoller(scheduler, scheduler::execute, MIN_INTERVAL, this::step);
 	}
@@ -224,7 +224,7 @@ final class KeyEntry {
 	private String alternatives() {
 		return (this.owner.role() == KeyRole.CLIENT && this.role == KeyRole.CLIENT && !this.ready)
 				? ". A client that may only read the registry cannot use automatic TLS: let it write that entry, "
-						+ "or give all nodes an SSL bundle (atomix.ssl.bundle), or set "
+						+ "or give all instances an SSL bundle (atomix.ssl.bundle), or set "
 						+ "atomix.security.insecure=true on all members if the network is protected in another way"
 				: "";
 	}

@@ -91,7 +91,7 @@ record KeyList(List<Key> keys) {
 		if (!words[0].equals(HEADER) || keys.size() != words.length - 1) {
 			throw new RegistrySetupException("The entry '" + entryName + "' in the registry is not a list of keys",
 					"If another cluster has that name, choose another atomix.cluster.name. Otherwise delete the entry:"
-							+ " running nodes publish their keys again",
+							+ " running instances publish their keys again",
 					null);
 		}
 		return new KeyList(List.copyOf(keys));

@@ -68,13 +68,13 @@ public final class OwnAddress {
 			Scheduler scheduler) {
 		if (announcedPort != 0 && options.port() == 0) {
 			throw new ClusterConfigurationException("The port " + announcedPort
-					+ " (atomix.registry.announced-port) cannot be forwarded to a random one: set the port on which this node listens (atomix.registry.port)");
+					+ " (atomix.registry.announced-port) cannot be forwarded to a random one: set the port on which this instance listens (atomix.registry.port)");
 		}
 		int port = (announcedPort != 0) ? announcedPort : options.port();
 		warnOfIsolatingPlatform();
 		String host = (options.host() != null) ? options.host().strip() : host(subnet);
 		if (host.matches("[0.:]+")) {
-			throw new ClusterConfigurationException("Other nodes cannot reach this one at '" + host
+			throw new ClusterConfigurationException("Other instances cannot reach this one at '" + host
 					+ "' (atomix.registry.host): set an address of this machine, or leave it out");
 		}
 		String node = (id != null) ? id : id(scheduler);
@@ -82,7 +82,7 @@ public final class OwnAddress {
 			return new Member(node, host, (port != 0) ? port : freePort(scheduler));
 		}
 		catch (IllegalArgumentException ex) {
-			throw new ClusterConfigurationException("The node id '" + node + "' (atomix.node.id) or the host '" + host
+			throw new ClusterConfigurationException("The instance id '" + node + "' (atomix.node.id) or the host '" + host
 					+ "' (atomix.registry.host) is invalid: " + ex.getMessage(), ex);
 		}
 	}
@@ -116,7 +116,7 @@ public final class OwnAddress {
 		}
 		catch (SocketException ex) {
 			throw new ClusterConfigurationException("The address of this machine cannot be found (" + ex.getMessage()
-					+ "): set the host under which other nodes reach it (atomix.registry.host)", ex);
+					+ "): set the host under which other instances reach it (atomix.registry.host)", ex);
 		}
 	}
 
@@ -142,12 +142,12 @@ public final class OwnAddress {
 		List<String> all = addresses.stream().map(InetAddress::getHostAddress).toList();
 		if (subnet != null) {
 			logger.warn(
-					"None of the addresses {} of this machine is in the subnet {} (atomix.registry.subnet), so this node announces {}",
+					"None of the addresses {} of this machine is in the subnet {} (atomix.registry.subnet), so this instance announces {}",
 					all, subnet, chosen.getHostAddress());
 		}
 		if (chosen.isLoopbackAddress()) {
 			logger.warn(
-					"This machine only has loopback and link-local addresses {}, so this node announces {}, and instances on other machines cannot reach it. Set the address under which they can (atomix.registry.host), or set that to 127.0.0.1 if all instances run here",
+					"This machine only has loopback and link-local addresses {}, so this instance announces {}, and instances on other machines cannot reach it. Set the address under which they can (atomix.registry.host), or set that to 127.0.0.1 if all instances run here",
 					all, chosen.getHostAddress());
 		}
 		return chosen;

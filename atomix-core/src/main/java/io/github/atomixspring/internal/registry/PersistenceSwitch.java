@@ -90,7 +90,7 @@ final class PersistenceSwitch {
 			return view.mark();
 		}
 		logger.warn(
-				"Cluster '{}' stops being persistent, since node '{}' has atomix.persistence.enabled=false. It no"
+				"Cluster '{}' stops being persistent, since instance '{}' has atomix.persistence.enabled=false. It no"
 						+ " longer writes or reads its archive, whose rows stay until you delete them",
 				this.context.member().cluster(), node.peer().node());
 		return null;

@@ -109,12 +109,12 @@ final class PublishedKeys implements KeyDirectory {
 		}
 		refresh();
 		if (isNew(fingerprint)) {
-			throw new UntrustedKeyException("this node has yet to read its key from the registry", true);
+			throw new UntrustedKeyException("this instance has yet to read its key from the registry", true);
 		}
 		String reason = Objects.requireNonNullElse(entry.problem(), "It cannot write to that registry, or it uses"
 				+ " another one, such as a copy of the database, or it belongs to another cluster");
 		throw new UntrustedKeyException("its key is not among the " + role.label()
-				+ " keys that this node has read from the registry (" + this.registry + "). " + reason, false);
+				+ " keys that this instance has read from the registry (" + this.registry + "). " + reason, false);
 	}
 
 	private synchronized void forget(String fingerprint) {

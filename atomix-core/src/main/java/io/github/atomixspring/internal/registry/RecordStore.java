@@ -240,8 +240,8 @@ final class RecordStore {
 		}
 		if (lost) {
 			logger.warn("The registry has lost the latest entry of cluster '{}', and its voters are writing it "
-					+ "again. A node that starts in the meantime may replace the cluster: never delete or restore "
-					+ "the entry while nodes are running", this.cluster);
+					+ "again. An instance that starts in the meantime may replace the cluster: never delete or restore "
+					+ "the entry while instances are running", this.cluster);
 			return new RegistryView(known.text(), found.version(), found.askedAt(), this.scheduler.nanoTime());
 		}
 		// If the new version seems older than the previous read, the clock of the

@@ -94,7 +94,7 @@ record RecordText(int format, long clock, long lease, ClusterRecord cluster,
 		}
 		catch (JacksonException | IllegalArgumentException | NullPointerException ex) {
 			throw new RegistrySetupException(entry + " is damaged",
-					"Delete it while no node is starting: a running cluster writes it again", ex);
+					"Delete it while no instance is starting: a running cluster writes it again", ex);
 		}
 	}
 

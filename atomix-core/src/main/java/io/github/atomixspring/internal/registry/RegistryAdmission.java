@@ -78,14 +78,14 @@ final class RegistryAdmission {
 				+ " belongs to the cluster '" + this.member.cluster() + "' with the id "
 				+ ((own != null) ? own.group() : "(none)") + " (" + this.registry + ")";
 		if (own == null || own.history() != claim.history()) {
-			return self + ", but the registry of node '" + node + "' (" + claim.registry()
+			return self + ", but the registry of instance '" + node + "' (" + claim.registry()
 					+ ") names the cluster with the id " + claim.clusterId();
 		}
 		if (claim.proven()) {
 			return null;
 		}
 		requestWrite();
-		return self + ". Node '" + node + "' " + RegistryProof.lack(claim);
+		return self + ". Instance '" + node + "' " + RegistryProof.lack(claim);
 	}
 
 	/**
@@ -103,7 +103,7 @@ final class RegistryAdmission {
 		}
 		else if (this.warnings.isDue("copy")) {
 			logger.warn(
-					"Node '{}' does not admit node '{}' at {} to cluster '{}': that node reads a copy ({}) of the"
+					"Instance '{}' does not admit instance '{}' at {} to cluster '{}': that instance reads a copy ({}) of the"
 							+ " registry of this cluster ({}), such as a restored dump",
 					this.member.self().id(), caller.peer().node(), caller.peer().address(), this.member.cluster(),
 					claim.registry(), this.registry);

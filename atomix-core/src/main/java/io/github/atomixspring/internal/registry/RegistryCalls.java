@@ -76,8 +76,8 @@ final class RegistryCalls implements AutoCloseable {
 	RegistryCalls(AsyncStore<ClusterRegistry> registry, String node, Scheduler scheduler) {
 		this.registry = new StoreCalls<>(registry, TIMEOUT_SECONDS, scheduler);
 		this.problem = new Problem(logger,
-				(text) -> "Node '" + node + "' cannot use its registry (" + registry + "): " + text,
-				(last) -> "Node '" + node + "' reaches its registry again");
+				(text) -> "Instance '" + node + "' cannot use its registry (" + registry + "): " + text,
+				(last) -> "Instance '" + node + "' reaches its registry again");
 		this.scheduler = scheduler;
 	}
 

@@ -104,7 +104,7 @@ public final class RegistryConnector implements Connector {
 	public Link connect(LinkHandler handler) {
 		Source current = this.source;
 		if (current == null) {
-			throw new UnavailableException("Node '" + this.node + "' is stopped", null);
+			throw new UnavailableException("Instance '" + this.node + "' is stopped", null);
 		}
 		RegistryClaim claim = current.proof().claim();
 		current.store().refresh((claim != null && !claim.proven()) ? current.proof().readInterval() : MAX_AGE);
@@ -141,7 +141,7 @@ public final class RegistryConnector implements Connector {
 	public @Nullable String objection(ServerFrame.Welcome welcome) {
 		Source current = this.source;
 		if (current == null) {
-			return "this node is stopped";
+			return "this instance is stopped";
 		}
 		String objection = current.proof().objection(welcome, current.calls().problem() == null);
 		if (objection != null) {

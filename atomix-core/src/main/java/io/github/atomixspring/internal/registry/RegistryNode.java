@@ -209,7 +209,7 @@ public final class RegistryNode implements AutoCloseable {
 		catch (RuntimeException | Error ex) {
 			// Includes OutOfMemoryError: the lease ends unless the next round runs.
 			if (this.warnings.isDue()) {
-				logger.error("Node '{}' could not check the state of its cluster, and will retry", this.context.node(),
+				logger.error("Instance '{}' could not check the state of its cluster, and will retry", this.context.node(),
 						ex);
 			}
 		}
@@ -506,12 +506,12 @@ public final class RegistryNode implements AutoCloseable {
 		Gossip leader = leader(record, describe(record));
 		if (view == null || record == null || leader != null) {
 			return CompletableFuture.failedFuture(new MembershipException("There is nothing to take over: "
-					+ ((leader != null) ? "node '" + leader.peer().node() + "' leads" : "no cluster is known")));
+					+ ((leader != null) ? "instance '" + leader.peer().node() + "' leads" : "no cluster is known")));
 		}
 		if (record.endsWithLease()) {
 			return CompletableFuture.completedFuture(null);
 		}
-		logger.warn("Node '{}' was told that the missing voters are gone", this.context.node());
+		logger.warn("Instance '{}' was told that the missing voters are gone", this.context.node());
 		return this.context.lease().write(view, record.withAbandoned(true)).handle((written, failure) -> {
 			if (failure != null) {
 				throw new UnknownOutcomeException("forced takeover", "The registry has not answered: try again",
@@ -519,7 +519,7 @@ public final class RegistryNode implements AutoCloseable {
 			}
 			if (!written) {
 				throw new MembershipException(
-						"Another node has just written to the registry: the cluster may be alive");
+						"Another instance has just written to the registry: the cluster may be alive");
 			}
 			return null;
 		});

@@ -59,7 +59,7 @@ public record RegistryNodeConfig(ClusterRegistry registry, RegistryOptions optio
 	 * Returns the status of a node that does not run.
 	 */
 	public static RegistryStatus stopped(String registry) {
-		return new RegistryStatus(registry, "The node is stopped", 0, 0, false, List.of(), List.of(), false,
+		return new RegistryStatus(registry, "The instance is stopped", 0, 0, false, List.of(), List.of(), false,
 				Duration.ZERO, false, 0, 0);
 	}
 
@@ -68,7 +68,7 @@ public record RegistryNodeConfig(ClusterRegistry registry, RegistryOptions optio
 	 */
 	public PersistenceStatus persistenceWhileStopped() {
 		return new PersistenceStatus((this.archive != null) ? this.archive.toString() : null,
-				PersistenceStatus.State.OFF, "The node is stopped", null, Duration.ZERO, 0, 0, 0);
+				PersistenceStatus.State.OFF, "The instance is stopped", null, Duration.ZERO, 0, 0, 0);
 	}
 
 	public boolean isStarting() {

@@ -127,11 +127,11 @@ final class RegistryNodeReporter {
 		}
 		boolean loading = self.lead() != null && raft != null && !raft.leaderReady();
 		if (loading) {
-			problem = "This node is the Raft leader, and serves requests once it has applied its log";
+			problem = "This instance is the Raft leader, and serves requests once it has applied its log";
 		}
 		if (isPaused(leader)) {
-			problem = "The cluster is paused until a node has renewed its lease in the registry "
-					+ "(atomix.registry.on-outage); do not restart the nodes" + describeRiskOfRestart();
+			problem = "The cluster is paused until an instance has renewed its lease in the registry "
+					+ "(atomix.registry.on-outage); do not restart the instances" + describeRiskOfRestart();
 		}
 		boolean starting = loading || (!running && leader.connected() && isAdmissible(record, self, lead)
 				&& (obstacle == null || this.persistence.isFirstWriteUnderWay(self, leader)));
@@ -185,8 +185,8 @@ final class RegistryNodeReporter {
 					+ "; upgrade this instance";
 		}
 		if (hasIdOfVoter(record)) {
-			return "a voter has the id '" + this.context.node() + "' (atomix.node.id). Unless that was this node "
-					+ "before a restart, give each node a unique id, or leave the id out";
+			return "a voter has the id '" + this.context.node() + "' (atomix.node.id). Unless that was this instance "
+					+ "before a restart, give each instance a unique id, or leave the id out";
 		}
 		return (lead.spares().contains(self.peer().id())) ? "the leader has not made it a voter yet"
 				: "the leader has not reached it yet at " + self.peer().address() + " (atomix.registry.host, "
@@ -233,12 +233,12 @@ final class RegistryNodeReporter {
 				case AWAIT_LEASE -> "Waiting until the lease of the cluster has expired (atomix.registry.lease)."
 						+ ((record.voters().isEmpty())
 								? " Its last voter has shut down, and sessions may still hold locks"
-								: " If it does not expire, the cluster is running and this node cannot reach it");
+								: " If it does not expire, the cluster is running and this instance cannot reach it");
 				case AWAIT_OPERATOR ->
 					"The missing voters may still be serving requests (atomix.registry.on-outage). Only if you "
 							+ "know that their processes are gone, use the operation force-takeover, which gives up the "
 							+ "data that only they had";
-				default -> "The remaining nodes will elect one, or take over" + disconnected();
+				default -> "The remaining instances will elect one, or take over" + disconnected();
 			};
 			countdown = (decision == TakeoverPolicy.Decision.AWAIT_LEASE) ? leaseCountdown() : "";
 		}
@@ -277,11 +277,11 @@ final class RegistryNodeReporter {
 	private String describeCopy(ClusterRecord record, RegistryClaim claim) {
 		String problem = "Its registry (" + claim.registry() + ") is a copy, such as a restored dump: the cluster "
 				+ "with the id " + claim.clusterId() + " and the voters " + record.members()
-				+ " is running, and writes to another registry. This node stays out of that cluster, and forms its "
+				+ " is running, and writes to another registry. This instance stays out of that cluster, and forms its "
 				+ "own " + ((record.endsWithLease()) ? "when the lease in the copy has ended"
 						: "after the operation force-takeover (atomix.registry.on-outage), which only changes the copy");
 		if (this.warnings.isDue(problem)) {
-			logger.warn("Node '{}': {}", this.context.node(), problem);
+			logger.warn("Instance '{}': {}", this.context.node(), problem);
 		}
 		return problem;
 	}
@@ -294,7 +294,7 @@ final class RegistryNodeReporter {
 			.map((node) -> node.peer().node())
 			.sorted()
 			.toList();
-		return (nodes.isEmpty()) ? "" : ". The nodes " + nodes + " may have data, and cannot use the registry";
+		return (nodes.isEmpty()) ? "" : ". The instances " + nodes + " may have data, and cannot use the registry";
 	}
 
 	private String missing(ClusterRecord record, Gossip self) {
@@ -334,7 +334,7 @@ final class RegistryNodeReporter {
 		if (this.context.scheduler().nanoTime() - this.since > this.context.electionTimeouts(delay)
 				&& this.warnings.isDue(problem)) {
 			this.warned = true;
-			logger.warn("Node '{}': {}", this.context.node(), text);
+			logger.warn("Instance '{}': {}", this.context.node(), text);
 		}
 		return new RegistryNodeStatus(state, text, voter, leader, this.provisional != null);
 	}

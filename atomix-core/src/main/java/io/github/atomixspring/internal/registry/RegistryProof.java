@@ -201,15 +201,15 @@ final class RegistryProof {
 	@Nullable String objection(ServerFrame.Welcome welcome, boolean readable) {
 		RegistryClaim claim = claim();
 		if (claim == null) {
-			return "the registry of this node (" + this.registry + ") names no cluster";
+			return "the registry of this instance (" + this.registry + ") names no cluster";
 		}
 		// A takeover without a loss changes the id and keeps the history.
 		boolean successor = !readable && welcome.history() == claim.history();
 		if (!claim.clusterId().equals(welcome.clusterId()) && !successor) {
-			return "it belongs to the cluster with the id " + welcome.clusterId() + ", but the registry of this node ("
+			return "it belongs to the cluster with the id " + welcome.clusterId() + ", but the registry of this instance ("
 					+ this.registry + ") names the cluster with the id " + claim.clusterId();
 		}
-		return (claim.proven()) ? null : "this node " + lack(claim);
+		return (claim.proven()) ? null : "this instance " + lack(claim);
 	}
 
 	/**
@@ -219,7 +219,7 @@ final class RegistryProof {
 	 */
 	static String lack(RegistryClaim claim) {
 		return "has not yet seen the cluster with the id " + claim.clusterId() + " write to the registry that it "
-				+ "reads (" + claim.registry() + "). If this persists, the node reads a copy of the registry of "
+				+ "reads (" + claim.registry() + "). If this persists, the instance reads a copy of the registry of "
 				+ "that cluster, such as a restored dump, and needs its own members";
 	}
 

@@ -104,7 +104,7 @@ final class SupersededLog {
 			return Gossip.Position.of(history, last.term(), last.index());
 		}
 		catch (IOException | StorageException ex) {
-			logger.warn("Node '{}' cannot continue from its former log: {}", this.member.self().id(), ex.toString());
+			logger.warn("Instance '{}' cannot continue from its former log: {}", this.member.self().id(), ex.toString());
 			return null;
 		}
 	}
@@ -145,7 +145,7 @@ final class SupersededLog {
 		}
 		else if (current != null && !waiting.isEmpty()) {
 			save(current,
-					"it has to exit, and no remaining node is known to have all of its data. The nodes " + waiting
+					"it has to exit, and no remaining instance is known to have all of its data. The instances " + waiting
 							+ " have not announced a shutdown, and may be unreachable or still need the data; if "
 							+ "they are gone permanently and the cluster was meant to end, the backup can be deleted");
 		}
@@ -185,8 +185,8 @@ final class SupersededLog {
 			if (state.primitiveCount() > 0) {
 				Path file = this.storage.writeBackup(state, Instant.ofEpochMilli(this.member.scheduler().wallMillis()));
 				this.lastBackup = file;
-				logger.error("Node '{}' of cluster '{}' has written its state to {}, since {}. Copy this file to a "
-						+ "safe place before this node is stopped. If data is missing, restore it by force (see "
+				logger.error("Instance '{}' of cluster '{}' has written its state to {}, since {}. Copy this file to a "
+						+ "safe place before this instance is stopped. If data is missing, restore it by force (see "
 						+ "'Automatic backups' in the manual), which replaces all data that the cluster has by then",
 						node, this.member.cluster(), file, reason);
 			}
@@ -194,10 +194,10 @@ final class SupersededLog {
 			this.problem = null;
 		}
 		catch (IOException | RuntimeException ex) {
-			this.problem = "The node cannot write its former state as a backup (atomix.storage.backup-directory), "
+			this.problem = "The instance cannot write its former state as a backup (atomix.storage.backup-directory), "
 					+ "which is needed because " + reason + ": " + ex + ". Free up disk space; the state is lost "
-					+ "when the node exits";
-			logger.error("Node '{}': {}", node, this.problem, ex);
+					+ "when the instance exits";
+			logger.error("Instance '{}': {}", node, this.problem, ex);
 		}
 	}
 

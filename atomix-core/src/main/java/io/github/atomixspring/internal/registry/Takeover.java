@@ -133,7 +133,7 @@ final class Takeover {
 		}
 		if (decision == TakeoverPolicy.Decision.SEAL) {
 			List<String> missing = this.lostVoters.missingNodes(Objects.requireNonNull(record));
-			logger.warn("Node '{}' stops waiting for an election in cluster '{}', and prepares to {}",
+			logger.warn("Instance '{}' stops waiting for an election in cluster '{}', and prepares to {}",
 					this.context.node(), this.context.member().cluster(), (missing.isEmpty())
 							? "continue with a takeover" : "continue without the missing instances " + missing);
 			this.context.log().seal(node);
@@ -296,7 +296,7 @@ final class Takeover {
 			inherits = this.context.log().begin(node, begun);
 		}
 		this.founding.forget();
-		logger.debug("Node '{}' begins epoch {}", this.context.node(), begun.number());
+		logger.debug("Instance '{}' begins epoch {}", this.context.node(), begun.number());
 		String text = "Instance '" + this.context.node() + "' starts cluster '" + this.context.member().cluster() + "'";
 		if (source != Founding.Source.OWN_LOG) {
 			logger.info("{} with the data from its archive", text);

@@ -240,7 +240,7 @@ transferLeadershipIfNeeded(node, Objects.requireNonNull(view.record()), self);
 	private void transferLeadershipIfNeeded(Consensus node, ClusterRecord record, Gossip self) {
 		LeaderHandover.Choice better = this.leaderHandover.find(record, self);
 		if (better != null && this.pending.isDone()) {
-			logger.warn("Node '{}' hands the leadership over to '{}', {}", this.context.node(),
+			logger.warn("Instance '{}' hands the leadership over to '{}', {}", this.context.node(),
 					PeerInfo.nodeOf(better.peer()), better.reason());
 			handOver(node, better.peer());
 		}
@@ -275,7 +275,7 @@ transferLeadershipIfNeeded(node, Objects.requireNonNull(view.record()), self);
 		BooleanSupplier fit = () -> spares(attempt.record).containsKey(spare.peer());
 		track(attempt.change(attempt.record.adding(spare), this.persistenceSwitch.markWithVoter(attempt.view, node),
 				fit, () -> {
-					logger.debug("Node '{}' makes {} a voter", this.context.node(), spare.toMember());
+					logger.debug("Instance '{}' makes {} a voter", this.context.node(), spare.toMember());
 					return attempt.node.addPeer(0, spare.toPeer());
 				}), "make '" + spare.node() + "' a voter", spare.peer());
 	}
@@ -285,11 +285,11 @@ transferLeadershipIfNeeded(node, Objects.requireNonNull(view.record()), self);
 		ClusterRecord announcement = (dead) ? attempt.record.removingSilent(peer) : attempt.record.removing(peer);
 		track(attempt.change(announcement, attempt.view.mark(), () -> true, () -> {
 			if (dead) {
-				logger.warn("Node '{}' removes '{}' from the voters, because it is unreachable", this.context.node(),
+				logger.warn("Instance '{}' removes '{}' from the voters, because it is unreachable", this.context.node(),
 						name);
 			}
 			else {
-				logger.debug("Node '{}' removes '{}' from the voters", this.context.node(), name);
+				logger.debug("Instance '{}' removes '{}' from the voters", this.context.node(), name);
 			}
 			return attempt.node.removePeer(0, name);
 		}), "remove '" + name + "' from the voters", peer);
@@ -306,7 +306,7 @@ transferLeadershipIfNeeded(node, Objects.requireNonNull(view.record()), self);
 this.pending = step.thenApply((done) -> true).exceptionallyCompose((failure) -> {
 			this.failed = peer;
 			if (this.warnings.isDue()) {
-				logger.atLevel((expected || this.shutdownUnderWay) ? Level.INFO : Level.WARN).log("Node '{}' could not {}, and tries again: {}", this.context.node(), what,
+				logger.atLevel((expected || this.shutdownUnderWay) ? Level.INFO : Level.WARN).log("Instance '{}' could not {}, and tries again: {}", this.context.node(), what,
 						AtomixException.unwrap(failure).toString());
 			}
 			return this.context.scheduler().delay(this.context.electionTimeouts(1) / 2).thenApply((elapsed) -> false);

@@ -88,10 +88,10 @@ final class Handshake {
 	 */
 	@Nullable String objection(ServerFrame.Welcome welcome) {
 		if (welcome.version() != PROTOCOL_VERSION) {
-			return "it uses protocol version " + welcome.version() + ", but this node uses version " + PROTOCOL_VERSION;
+			return "it uses protocol version " + welcome.version() + ", but this instance uses version " + PROTOCOL_VERSION;
 		}
 		if (welcome.partitions() != this.config.partitions()) {
-			return "its cluster has " + welcome.partitions() + " partition(s), this node is configured for "
+			return "its cluster has " + welcome.partitions() + " partition(s), this instance is configured for "
 					+ this.config.partitions() + ": set its number of partitions (atomix.partitions) to "
 					+ welcome.partitions();
 		}
@@ -104,7 +104,7 @@ final class Handshake {
 			return null;
 		}
 		if (this.history != 0) {
-			return "it belongs to a cluster with fixed members, but this node belongs to a cluster with a registry";
+			return "it belongs to a cluster with fixed members, but this instance belongs to a cluster with a registry";
 		}
 		if (this.clusterId == null) {
 			this.clusterId = welcome.clusterId();

@@ -217,7 +217,7 @@ return this.problem.hadConnectedBy(time);
 	 */
 	void redirect(@Nullable String leader) {
 		this.section.send(() -> this.connector.redirect(leader));
-		problem((leader != null) ? "this node has not reached the Raft leader at " + leader + " yet"
+		problem((leader != null) ? "this instance has not reached the Raft leader at " + leader + " yet"
 				: "there is no leader");
 		reconnect((leader != null) ? ReconnectBackoff::follow : ReconnectBackoff::leaderless);
 	}
@@ -320,7 +320,7 @@ return this.problem.hadConnectedBy(time);
 	void lost(SessionLink source, @Nullable Throwable cause) {
 		this.section.run(() -> {
 			if (this.link == source) {
-				logger.debug("Link of node '{}' was lost", this.config.node(), cause);
+				logger.debug("Link of instance '{}' was lost", this.config.node(), cause);
 				fail(Failures.describe(cause));
 			}
 		});

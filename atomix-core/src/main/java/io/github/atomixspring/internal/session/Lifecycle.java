@@ -95,7 +95,7 @@ final class Lifecycle {
 		requireNotClosed();
 		if (this.phase != Phase.RUNNING) {
 			throw new UnavailableException(
-					"Node '" + this.node + "' is not running: start it, or wait until it has started", null);
+					"Instance '" + this.node + "' is not running: start it, or wait until it has started", null);
 		}
 	}
 
@@ -115,7 +115,7 @@ final class Lifecycle {
 
 	private void requireNotClosed() {
 		if (this.closed) {
-			throw new PrimitiveClosedException("Node '" + this.node + "' was closed");
+			throw new PrimitiveClosedException("Instance '" + this.node + "' was closed");
 		}
 	}
 

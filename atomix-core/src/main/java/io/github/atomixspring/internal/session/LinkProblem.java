@@ -41,7 +41,7 @@ final class LinkProblem {
 
 	private final boolean member;
 
-	private volatile String text = "the node was not started";
+	private volatile String text = "the instance was not started";
 
 	private long since;
 
@@ -96,7 +96,7 @@ this.firstConnectedAt = null;
 		if (!this.text.isEmpty() && now - this.loggedAt >= LOG_INTERVAL) {
 			this.loggedAt = now;
 			this.logged = true;
-			logger.warn("Node '{}' has had no connection to cluster '{}' for {} s: {}", this.config.node(),
+			logger.warn("Instance '{}' has had no connection to cluster '{}' for {} s: {}", this.config.node(),
 					this.config.cluster(), TimeUnit.NANOSECONDS.toSeconds(now - this.since), this.text);
 		}
 	}

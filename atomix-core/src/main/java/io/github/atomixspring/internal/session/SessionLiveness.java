@@ -151,7 +151,7 @@ final class SessionLiveness {
 			this.keepAlives.notStalled();
 		}
 		else if (this.keepAlives.isStalled(sent, this.operations.progress().acknowledged())) {
-			logger.warn("Session {} of node '{}' gets no answers to its commands; resending them on a new connection",
+			logger.warn("Session {} of instance '{}' gets no answers to its commands; resending them on a new connection",
 					this.session, this.config.node());
 			this.connection.fail("commands were lost on the way");
 		}
@@ -169,7 +169,7 @@ final class SessionLiveness {
 	private void connected() {
 		boolean news = !this.announced.is(SessionState.CONNECTED);
 		if (news) {
-			logger.debug("Session {} of node '{}' is connected", this.session, this.config.node());
+			logger.debug("Session {} of instance '{}' is connected", this.session, this.config.node());
 			if (this.wasConnected || this.connection.hasLoggedProblem()) {
 				logger.info("Instance '{}' is connected to cluster '{}'{}", this.config.node(), this.config.cluster(),
 						(this.wasConnected) ? " again" : "");
@@ -226,7 +226,7 @@ final class SessionLiveness {
 
 	private void checkLease(long now) {
 		if (this.announced.is(SessionState.CONNECTED) && !this.lease.isValid(now)) {
-			logger.warn("Session {} of node '{}' suspended: the cluster has not confirmed it in time", this.session,
+			logger.warn("Session {} of instance '{}' suspended: the cluster has not confirmed it in time", this.session,
 					this.config.node());
 			this.announced.enter(this.session, SessionState.SUSPENDED);
 		}
@@ -274,7 +274,7 @@ final class SessionLiveness {
 	 * The open session has ended although the node wants it.
 	 */
 	void expire(String reason) {
-		logger.warn("Session {} of node '{}' expired: {}", this.session, this.config.node(), reason);
+		logger.warn("Session {} of instance '{}' expired: {}", this.session, this.config.node(), reason);
 		this.connection.problem("session " + this.session + " expired: " + reason);
 		if (this.established) {
 			this.announced.enter(this.session, SessionState.EXPIRED);

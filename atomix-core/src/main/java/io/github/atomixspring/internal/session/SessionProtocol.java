@@ -88,9 +88,9 @@ final class SessionProtocol {
 	 */
 	void finishStop() {
 		this.operations.failUnsent();
-		this.operations.end("node '" + this.config.node() + "' was stopped before the answer came");
+		this.operations.end("instance '" + this.config.node() + "' was stopped before the answer came");
 		this.connection.stop();
-		this.connection.problem("node '" + this.config.node() + "' is stopped");
+		this.connection.problem("instance '" + this.config.node() + "' is stopped");
 		this.handshake.forget();
 		this.liveness.stop();
 	}
@@ -204,7 +204,7 @@ final class SessionProtocol {
 	}
 
 	private void rejected(String reason) {
-		this.connection.problem("a member refused this node: " + reason);
+		this.connection.problem("a member refused this instance: " + reason);
 		if (this.handshake.followsRegistry()) {
 			// The registry leads to the right cluster, which says whether the session
 			// lives.
@@ -214,7 +214,7 @@ final class SessionProtocol {
 		// Perhaps only this one member is of another cluster. But once the session is
 		// overdue, its primitives must learn that what they held is lost.
 		if (this.liveness.isOverdue()) {
-			endSession("no member accepts this node: " + reason);
+			endSession("no member accepts this instance: " + reason);
 		}
 		this.connection.reconnect(ReconnectBackoff::refused);
 	}

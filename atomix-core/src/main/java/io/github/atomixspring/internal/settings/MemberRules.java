@@ -92,7 +92,7 @@ public record MemberRules(Violation violation) {
 			if (!members.get(i).hasLegalHost()) {
 				throw this.violation.of(property, join(members),
 						"entry " + (i + 1) + " of " + members.size() + ": '" + members.get(i).host()
-								+ "' is not a valid host name, so no node can connect to it",
+								+ "' is not a valid host name, so no instance can connect to it",
 						"Use an IP address, or a name of letters, digits, '-' and '.' without '_'. With Docker, use a "
 								+ "network alias of the container; with Compose, use the service name");
 			}
@@ -123,15 +123,15 @@ public record MemberRules(Violation violation) {
 		if (id != null) {
 			String action = (id.contains("${"))
 					? "Set the property or environment variable that its placeholder names to one of these ids"
-					: "Add the node to atomix.cluster.members, or as a listener to atomix.cluster.listeners, on all "
-							+ "nodes, or correct atomix.node.id";
+					: "Add the instance to atomix.cluster.members, or as a listener to atomix.cluster.listeners, on all "
+							+ "instances, or correct atomix.node.id";
 			return find(id, members).orElseThrow(
 					() -> this.violation.of("atomix.node.id", id, "it is not among " + describe(members), action));
 		}
 		if (members.size() > 1) {
 			throw this.violation.of("atomix.node.id", null,
-					"it is not clear which of " + describe(members) + " this node is",
-					"Set atomix.node.id to one of them, and to a different one on each node");
+					"it is not clear which of " + describe(members) + " this instance is",
+					"Set atomix.node.id to one of them, and to a different one on each instance");
 		}
 		return members.get(0);
 	}

@@ -26,7 +26,7 @@ public final class UnknownLevelException extends RuntimeException {
 
 	UnknownLevelException(int level, int known) {
 		super("The cluster uses the feature level " + level + ", but this software knows levels up to " + known
-				+ ": run the newer software on this node");
+				+ ": run the newer software on this instance");
 	}
 
 }

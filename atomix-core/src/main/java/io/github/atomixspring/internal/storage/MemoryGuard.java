@@ -210,7 +210,7 @@ class MemoryGuard {
 		this.fewestTasks = this.tasks;
 		this.lastRequest = end;
 		this.nextCollection = end + this.pause;
-		logger.debug("Node '{}' has asked for a collection of garbage, which took {} ms", this.node,
+		logger.debug("Instance '{}' has asked for a collection of garbage, which took {} ms", this.node,
 				TimeUnit.NANOSECONDS.toMillis(end - start));
 	}
 
@@ -225,13 +225,13 @@ class MemoryGuard {
 			logger.warn("{}: it rejects new data until more heap is free", shortage);
 		}
 		else if (shortage == null && before) {
-			logger.info("Node '{}' has enough free heap again: long-lived objects use {}", this.node,
+			logger.info("Instance '{}' has enough free heap again: long-lived objects use {}", this.node,
 					StorageGuard.megabytes(use.live()));
 		}
 	}
 
 	private String describe(HeapUse use) {
-		return "Node '" + this.node + "' uses " + use.live() + " bytes (" + StorageGuard.megabytes(use.live())
+		return "Instance '" + this.node + "' uses " + use.live() + " bytes (" + StorageGuard.megabytes(use.live())
 				+ ") of the " + StorageGuard.megabytes(use.max()) + " that its heap has for long-lived objects, "
 				+ "which is more than the " + this.percent + " % of atomix.memory.max-heap-use: remove data, or "
 				+ "give it a larger heap (-Xmx)";

@@ -95,8 +95,8 @@ final class StorageAccess {
 		UserPrincipal owner = Files.getOwner(directory);
 		if (!owner.equals(user)) {
 			throw new StorageException(directory,
-					"belongs to user '" + owner.getName() + "', but the node runs as '" + user.getName() + "'",
-					"Use a subdirectory that the node can create, or change the owner", null);
+					"belongs to user '" + owner.getName() + "', but the instance runs as '" + user.getName() + "'",
+					"Use a subdirectory that the instance can create, or change the owner", null);
 		}
 	}
 
@@ -117,8 +117,8 @@ final class StorageAccess {
 			.toList();
 		if (!foreign.isEmpty()) {
 			throw new StorageException(directory,
-					"contains files that do not belong to an Atomix node, such as " + foreign,
-					"Use a dedicated directory; the node creates it if it does not exist", null);
+					"contains files that do not belong to an Atomix instance, such as " + foreign,
+					"Use a dedicated directory; the instance creates it if it does not exist", null);
 		}
 	}
 

@@ -262,7 +262,7 @@ public final class StorageDirectory implements AutoCloseable {
 			return channel;
 		}
 		catch (OverlappingFileLockException ex) {
-			throw new StorageLockedException(directory, "another node in this process", ex);
+			throw new StorageLockedException(directory, "another instance in this process", ex);
 		}
 		finally {
 			if (!locked) {
@@ -275,7 +275,7 @@ public final class StorageDirectory implements AutoCloseable {
 		ByteBuffer buffer = ByteBuffer.allocate(20);
 		channel.read(buffer, 0);
 		String pid = new String(buffer.array(), 0, buffer.position(), StandardCharsets.UTF_8).trim();
-		return (pid.matches("\\d+")) ? pid : "of another node";
+		return (pid.matches("\\d+")) ? pid : "of another instance";
 	}
 
 	static @Nullable NodeMetadata read(Path directory) throws IOException {
@@ -312,16 +312,16 @@ public final class StorageDirectory implements AutoCloseable {
 	private static void check(Path directory, NodeMetadata metadata, String cluster, String node) {
 		if (!ClusterNames.areSame(metadata.cluster(), cluster) || !metadata.node().equals(node)) {
 			throw new ClusterMismatchException(directory,
-					"The directory " + directory + " belongs to cluster '" + metadata.cluster() + "', node '"
-							+ metadata.node() + "', not to cluster '" + cluster + "', node '" + node
-							+ "': correct the names, or give each node its own directory");
+					"The directory " + directory + " belongs to cluster '" + metadata.cluster() + "', instance '"
+							+ metadata.node() + "', not to cluster '" + cluster + "', instance '" + node
+							+ "': correct the names, or give each instance its own directory");
 		}
 	}
 
 	private static void check(Path directory, NodeMetadata metadata, int partitions) {
 		if (metadata.partitions() != partitions) {
 			throw new ClusterMismatchException(directory,
-					"The directory " + directory + " of node '" + metadata.node() + "' has the data of "
+					"The directory " + directory + " of instance '" + metadata.node() + "' has the data of "
 							+ metadata.partitions() + " partition(s), the configuration says " + partitions
 							+ ": set the number of partitions (atomix.partitions) to " + metadata.partitions()
 							+ ". It cannot be changed after the cluster was created");

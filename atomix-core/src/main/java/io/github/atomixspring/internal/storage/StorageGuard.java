@@ -97,7 +97,7 @@ class StorageGuard {
 
 	private void report(Admission.Level level, long free) {
 		if (level == Admission.Level.ALL) {
-			logger.info("Node '{}' has enough disk space again: {} are free in {}", this.node, megabytes(free),
+			logger.info("Instance '{}' has enough disk space again: {} are free in {}", this.node, megabytes(free),
 					this.directory);
 		}
 		else {
@@ -107,7 +107,7 @@ class StorageGuard {
 	}
 
 	private String describe(long free) {
-		return "Node '" + this.node + "' has " + free + " bytes (" + megabytes(free) + ") free in " + this.directory
+		return "Instance '" + this.node + "' has " + free + " bytes (" + megabytes(free) + ") free in " + this.directory
 				+ ", less than the " + megabytes(this.required) + " of atomix.storage.min-free-space";
 	}
 

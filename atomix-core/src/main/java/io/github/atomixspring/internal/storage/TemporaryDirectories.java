@@ -120,7 +120,7 @@ public final class TemporaryDirectories {
 			}
 		}
 		catch (NoSuchFileException | OverlappingFileLockException ex) {
-			logger.debug("Another node is deleting {}", directory, ex);
+			logger.debug("Another instance is deleting {}", directory, ex);
 		}
 		catch (IOException | StorageException ex) {
 			logger.warn("What a killed process has left in {} cannot be read or deleted: {}", directory, ex.toString());

@@ -66,7 +66,7 @@ class ForeignMembersTests {
 			ForeignMembers foreign = new ForeignMembers(
 					new MemberContext(config, List.of(), storage, new MemberList(config, storage), null, null));
 			foreign.update(Stream.of(other.split("")).map(ForeignMembersTests::answer).toList());
-			assertThat(foreign.problem()).contains("node '" + other.charAt(0) + "'");
+			assertThat(foreign.problem()).contains("instance '" + other.charAt(0) + "'");
 			this.time.runFor(Duration.ofMinutes(1));
 			foreign.update(List.of());
 			assertThat(foreign.mustYield()).isEqualTo(yields);

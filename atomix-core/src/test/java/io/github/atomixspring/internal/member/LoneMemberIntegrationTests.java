@@ -51,7 +51,7 @@ class LoneMemberIntegrationTests {
 				Awaitility.await()
 					.atMost(TestCluster.TIMEOUT)
 					.until(() -> Objects.toString(member.status().problem(), ""),
-							(problem) -> problem.contains("Nodes [n1] of cluster")
+							(problem) -> problem.contains("Instances [n1] of cluster")
 									&& problem.contains("atomix.cluster.single=true"));
 				assertThat(member.status().state()).isEqualTo(NodeState.FORMING);
 				assertThat(member.status().clusterId()).isNull();

@@ -40,7 +40,7 @@ class ServerCloserTests {
 			Awaitility.await().until(() -> closed.getNumberOfDependents() > 0);
 			assertThat(closing.problem(Duration.ofHours(1))).isNull();
 			assertThat(closing.problem(Duration.ZERO)).contains("closing").isEqualTo(closing.problem(Duration.ZERO));
-			assertThat(log.lines()).filteredOn((line) -> line.contains("Node 'stuck'"))
+			assertThat(log.lines()).filteredOn((line) -> line.contains("Instance 'stuck'"))
 				.singleElement()
 				.asString()
 				.contains("atomix-stuck-close", "CompletableFuture.join");

@@ -47,7 +47,7 @@ class SplitClusterDetectorTests {
 		assertThat(this.claims.objection()).isNull();
 		hear("a", null, null, THREE);
 		this.now.addAndGet(SplitClusterDetector.VALIDITY);
-		assertThat(this.claims.objection()).contains("Nodes [a] of cluster 'shop'", "c=127.0.0.1:5003",
+		assertThat(this.claims.objection()).contains("Instances [a] of cluster 'shop'", "c=127.0.0.1:5003",
 				"atomix.cluster.single=true");
 		this.now.incrementAndGet();
 		assertThat(this.claims.objection()).isNull();
@@ -72,7 +72,7 @@ class SplitClusterDetectorTests {
 		hear("b", "own", "own", THREE);
 		assertThat(this.claims.contradiction()).isNull();
 		hear("b", "other", "own", THREE);
-		assertThat(this.claims.contradiction()).contains("Nodes [b]", "directory data");
+		assertThat(this.claims.contradiction()).contains("Instances [b]", "directory data");
 	}
 
 	@Test

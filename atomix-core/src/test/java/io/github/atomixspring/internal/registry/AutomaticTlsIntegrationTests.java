@@ -182,7 +182,7 @@ class AutomaticTlsIntegrationTests {
 		assertThat(copy.atomicLong("stock").incrementAndGet()).isEqualTo(1);
 		assertThat(original.atomicLong("stock").get()).isEqualTo(7);
 		assertThat(Fleet.status(original).voters()).extracting(Member::id).containsExactly("original");
-		awaitLine("Node 'original' refused a connection", "member keys");
+		awaitLine("Instance 'original' refused a connection", "member keys");
 		assertThat(this.log.lines()).noneMatch((line) -> line.contains("has yet to read its key"));
 	}
 
@@ -196,7 +196,7 @@ class AutomaticTlsIntegrationTests {
 		AtomixReplica bundle = start("bundle", (builder) -> builder.tls(tls));
 		Fleet.eventually(() -> assertThat(plain.status().problem()).contains("it uses TLS"));
 		Fleet.eventually(() -> assertThat(bundle.status().problem()).contains("it uses automatic TLS"));
-		awaitLine("Node 'automatic' refused a connection", "atomix.security.insecure");
+		awaitLine("Instance 'automatic' refused a connection", "atomix.security.insecure");
 	}
 
 	@Test

@@ -84,7 +84,7 @@ class WriteProblemTests {
 		this.registry.readOnly = false;
 		assertThat(write()).isCompletedWithValue(true);
 		assertThat(this.calls.problem()).isNull();
-		assertThat(this.log.lines()).filteredOn((line) -> line.contains("Node 'writer'"))
+		assertThat(this.log.lines()).filteredOn((line) -> line.contains("Instance 'writer'"))
 			.satisfiesExactly((line) -> assertThat(line).contains("cannot use", ReadOnlyRegistry.PROBLEM),
 					(line) -> assertThat(line).contains("reaches its registry again"));
 	}

@@ -78,7 +78,7 @@ class MemoryGuardTests {
 	void aShortageNamesNodeUseLimitPropertyAndRemedy() {
 		assertThat(levelAt(801)).isEqualTo(Admission.Level.REMOVALS);
 		String shortage = this.guard.status().shortage();
-		assertThat(shortage).contains("Node 'n1'")
+		assertThat(shortage).contains("Instance 'n1'")
 			.contains("801 bytes")
 			.contains("80 % of atomix.memory.max-heap-use")
 			.contains("remove data")

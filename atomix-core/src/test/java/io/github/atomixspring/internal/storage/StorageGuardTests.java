@@ -75,7 +75,7 @@ class StorageGuardTests {
 	void aShortageNamesNodeDirectoryBytesAndProperty() {
 		assertThat(levelAt(99)).isEqualTo(Admission.Level.RELEASES);
 		String shortage = this.guard.status().shortage();
-		assertThat(shortage).contains("Node 'n1'")
+		assertThat(shortage).contains("Instance 'n1'")
 			.contains("99 bytes")
 			.contains(DIRECTORY.toString())
 			.contains("atomix.storage.min-free-space");

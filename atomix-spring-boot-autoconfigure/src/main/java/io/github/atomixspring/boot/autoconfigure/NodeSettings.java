@@ -61,7 +61,7 @@ record NodeSettings(String id, List<Member> members) {
 		check(properties);
 		checkSingle(properties.getCluster(), members);
 		Member self = (members.isEmpty()) ? single(properties.getNode()) : self(properties.getNode(), members);
-		checkExposure(properties, "node '" + self.id() + "'", NODE_ADDRESS, self.host(), tls, "");
+		checkExposure(properties, "instance '" + self.id() + "'", NODE_ADDRESS, self.host(), tls, "");
 		return new NodeSettings(self.id(), (members.isEmpty()) ? List.of(self) : members);
 	}
 
@@ -92,7 +92,7 @@ record NodeSettings(String id, List<Member> members) {
 		checkStillSo(properties, AtomixProperties.Mode.REPLICA);
 		RULES.checkClusterName(properties.getCluster().getName().strip());
 		check(properties);
-		checkExposure(properties, "this node", RegistrySettings.HOST, properties.getRegistry().getHost(),
+		checkExposure(properties, "this instance", RegistrySettings.HOST, properties.getRegistry().getHost(),
 				tls || allowsAutomaticTls(properties),
 				". For automatic TLS, leave out atomix.ssl.enabled, atomix.security.members and atomix.security.clients");
 		String id = properties.getNode().getId();
@@ -201,7 +201,7 @@ record NodeSettings(String id, List<Member> members) {
 		Member self = MEMBER_RULES.self(id, members);
 		if (StringUtils.hasText(address) && !address.trim().equalsIgnoreCase(self.address())) {
 			throw new InvalidConfigurationException(NODE_ADDRESS, address,
-					"'atomix.cluster.members' has the address '" + self.address() + "' for node '" + id + "'",
+					"'atomix.cluster.members' has the address '" + self.address() + "' for instance '" + id + "'",
 					"Use the same address in both, or remove atomix.node.address. To listen on a different "
 							+ "address, set atomix.node.bind-host");
 		}

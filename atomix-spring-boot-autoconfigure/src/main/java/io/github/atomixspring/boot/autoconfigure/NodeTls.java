@@ -86,7 +86,7 @@ final class NodeTls {
 		}
 		if (!StringUtils.hasText(this.properties.getSsl().getBundle())) {
 			throw new InvalidConfigurationException(BUNDLE, null,
-					"'atomix.ssl.enabled' is set, and a node needs a key and a certificate for TLS",
+					"'atomix.ssl.enabled' is set, and an instance needs a key and a certificate for TLS",
 					"Set atomix.ssl.bundle to the name of an SSL bundle under spring.ssl.bundle");
 		}
 		try {
@@ -128,7 +128,7 @@ final class NodeTls {
 		TlsCredentials credentials = credentials(bundle);
 		if (bundle.getStores().getTrustStore() == null) {
 			throw invalid("it has no trust store, so certificates from any public CA would be accepted",
-					"Add the certificate of the CA of your nodes to the bundle as its trust store", null);
+					"Add the certificate of the CA of your instances to the bundle as its trust store", null);
 		}
 		return credentials;
 	}
@@ -150,10 +150,10 @@ final class NodeTls {
 		try {
 			tls.replace(namedCredentials(bundle));
 			logger
-				.info("SSL bundle '" + name() + "' was replaced: new connections of the node use " + tls.credentials());
+				.info("SSL bundle '" + name() + "' was replaced: new connections of the instance use " + tls.credentials());
 		}
 		catch (InvalidConfigurationException ex) {
-			logger.error("SSL bundle '" + name() + "' was replaced by one that cannot be used, so the node keeps "
+			logger.error("SSL bundle '" + name() + "' was replaced by one that cannot be used, so the instance keeps "
 					+ tls.credentials() + ": " + ex.getMessage());
 		}
 	}

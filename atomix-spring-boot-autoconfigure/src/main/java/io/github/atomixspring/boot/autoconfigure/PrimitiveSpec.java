@@ -69,7 +69,7 @@ record PrimitiveSpec<P extends DeclaredPrimitive>(String path, String name, P pr
 		String key = key(property);
 		if (value == null) {
 			throw new InvalidConfigurationException(key, null, "the cluster must know " + meaning,
-					"Set " + key + " to a number of at least " + least + ", the same on all nodes");
+					"Set " + key + " to a number of at least " + least + ", the same on all instances");
 		}
 		if (value.longValue() < least) {
 			throw new InvalidConfigurationException(key, value, "it must be at least " + least,

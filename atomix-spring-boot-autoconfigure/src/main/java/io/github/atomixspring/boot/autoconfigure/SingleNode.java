@@ -89,7 +89,7 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 		if (this.platform == null || !isAlone()) {
 			return null;
 		}
-		return "This instance is a single-node cluster: " + reason() + ". On " + name(this.platform)
+		return "This instance is a cluster of one: " + reason() + ". On " + name(this.platform)
 				+ " an application usually has several instances. Each of them would be the leader, and none would "
 				+ "see the locks of the others. " + remedy();
 	}
@@ -129,7 +129,7 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 		String problem = problem();
 		String node = this.replica.session().node();
 		if (problem != null) {
-			logger.warn("Node '" + node + "': " + problem);
+			logger.warn("Instance '" + node + "': " + problem);
 			this.observation.set(this.replica.session().addObserver(new LockObserver()));
 		}
 		else if (isAlone()) {
@@ -175,7 +175,7 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 	private void used(String use) {
 		String problem = (stopObserving()) ? problem() : null;
 		if (problem != null) {
-			logger.warn("Node '" + this.replica.session().node() + "' " + use
+			logger.warn("Instance '" + this.replica.session().node() + "' " + use
 					+ ", and so may each other instance at the same time. " + problem);
 		}
 	}

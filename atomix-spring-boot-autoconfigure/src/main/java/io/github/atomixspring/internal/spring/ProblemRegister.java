@@ -88,7 +88,7 @@ public final class ProblemRegister {
 		if (node instanceof AtomixReplica replica) {
 			replica.lastAutomaticBackup()
 				.ifPresent((file) -> problems.add("The cluster may have lost data that is only in the backup " + file
-						+ " of this node. Restore it if data is missing, and then move the file away"));
+						+ " of this instance. Restore it if data is missing, and then move the file away"));
 		}
 		for (Topic topic : Topic.values()) {
 			problems.addAll(of(node).list(topic));

@@ -129,7 +129,7 @@ public class AtomixEndpoint implements BeanFactoryAware {
 		}
 		else {
 			String cause = (session instanceof SchedulerProvider node) ? node.problemSuffix() : "";
-			problems.add("The session of the node is " + session.state() + cause
+			problems.add("The session of the instance is " + session.state() + cause
 					+ ": the sessions and primitives of the cluster are not known");
 		}
 		long deadline = this.scheduler.nanoTime() + this.timeout.toNanos();

@@ -126,7 +126,7 @@ class AtomixOperations {
 			throw new NotDoneException(Outcome.REFUSED, "Lock '" + name + "' is not held");
 		}
 		throw new NotDoneException((token != null) ? Outcome.REFUSED : Outcome.INVALID,
-				"Lock '" + name + "' is held by node '" + holder.get().node() + "' with the token "
+				"Lock '" + name + "' is held by instance '" + holder.get().node() + "' with the token "
 						+ holder.get().fencingToken() + ((token != null) ? ", not with " + token : "")
 						+ ": pass this 'token' to release the lock by force");
 	}
@@ -135,7 +135,7 @@ class AtomixOperations {
 			throws ExecutionException, TimeoutException, InterruptedException {
 		if (!StringUtils.hasText(name) || !StringUtils.hasText(member)) {
 			throw new NotDoneException(Outcome.INVALID,
-					"Specify the election as 'name', and the node or candidate that should lead it as 'member'");
+					"Specify the election as 'name', and the instance or candidate that should lead it as 'member'");
 		}
 		AsyncDistributedLeaderElection election = this.atomix.election(name).async();
 		List<String> candidates = await(election.leadership()).candidates();
@@ -178,8 +178,8 @@ class AtomixOperations {
 			throw new NotDoneException(Outcome.INVALID, String.valueOf(ex.getMessage()));
 		}
 		await(replica.addMember((listener) ? added.asListener() : added, this.timeout));
-		return "Node '" + added.id() + "' is a " + ((listener) ? "listener" : "member") + "; list it in '"
-				+ ((listener) ? "atomix.cluster.listeners" : "atomix.cluster.members") + "' on all nodes";
+		return "Instance '" + added.id() + "' is a " + ((listener) ? "listener" : "member") + "; list it in '"
+				+ ((listener) ? "atomix.cluster.listeners" : "atomix.cluster.members") + "' on all instances";
 	}
 
 	private String changeVote(AtomixReplica replica, @Nullable String member, boolean promote)
@@ -189,13 +189,13 @@ class AtomixOperations {
 		}
 		if (promote) {
 			await(replica.promoteMember(member, this.timeout));
-			return "Node '" + member
+			return "Instance '" + member
 					+ "' is now a voter; list it in 'atomix.cluster.members' instead of 'atomix.cluster.listeners' "
-					+ "on all nodes";
+					+ "on all instances";
 		}
 		await(replica.demoteMember(member, this.timeout));
-		return "Node '" + member + "' is now a listener; "
-				+ "list it in 'atomix.cluster.listeners' instead of 'atomix.cluster.members' on all nodes";
+		return "Instance '" + member + "' is now a listener; "
+				+ "list it in 'atomix.cluster.listeners' instead of 'atomix.cluster.members' on all instances";
 	}
 
 	private String removeMember(AtomixReplica replica, @Nullable String member, boolean force)
@@ -204,8 +204,8 @@ class AtomixOperations {
 			throw new NotDoneException(Outcome.INVALID, "'member' is missing: specify the member to remove");
 		}
 		await(force ? replica.forceRemoveMember(member, this.timeout) : replica.removeMember(member, this.timeout));
-		return "Node '" + member
-				+ "' is no longer a member: stop it, and remove it from the configuration of all nodes";
+		return "Instance '" + member
+				+ "' is no longer a member: stop it, and remove it from the configuration of all instances";
 	}
 
 	private String takeSnapshot(AtomixReplica replica)
@@ -237,7 +237,7 @@ class AtomixOperations {
 					"The directory for backups cannot be created, see 'atomix.storage.backup-directory': " + ex);
 		}
 		return "The state at the log index " + await(replica.backup(file)) + " was written to " + file
-				+ " on this node";
+				+ " on this instance";
 	}
 
 	private String restore(AtomixReplica replica, OperationArguments arguments)
@@ -301,7 +301,7 @@ class AtomixOperations {
 			return replica;
 		}
 		throw new NotDoneException(Outcome.REFUSED,
-				"Node '" + this.atomix.session().node() + "' is a client: send the request to a member");
+				"Instance '" + this.atomix.session().node() + "' is a client: send the request to a member");
 	}
 
 	private Path backupFile(@Nullable String name) {

@@ -84,7 +84,7 @@ final class CacheLoads<K, E> {
 
 	static CacheLoadTimeoutException timedOut(String cache, Duration timeout) {
 		return new CacheLoadTimeoutException("Cache '" + cache + "': waited " + timeout.toMillis()
-				+ " ms for a value that another thread or node is loading");
+				+ " ms for a value that another thread or instance is loading");
 	}
 
 	/**

@@ -151,7 +151,7 @@ public final class CoherentCacheRouting {
 	private void warn(String what) {
 		if (this.warning.getAndSet(false)) {
 			logger.warn("Cache annotations use " + what + " that no CoherentCacheManager wraps, so evictions may not "
-					+ "reach the other nodes. Declare the cache manager of your CachingConfigurer or CacheResolver "
+					+ "reach the other instances. Declare the cache manager of your CachingConfigurer or CacheResolver "
 					+ "as a @Bean");
 		}
 	}

@@ -120,7 +120,7 @@ public class AtomixServiceCatalog implements SmartLifecycle {
 	public void requireCurrent() {
 		SessionState state = this.atomix.session().state();
 		Assert.state(state == SessionState.CONNECTED,
-				() -> "Instances of services may be out of date: the session of the node is " + state);
+				() -> "Instances of services may be out of date: the session of this instance is " + state);
 		Assert.state(this.read, "Instances of services are not known yet");
 	}
 

@@ -107,7 +107,7 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 
 	void ensureHeld() {
 		if (!this.held.getAsBoolean()) {
-			throw stale("this node no longer holds it");
+			throw stale("this instance no longer holds it");
 		}
 	}
 

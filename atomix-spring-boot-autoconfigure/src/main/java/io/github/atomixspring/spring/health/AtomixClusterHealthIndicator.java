@@ -107,7 +107,7 @@ public class AtomixClusterHealthIndicator extends AbstractHealthIndicator {
 			builder.withDetail("usedMemory", memory.used());
 		}
 		if (status.state() == NodeState.FAILED || status.state() == NodeState.STOPPED) {
-			builder.down().withDetail("problem", problem(status, "The node is not running"));
+			builder.down().withDetail("problem", problem(status, "The instance is not running"));
 			return;
 		}
 		String waitsFor = waitsFor(status);
@@ -124,7 +124,7 @@ public class AtomixClusterHealthIndicator extends AbstractHealthIndicator {
 
 	private static @Nullable String waitsFor(NodeStatus status) {
 		if (status.state() != NodeState.RUNNING) {
-			return problem(status, "The node is not yet a member of the cluster: " + status.state());
+			return problem(status, "The instance is not yet a member of the cluster: " + status.state());
 		}
 		List<Integer> leaderless = status.partitions()
 			.stream()

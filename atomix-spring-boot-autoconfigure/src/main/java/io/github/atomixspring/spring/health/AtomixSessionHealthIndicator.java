@@ -54,11 +54,11 @@ public class AtomixSessionHealthIndicator extends AbstractHealthIndicator {
 		SessionState state = session.state();
 		builder.withDetail("node", session.node()).withDetail("state", state);
 		if (!this.atomix.isRunning()) {
-			builder.down().withDetail("problem", "The node is not running");
+			builder.down().withDetail("problem", "The instance is not running");
 		}
 		else if (state != SessionState.CONNECTED) {
 			String cause = (session instanceof SchedulerProvider node) ? node.problemSuffix() : "";
-			builder.outOfService().withDetail("problem", "The session of the node is " + state + cause);
+			builder.outOfService().withDetail("problem", "The session of the instance is " + state + cause);
 		}
 		else {
 			builder.up();

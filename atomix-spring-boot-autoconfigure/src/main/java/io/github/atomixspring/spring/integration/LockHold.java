@@ -238,7 +238,7 @@ final class LockHold {
 	synchronized LockLostException reportLoss() {
 		this.lossReported = true;
 		return new LockLostException(this.handle + ((this.expired) ? ": its time to live has expired"
-				: ": this node can no longer be sure that it holds it"));
+				: ": this instance can no longer be sure that it holds it"));
 	}
 
 	private void count(Duration chosen) {

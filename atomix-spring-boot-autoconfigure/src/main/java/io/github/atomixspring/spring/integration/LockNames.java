@@ -46,7 +46,7 @@ final class LockNames {
 	 */
 	static String of(String prefix, Object key) {
 		Assert.isTrue(key instanceof String, () -> "'lockKey' must be a string, not "
-				+ ClassUtils.getDescriptiveType(key) + ": all nodes must know it by the same name");
+				+ ClassUtils.getDescriptiveType(key) + ": all instances must know it by the same name");
 		String text = (String) key;
 		if (prefix.length() + text.length() <= MAX_LENGTH) {
 			return prefix + text;

@@ -83,7 +83,7 @@ final class ClusteredTypes {
 		if (type.getTypeParameters().length > 0) {
 			throw new InvalidAnnotationException(
 					"@Clustered on " + type.getName()
-							+ " cannot work: it has type parameters, which the other nodes would not know",
+							+ " cannot work: it has type parameters, which the other instances would not know",
 					"Make a subtype without type parameters, and publish that");
 		}
 	}
@@ -114,7 +114,7 @@ final class ClusteredTypes {
 		}
 		catch (CodecException ex) {
 			String text = "An event of the type " + type
-					+ " came from another node and is ignored, as it cannot be read here: ";
+					+ " came from another instance and is ignored, as it cannot be read here: ";
 			if (this.unreadable.add(type)) {
 				logger.warn(text + ex.getMessage() + ". Further occurrences are logged at DEBUG level");
 			}

@@ -96,7 +96,7 @@ final class ClusterClock extends AbstractLoop {
 
 	ClusterClock(Atomix atomix, JobStore store, String application, Clock own, Supplier<JobOffer> offer,
 			Runnable changed) {
-		super("This node cannot compare its clock with those of the other nodes, which scheduled jobs require");
+		super("This instance cannot compare its clock with those of the other instances, which scheduled jobs require");
 		this.scheduler = Schedulers.of(atomix);
 		this.process = JobDeclarationCheck.newProcess(this.scheduler.randomUuid(), application);
 		this.session = atomix.session();

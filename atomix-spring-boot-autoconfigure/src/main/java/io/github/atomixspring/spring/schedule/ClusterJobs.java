@@ -681,7 +681,7 @@ public class ClusterJobs
 			}
 		}
 		else if (entry.outcome() == JobOutcome.ABANDONED || entry.outcome() == JobOutcome.TIMED_OUT) {
-			logger.warn("Run " + entry.number() + " of job '" + job + "' for " + entry.planned() + " on node '"
+			logger.warn("Run " + entry.number() + " of job '" + job + "' for " + entry.planned() + " on instance '"
 					+ entry.node() + "' ended as " + entry.outcome() + ". " + entry.message());
 		}
 		// Nothing would remove the meters of a job that was unregistered during its run.

@@ -234,7 +234,7 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 			}
 			catch (BeansException ex) {
 				logger.error("The bean '" + beanName + "' cannot be created after the refresh. Runs of its jobs"
-						+ " fail on this node until its configuration is corrected", ex);
+						+ " fail on this instance until its configuration is corrected", ex);
 			}
 		}
 	}

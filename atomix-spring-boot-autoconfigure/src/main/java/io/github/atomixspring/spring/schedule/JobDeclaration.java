@@ -173,7 +173,7 @@ final class JobDeclaration {
 		this.declared = own.settings();
 		if (!before.schedule().equals(schedule)) {
 			logger.info(
-					"Job '" + own.name() + "' changes from " + before.schedule() + " to " + schedule + " on all nodes");
+					"Job '" + own.name() + "' changes from " + before.schedule() + " to " + schedule + " on all instances");
 		}
 		else if (schedule.runsOnce() && before.describe(own.name()).last() != null) {
 			logger.debug("Job '" + own.name() + "' is a one-time job that has already run in this cluster, and "
@@ -187,7 +187,7 @@ final class JobDeclaration {
 			return null;
 		}
 		if (state == null) {
-			return "This node has not read the job from the cluster yet";
+			return "This instance has not read the job from the cluster yet";
 		}
 		String conflict = conflict(own, state);
 		return (conflict != null) ? conflict : this.check.problem(own.name());

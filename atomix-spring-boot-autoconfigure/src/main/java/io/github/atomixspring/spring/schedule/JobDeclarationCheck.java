@@ -75,7 +75,7 @@ final class JobDeclarationCheck {
 
 	void checkSchedule(JobDefinition job, Schedule inForce) {
 		if (!inForce.equals(job.schedule()) && !inForce.equals(this.reportedSchedule)) {
-			logger.warn("Job '" + job.name() + "' now runs on this node with " + inForce + " instead of "
+			logger.warn("Job '" + job.name() + "' now runs on this instance with " + inForce + " instead of "
 					+ job.schedule() + ", because another instance has declared that schedule. This is expected"
 					+ " while a change is rolled out. Otherwise, check which instances have joined the cluster");
 		}

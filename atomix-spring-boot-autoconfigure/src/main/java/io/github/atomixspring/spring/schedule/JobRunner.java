@@ -392,7 +392,7 @@ final class JobRunner {
 			}
 		}
 		while (!this.abandoned);
-		logger.warn("This node stops before the cluster has confirmed the end of a run of job '" + this.name
+		logger.warn("This instance stops before the cluster has confirmed the end of a run of job '" + this.name
 				+ "', which may count as abandoned");
 	}
 
@@ -437,7 +437,7 @@ final class JobRunner {
 	}
 
 	private String describe(Throwable cause) {
-		return "This node cannot schedule job '" + this.name + "', and keeps trying: " + cause.getMessage();
+		return "This instance cannot schedule job '" + this.name + "', and keeps trying: " + cause.getMessage();
 	}
 
 	void changed(@Nullable JobState state) {

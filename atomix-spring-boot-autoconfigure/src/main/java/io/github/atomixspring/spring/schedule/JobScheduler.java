@@ -99,7 +99,7 @@ final class JobScheduler extends AbstractLoop {
 
 	JobScheduler(Atomix atomix, String application, String role, JobStore store, JobHandlers handlers, Clock clock,
 			ThreadFactory threads, IntSupplier maxThreads) {
-		super("This node cannot read the jobs of the cluster");
+		super("This instance cannot read the jobs of the cluster");
 		this.store = store;
 		this.handlers = handlers;
 		this.offered = new OfferedJobs(handlers.names());

@@ -90,7 +90,7 @@ final class MissingJobs extends AbstractLoop {
 	 */
 	MissingJobs(JobStore store, ClusterClock clock, String role, OfferedJobs offered, Collection<JobRunner> runners,
 			BooleanSupplier loaded) {
-		super("This node cannot check for jobs that no instance has any more");
+		super("This instance cannot check for jobs that no instance has any more");
 		this.store = store;
 		this.clock = clock;
 		this.role = role;

@@ -103,7 +103,7 @@ class RegistrySettingsTests {
 				assertThat(replica.getBean(Atomix.class).session().node()).isEqualTo("a");
 			});
 		assertThat(this.directory).isEmptyDirectory();
-		assertThat(output).doesNotContain("is a single-node cluster", "runs alone", "have no effect")
+		assertThat(output).doesNotContain("is a cluster of one", "runs alone", "have no effect")
 			.containsOnlyOnce("'atomix.cluster.name' is not set")
 			.contains("set atomix.cluster.name=shop");
 	}

@@ -49,7 +49,7 @@ class SingleNodeTests {
 
 	private static final String KUBERNETES = "spring.main.cloud-platform=kubernetes";
 
-	private static final String PROBLEM = "This instance is a single-node cluster";
+	private static final String PROBLEM = "This instance is a cluster of one";
 
 	@TempDir
 	private Path directory;
@@ -68,7 +68,7 @@ class SingleNodeTests {
 	@Test
 	void isToldWhereSeveralInstancesAreTheRuleAndAgainWithTheFirstLock(CapturedOutput output) {
 		this.contextRunner.withPropertyValues(KUBERNETES).run((context) -> {
-			assertThat(output).containsOnlyOnce("Node 'n1': " + PROBLEM)
+			assertThat(output).containsOnlyOnce("Instance 'n1': " + PROBLEM)
 				.contains("atomix.cluster.registry", "atomix.cluster.single=true");
 			Awaitility.await().untilAsserted(() -> {
 				Health health = health(context);
@@ -107,7 +107,7 @@ class SingleNodeTests {
 			.withPropertyValues(KUBERNETES, "atomix.node.address=",
 					"atomix.cluster.members=n1=127.0.0.1:" + FreePort.find())
 			.run(SingleNodeTests::assertUpWithoutProblem);
-		assertThat(output).doesNotContain("a single-node cluster");
+		assertThat(output).doesNotContain("a cluster of one");
 	}
 
 	@Test

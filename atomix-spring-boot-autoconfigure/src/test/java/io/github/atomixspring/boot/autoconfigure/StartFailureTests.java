@@ -100,7 +100,7 @@ class StartFailureTests {
 	void adviceForANodeIdWithAnUnresolvedPlaceholder() {
 		assertFails("--atomix.node.id=${unset}", "--atomix.cluster.members=n1=localhost:1,n2=localhost:2")
 			.contains("'${unset}'", "placeholder")
-			.doesNotContain("Add the node");
+			.doesNotContain("Add the instance");
 	}
 
 	@ParameterizedTest

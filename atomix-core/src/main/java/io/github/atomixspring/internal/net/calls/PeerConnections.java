@@ -197,7 +197,7 @@ final class PeerConnections {
 			this.closed = true;
 			all = List.copyOf(this.open);
 		}
-		all.forEach((connection) -> connection.close(new IOException("the node is stopped")));
+		all.forEach((connection) -> connection.close(new IOException("the instance is stopped")));
 		Connection.abortAll(all.stream().map(PeerConnection::wire).toList());
 		synchronized (this.fallbackLock) {
 			if (this.fallback != null) {

@@ -130,7 +130,7 @@ public final class Acceptor {
 				// The process may be out of file descriptors, threads or memory for a
 				// while.
 				if (this.warnings.isDue()) {
-					logger.warn("Node '{}' cannot accept a connection, and will retry", this.node, ex);
+					logger.warn("Instance '{}' cannot accept a connection, and will retry", this.node, ex);
 				}
 				LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
 			}
@@ -243,7 +243,7 @@ public final class Acceptor {
 				route();
 			}
 			catch (IOException ex) {
-				logger.debug("Node '{}' has lost a new connection", Acceptor.this.node, ex);
+				logger.debug("Instance '{}' has lost a new connection", Acceptor.this.node, ex);
 				discard();
 			}
 			catch (RuntimeException | Error ex) {

@@ -69,7 +69,7 @@ public final class AccessGuard {
 		String problem = "the certificate " + names + " is not that of a " + ((forClients) ? "client" : "member")
 				+ " of this cluster";
 		if (this.warnings.isDue(String.valueOf(names))) {
-			logger.warn("Node '{}' refused {} to {}: {}", this.node, method, peer, problem);
+			logger.warn("Instance '{}' refused {} to {}: {}", this.node, method, peer, problem);
 		}
 		return problem;
 	}

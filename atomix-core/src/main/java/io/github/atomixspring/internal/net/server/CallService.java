@@ -151,7 +151,7 @@ public final class CallService {
 				return this.handler.call(method, request);
 			}
 			catch (RuntimeException | Error ex) {
-				logger.error("Node '{}' failed to answer {}", CallService.this.node, method, ex);
+				logger.error("Instance '{}' failed to answer {}", CallService.this.node, method, ex);
 				return CompletableFuture.failedFuture(ex);
 			}
 		}

@@ -77,7 +77,7 @@ public final class FallbackPort {
 			this.thread.execute(() -> handOver(socket, first, waiting));
 		}
 		catch (RejectedExecutionException ex) {
-			logger.debug("Node '{}' has no room for another fallback connection", this.node, ex);
+			logger.debug("Instance '{}' has no room for another fallback connection", this.node, ex);
 			waiting.close();
 			Acceptor.close(socket);
 		}
@@ -86,7 +86,7 @@ public final class FallbackPort {
 	private synchronized void handOver(SocketChannel socket, byte[] first, Registration waiting) {
 		try (waiting) {
 			if (this.server == null && !this.closed) {
-				logger.debug("Node '{}' starts its fallback server for {}", this.node, socket);
+				logger.debug("Instance '{}' starts its fallback server for {}", this.node, socket);
 				this.server = this.factory.call();
 			}
 			if (this.server != null && socket.isOpen()) {
@@ -96,8 +96,8 @@ public final class FallbackPort {
 		}
 		catch (Exception | Error ex) {
 			if (socket.isOpen() && this.errors.isDue()) {
-				logger.error("Node '{}' cannot serve an HTTP/2 connection, and closes it. Nodes of earlier releases "
-						+ "and nodes behind a proxy may be unable to reach this node", this.node, ex);
+				logger.error("Instance '{}' cannot serve an HTTP/2 connection, and closes it. Instances of earlier releases "
+						+ "and instances behind a proxy may be unable to reach this instance", this.node, ex);
 			}
 		}
 		Acceptor.close(socket);

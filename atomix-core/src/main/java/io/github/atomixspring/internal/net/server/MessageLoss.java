@@ -125,7 +125,7 @@ public final class MessageLoss {
 			}
 			catch (RuntimeException ex) {
 				// One call that cannot be ended must not keep the others cut off forever.
-				logger.warn("Node {} could not break off a call that had lost a message", this.member, ex);
+				logger.warn("Instance {} could not break off a call that had lost a message", this.member, ex);
 			}
 		});
 		if (!this.closed && !this.lossy.isEmpty()) {

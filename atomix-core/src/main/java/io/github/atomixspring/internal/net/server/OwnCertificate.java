@@ -56,7 +56,7 @@ public final class OwnCertificate {
 		String subject = "The certificate " + names + " of member '" + config.self().id() + "' ";
 		if (!tls.anyHost() && names.stream().noneMatch((candidate) -> candidate.isFor(host))) {
 			throw new ClusterConfigurationException(subject + "is not valid for '" + config.self().host()
-					+ "', the host of the member, so no other node would accept it: issue a certificate that has "
+					+ "', the host of the member, so no other instance would accept it: issue a certificate that has "
 					+ "the host among its subject alternative names (SAN)");
 		}
 		PeerRoles roles = new PeerRoles(tls, config.members(), List::of);
@@ -74,7 +74,7 @@ public final class OwnCertificate {
 		}
 		catch (CertificateExpiredException | CertificateNotYetValidException ex) {
 			// Only a warning, as the certificate may be reloaded while the node runs.
-			logger.warn("{}will be rejected by the other nodes: {}", subject, ex.getMessage());
+			logger.warn("{}will be rejected by the other instances: {}", subject, ex.getMessage());
 		}
 	}
 

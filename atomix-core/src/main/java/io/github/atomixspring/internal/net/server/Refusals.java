@@ -49,16 +49,16 @@ public final class Refusals {
 		// A mere port probe has no problem to report.
 		String problem = PeerProblem.describe(failure, this.tls);
 		if (problem != null && !PeerProblem.isExpected(failure, this.tls) && isDue(peer, problem)) {
-			logger.warn("Node '{}' refused a connection from {}: {}", this.node, peer, problem);
+			logger.warn("Instance '{}' refused a connection from {}: {}", this.node, peer, problem);
 		}
 		else {
-			logger.debug("Node '{}' refused a connection from {}: {}", this.node, peer, problem, failure);
+			logger.debug("Instance '{}' refused a connection from {}: {}", this.node, peer, problem, failure);
 		}
 	}
 
 	public void refused(@Nullable SocketAddress peer, String problem) {
 		logger.atLevel((isDue(peer, problem)) ? Level.WARN : Level.DEBUG)
-			.log("Node '{}' refused a connection from {}: {}", this.node, peer, problem);
+			.log("Instance '{}' refused a connection from {}: {}", this.node, peer, problem);
 	}
 
 	private boolean isDue(@Nullable SocketAddress peer, String problem) {

@@ -237,10 +237,10 @@ final class WirePort {
 			boolean wrong = failure instanceof ViolationException
 					|| (failure != null && !(failure instanceof IOException));
 			if (wrong && this.peer != null && WirePort.this.warnings.isDue(this.peer.getHostString())) {
-				logger.warn("Node '{}' closed a connection from {}: {}", WirePort.this.node, this.peer,
+				logger.warn("Instance '{}' closed a connection from {}: {}", WirePort.this.node, this.peer,
 						(failure instanceof ViolationException) ? failure.getMessage() : String.valueOf(failure));
 			}
-			logger.debug("Node '{}' closed a connection from {}", WirePort.this.node, this.peer, failure);
+			logger.debug("Instance '{}' closed a connection from {}", WirePort.this.node, this.peer, failure);
 		}
 
 		void close() {

@@ -54,7 +54,7 @@ public final class KnownClusterId {
 	 */
 	public static @Nullable String objection(@Nullable String own, String other) {
 		return (own != null && !own.equals(other))
-				? "it belongs to the cluster with the id " + other + ", but this node belongs to " + own : null;
+				? "it belongs to the cluster with the id " + other + ", but this instance belongs to " + own : null;
 	}
 
 }

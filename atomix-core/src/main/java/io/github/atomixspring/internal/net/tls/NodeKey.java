@@ -76,7 +76,7 @@ public final class NodeKey extends X509ExtendedKeyManager {
 		catch (GeneralSecurityException ex) {
 			throw new ClusterConfigurationException("TLS cannot be set up automatically, since this JVM cannot generate"
 					+ " a P-256 key and its certificate (" + ex.getMessage() + "): add the module jdk.crypto.ec to the"
-					+ " Java runtime, or give all nodes an SSL bundle (atomix.ssl.bundle)", ex);
+					+ " Java runtime, or give all instances an SSL bundle (atomix.ssl.bundle)", ex);
 		}
 	}
 

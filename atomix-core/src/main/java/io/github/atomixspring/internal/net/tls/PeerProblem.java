@@ -46,8 +46,8 @@ public final class PeerProblem {
 	 */
 	private static final String GAVE_UP = "AEAD cipher fragment (2)";
 
-	private static final String KEY_REFUSED = "it does not accept the key of this node: it has yet to read the key,"
-			+ " cannot reach the registry, or uses another registry, as when this node runs on a copy of the database";
+	private static final String KEY_REFUSED = "it does not accept the key of this instance: it has yet to read the key,"
+			+ " cannot reach the registry, or uses another registry, as when this instance runs on a copy of the database";
 
 	/**
 	 * How many causes of a failure are examined, since they may form a cycle.
@@ -94,10 +94,10 @@ public final class PeerProblem {
 		if (tls == TlsMode.NONE) {
 			// A server that waits for a handshake cannot be told from one that is killed.
 			return (cause instanceof TlsMismatchException)
-					? "it closed the connection: it was just stopped, or it uses TLS and this node does not" : null;
+					? "it closed the connection: it was just stopped, or it uses TLS and this instance does not" : null;
 		}
 		if (cause instanceof TlsMismatchException) {
-			return "it does not use TLS, but this node does" + ((tls == TlsMode.AUTOMATIC)
+			return "it does not use TLS, but this instance does" + ((tls == TlsMode.AUTOMATIC)
 					? ". Its TLS is automatic: set atomix.security.insecure on all members or on none, and do not mix"
 							+ " loopback with other addresses. To change that, stop all members first"
 					: "");
@@ -113,7 +113,7 @@ public final class PeerProblem {
 		}
 		if (cause instanceof CertPathBuilderException
 				|| (cause instanceof CertPathValidatorException && text.contains("signature check failed"))) {
-			return "its certificate is not signed by a CA that this node trusts (" + text + ")";
+			return "its certificate is not signed by a CA that this instance trusts (" + text + ")";
 		}
 		if (cause instanceof CertificateException) {
 			return "its certificate is not accepted (" + text + ")";
@@ -127,7 +127,7 @@ public final class PeerProblem {
 			return describeAlert(alert.group(1), tls);
 		}
 		if (text.contains("mpty client certificate chain")) {
-			return "it presented no certificate signed by a CA that this node trusts";
+			return "it presented no certificate signed by a CA that this instance trusts";
 		}
 		boolean left = text.contains(GAVE_UP) || text.toLowerCase(Locale.ROOT).contains("clos");
 		return (left) ? null : "the TLS handshake failed (" + text + ")";
@@ -138,7 +138,7 @@ public final class PeerProblem {
 			return "it aborted the TLS handshake (" + alert + ")";
 		}
 		return (tls == TlsMode.AUTOMATIC) ? KEY_REFUSED
-				: "it does not accept the certificate of this node (" + alert + ")";
+				: "it does not accept the certificate of this instance (" + alert + ")";
 	}
 
 }

@@ -40,7 +40,7 @@ public final class PeerProblemException extends IOException {
 	 * @param reason what the other node says
 	 */
 	public static PeerProblemException refusal(String address, String reason) {
-		return new PeerProblemException(address, "it refuses this node (" + reason + ")", null);
+		return new PeerProblemException(address, "it refuses this instance (" + reason + ")", null);
 	}
 
 	/**

@@ -39,7 +39,7 @@ public enum TlsMode {
 	 */
 	AUTOMATIC;
 
-	static final String SAME_BUNDLE = ": set atomix.ssl.bundle on all nodes or on none. To change that, stop all nodes"
+	static final String SAME_BUNDLE = ": set atomix.ssl.bundle on all instances or on none. To change that, stop all instances"
 			+ " first";
 
 	public static TlsMode of(@Nullable TlsConfig tls) {

@@ -106,7 +106,7 @@ final class GrpcLinkService {
 		if (partition < 0) {
 			call.close(Status.FAILED_PRECONDITION.withDescription("this member has " + this.acceptors.size()
 					+ " partition(s), and the connection asks for another one: set the same number "
-					+ "(atomix.partitions) on all nodes"), new Metadata());
+					+ "(atomix.partitions) on all instances"), new Metadata());
 			return new ServerCall.Listener<>() {
 			};
 		}

@@ -172,7 +172,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 			if (message instanceof ByteBuf bytes && bytes.getByte(bytes.readerIndex()) == Acceptor.TLS_HANDSHAKE) {
 				bytes.release();
 				PortNegotiator.this.refusals.refused(context.channel().remoteAddress(),
-						"it uses TLS, but this node does not");
+						"it uses TLS, but this instance does not");
 				context.close();
 				return;
 			}

@@ -88,7 +88,7 @@ final class ClusterWatch implements SmartLifecycle {
 	public synchronized void start() {
 		this.loop = this.scheduler.newEventLoop("atomix-console");
 		this.loop.repeat(INTERVAL.toNanos(), TaskUtils.decorateTaskWithErrorHandler(this::observeNode,
-				(ex) -> logger.warn("The console cannot read the status of this node", ex), true));
+				(ex) -> logger.warn("The console cannot read the status of this instance", ex), true));
 	}
 
 	@Override

@@ -51,7 +51,7 @@ class ClusterConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<Cluste
 			.filter(this.properties::isSet)
 			.map((property) -> "\n    " + this.properties.describe(property))
 			.collect(Collectors.joining());
-		return new FailureAnalysis("The Atomix node rejected its configuration: " + message + ".",
+		return new FailureAnalysis("The Atomix instance rejected its configuration: " + message + ".",
 				"Correct the configuration as described above."
 						+ ((properties.isEmpty()) ? "" : " These properties are involved:\n" + properties),
 				cause);

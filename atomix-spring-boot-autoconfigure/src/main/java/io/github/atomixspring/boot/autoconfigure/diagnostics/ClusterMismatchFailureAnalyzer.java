@@ -35,9 +35,9 @@ class ClusterMismatchFailureAnalyzer extends AbstractFailureAnalyzer<ClusterMism
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, ClusterMismatchException cause) {
-		return new FailureAnalysis("The storage directory belongs to another Atomix node or cluster: "
+		return new FailureAnalysis("The storage directory belongs to another Atomix instance or cluster: "
 				+ cause.getMessage() + ". The directory is " + cause.directory() + ", from "
-				+ this.properties.describe("atomix.storage.directory") + "; this node has "
+				+ this.properties.describe("atomix.storage.directory") + "; this instance has "
 				+ this.properties.describe("atomix.cluster.name") + ", " + this.properties.describe("atomix.node.id")
 				+ " and " + this.properties.describe("atomix.partitions") + ".",
 				"Correct atomix.storage.directory, atomix.cluster.name, atomix.node.id or atomix.partitions. "

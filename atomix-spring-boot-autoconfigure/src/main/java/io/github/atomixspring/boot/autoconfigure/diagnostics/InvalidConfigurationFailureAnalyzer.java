@@ -36,7 +36,7 @@ class InvalidConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<Invali
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, InvalidConfigurationException cause) {
-		return new FailureAnalysis("The configuration of the Atomix node is invalid: " + cause.getMessage() + "."
+		return new FailureAnalysis("The configuration of the Atomix instance is invalid: " + cause.getMessage() + "."
 				+ this.properties.origin(cause.getProperty()), cause.getAction() + ".", cause);
 	}
 

@@ -69,14 +69,14 @@ class MissingPrimitiveFailureAnalyzer extends AbstractInjectionFailureAnalyzer<N
 		String enabled = this.environment.getProperty("atomix.enabled", "true");
 		if (!"true".equalsIgnoreCase(enabled)) {
 			return new FailureAnalysis(
-					required + ", but there is no Atomix node: "
+					required + ", but there is no Atomix instance: "
 							+ new PropertySource(this.environment).describe("atomix.enabled") + " switches it off.",
 					"Set atomix.enabled=true. For a test that must not join the cluster, use @AutoConfigureAtomix of "
 							+ "atomix-spring-boot-starter-test instead.",
 					cause);
 		}
 		if (!hasNode()) {
-			return new FailureAnalysis(required + ", but there is no Atomix node: AtomixAutoConfiguration is not used.",
+			return new FailureAnalysis(required + ", but there is no Atomix instance: AtomixAutoConfiguration is not used.",
 					"In a test slice such as @WebMvcTest, add @AutoConfigureAtomix of atomix-spring-boot-starter-test, "
 							+ "or replace the bean that needs it with @MockitoBean. Elsewhere, do not exclude "
 							+ "AtomixAutoConfiguration.",

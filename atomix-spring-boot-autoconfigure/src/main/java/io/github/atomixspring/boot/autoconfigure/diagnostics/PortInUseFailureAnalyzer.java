@@ -46,9 +46,9 @@ class PortInUseFailureAnalyzer extends AbstractFailureAnalyzer<PortInUseExceptio
 		return new FailureAnalysis(
 				problem + this.properties.describe("atomix.node.address") + " or "
 						+ this.properties.describe("atomix.cluster.members") + "; the default is 127.0.0.1:5679.",
-				"Stop the process that listens on port " + cause.port() + ", or give this node another port: with "
-						+ "atomix.node.address for a single-node cluster, otherwise with atomix.cluster.members on all "
-						+ "nodes.",
+				"Stop the process that listens on port " + cause.port() + ", or give this instance another port: with "
+						+ "atomix.node.address for a cluster of one, otherwise with atomix.cluster.members on all "
+						+ "instances.",
 				cause);
 	}
 

@@ -29,7 +29,7 @@ class RegistrySetupFailureAnalyzer extends AbstractFailureAnalyzer<RegistrySetup
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, RegistrySetupException cause) {
-		return new FailureAnalysis("The Atomix node cannot start. " + cause.problem() + ".", cause.action() + ".",
+		return new FailureAnalysis("The Atomix instance cannot start. " + cause.problem() + ".", cause.action() + ".",
 				cause);
 	}
 

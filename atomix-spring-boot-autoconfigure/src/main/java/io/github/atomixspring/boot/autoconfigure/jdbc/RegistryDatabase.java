@@ -146,7 +146,7 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 			if (!reserves && !warned.getAndSet(true)) {
 				logger.warn("The registry shares the connections of the application, since a "
 						+ dataSource.getClass().getName()
-						+ " cannot be copied. While all of them are in use, this node "
+						+ " cannot be copied. While all of them are in use, this instance "
 						+ "cannot renew the lease of the cluster. Set atomix.registry.jdbc.url, or define a small DataSource bean with @AtomixDataSource");
 			}
 			return reserves;

@@ -83,7 +83,7 @@ public final class LimitBypass {
 		Session session = this.atomix.get().session();
 		// The first session of a node is worth one wait.
 		return (session.state() == SessionState.SUSPENDED && (session.id() != 0 || this.failed))
-				? permit("the session of the node is suspended") : null;
+				? permit("the session of the instance is suspended") : null;
 	}
 
 	/**

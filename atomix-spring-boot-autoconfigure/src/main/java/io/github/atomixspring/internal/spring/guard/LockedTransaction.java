@@ -253,7 +253,7 @@ public final class LockedTransaction implements TransactionSynchronization {
 		lock.async().forceUnlock(fencingToken).whenComplete((released, ex) -> {
 			if (ex != null) {
 				logger.warn("Lock '" + lock.name() + "' belongs to a transaction that another thread has ended, "
-						+ "and may stay held until the session of this node ends: " + ex.getMessage());
+						+ "and may stay held until the session of this instance ends: " + ex.getMessage());
 			}
 		});
 	}

@@ -138,7 +138,7 @@ public final class ReplicaHolder implements DisposableBean {
 		// order.
 		awaitStart();
 		if (this.failure != null && !this.requested) {
-			logger.warn("The application has failed to start, and so has its Atomix node", this.failure);
+			logger.warn("The application has failed to start, and so has its Atomix instance", this.failure);
 		}
 		try {
 			close();

@@ -75,7 +75,7 @@ public final class StartupWait {
 					|| replica.registryStatus().filter(RegistryStatus::reachable).isEmpty()
 					|| Thread.currentThread().isInterrupted()) {
 				NodeStatus status = replica.status();
-				logger.warn("The application is starting although node '" + status.node() + "' is not connected to "
+				logger.warn("The application is starting although instance '" + status.node() + "' is not connected to "
 						+ "a cluster yet: " + Objects.toString(status.problem(), "it is " + status.state()));
 				return;
 			}

@@ -211,7 +211,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 	private PendingCalls.Delivery write(OutboxCall call, ThreadTransaction transaction,
 			Supplier<CompletableFuture<?>> send) {
 		if (this.outboxes == null) {
-			return this.fromMemory.delivery(call, "the node is not the primary Atomix bean of an application context",
+			return this.fromMemory.delivery(call, "its Atomix instance is not the primary Atomix bean of an application context",
 					send);
 		}
 		if (ThreadTransaction.isReadOnly()) {

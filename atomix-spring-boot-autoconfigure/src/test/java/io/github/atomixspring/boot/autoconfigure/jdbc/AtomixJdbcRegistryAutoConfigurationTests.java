@@ -123,7 +123,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	@Test
 	void inMemoryDatabaseOnACloudPlatformIsAClusterOfOne(CapturedOutput output) {
 		this.withNode.withPropertyValues("spring.main.cloud-platform=kubernetes")
-			.run((context) -> assertThat(output).contains("single-node cluster", "in-memory database", "Kubernetes"));
+			.run((context) -> assertThat(output).contains("cluster of one", "in-memory database", "Kubernetes"));
 	}
 
 	@ParameterizedTest

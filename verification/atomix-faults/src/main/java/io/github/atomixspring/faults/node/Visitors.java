@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Visitors {
 
-	private static final String REFUSAL = "does not accept the key of this node";
+	private static final String REFUSAL = "does not accept the key of this ";
 
 	private static final Duration ATTEMPT = Duration.ofSeconds(6);
 

@@ -141,7 +141,7 @@ public final class ReturnTypesCodec implements Codec<Object> {
 		ByteBuffer header = ByteBuffer.wrap(bytes, 1, HEADER - 1);
 		Codec<Object> codec = this.known.get(new UUID(header.getLong(), header.getLong()));
 		if (codec == null) {
-			throw new CodecException("the value is of a class that this node has not cached yet", null);
+			throw new CodecException("the value is of a class that this instance has not cached yet", null);
 		}
 		return codec.decode(Arrays.copyOfRange(bytes, HEADER, bytes.length));
 	}

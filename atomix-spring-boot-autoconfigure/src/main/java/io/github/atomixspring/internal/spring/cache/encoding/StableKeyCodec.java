@@ -149,7 +149,7 @@ final class StableKeyCodec implements Codec<Object> {
 		List<Object> parts = Libraries.SPRING_DATA ? SpringDataTypes.keyParts(key) : null;
 		if (parts == null) {
 			throw new CodecException(key.getClass().getName() + " has no stable form that is the same on all "
-					+ "nodes. Supported key types are strings, numbers, booleans, UUIDs, the dates and times of "
+					+ "instances. Supported key types are strings, numbers, booleans, UUIDs, the dates and times of "
 					+ "java.time, locales, enum constants, and records and lists of them", null);
 		}
 		return parts;

@@ -94,7 +94,7 @@ public final class ValueFingerprint {
 			return new UUID(digest.getLong(), digest.getLong());
 		}
 		catch (IOException | RuntimeException | LinkageError | StackOverflowError ex) {
-			logger.debug("A cached value cannot be compared with those of other nodes", ex);
+			logger.debug("A cached value cannot be compared with those of other instances", ex);
 			return null;
 		}
 	}

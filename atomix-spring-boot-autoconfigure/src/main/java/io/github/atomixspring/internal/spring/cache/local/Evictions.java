@@ -135,7 +135,7 @@ public final class Evictions {
 		CompletableFuture<Void> subscribed = standing.registered()
 			.thenAccept((leased) -> this.subscription = (LeasedSubscription) leased);
 		Waits.join(this.scheduler.orTimeout(subscribed.copy(), START_TIMEOUT.toNanos()).exceptionally((late) -> {
-			logger.info("Local caches are bypassed until this node is connected to its cluster");
+			logger.info("Local caches are bypassed until this instance is connected to its cluster");
 			return null;
 		}));
 	}
@@ -211,7 +211,7 @@ public final class Evictions {
 		}
 		if (strict || isCurrent()) {
 			throw new UnknownOutcomeException("evict",
-					"Not all nodes have confirmed an eviction from cache '" + eviction.cache() + "' within "
+					"Not all instances have confirmed an eviction from cache '" + eviction.cache() + "' within "
 							+ this.timeout.toMillis()
 							+ " ms. 'atomix.cache.local.timeout' must be longer than their 'atomix.session.timeout'",
 					null);
@@ -365,7 +365,7 @@ public final class Evictions {
 		@Override
 		public void onResync() {
 			if (Evictions.this.subscription != null) {
-				logger.info("Local caches are cleared, since this node may have missed evictions");
+				logger.info("Local caches are cleared, since this instance may have missed evictions");
 			}
 			Evictions.this.caches.values().forEach((cache) -> cache.accept(null));
 		}

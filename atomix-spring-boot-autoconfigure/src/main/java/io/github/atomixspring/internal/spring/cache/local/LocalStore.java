@@ -232,7 +232,7 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	private @Nullable UUID fingerprint(@Nullable Object value, boolean missed) {
 		UUID fingerprint = ValueFingerprint.of(value);
 		if (fingerprint == null && missed) {
-			warnOfEvictedLoads("its values cannot be compared between nodes");
+			warnOfEvictedLoads("its values cannot be compared between instances");
 		}
 		return fingerprint;
 	}
@@ -346,14 +346,14 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 			this.evictingPuts.set(0);
 		}
 		else if (this.evictingPuts.incrementAndGet() == EVICTING_PUTS_TO_WARN) {
-			warnOfEvictedLoads("other nodes keep putting values that differ from those of this node");
+			warnOfEvictedLoads("other instances keep putting values that differ from those of this instance");
 		}
 		return true;
 	}
 
 	private void warnOfEvictedLoads(String reason) {
 		if (this.warned.compareAndSet(false, true)) {
-			logger.warn("Each put into cache '" + this.name + "' evicts the key on the other nodes, because " + reason
+			logger.warn("Each put into cache '" + this.name + "' evicts the key on the other instances, because " + reason
 					+ ". If these puts only store what was loaded after a miss, use Cache.get(key, valueLoader) or "
 					+ "@Cacheable instead, which evict nothing");
 		}

@@ -518,7 +518,7 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		SessionState state = this.atomix.session().state();
 		// Until there is a first session a write waits for it.
 		if (state != SessionState.CONNECTED && this.atomix.session().id() != 0 && isSilent()) {
-			throw unavailable("the cluster does not answer, and the session of the node is " + state);
+			throw unavailable("the cluster does not answer, and the session of the instance is " + state);
 		}
 		return ask(() -> operation.apply(this.map));
 	}
@@ -527,7 +527,7 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		if (this.failFast) {
 			SessionState state = this.atomix.session().state();
 			if (state != SessionState.CONNECTED) {
-				throw unavailable("the session of the node is " + state);
+				throw unavailable("the session of the instance is " + state);
 			}
 		}
 	}
