@@ -51,7 +51,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class MissingMembersIntegrationTests {
 
-	private static final String WAITING = "Waiting for members: reachable";
+	private static final String WAITING = "is waiting for the other instances";
 
 	@TempDir
 	private Path root;
@@ -98,10 +98,9 @@ class MissingMembersIntegrationTests {
 	/**
 	 * Returns what a member says while it waits.
 	 */
-	private List<String> lines(CapturedOutput output, int index, String text) {
-		return output.toString()
-			.lines()
-			.filter((line) -> line.contains("Instance '" + this.members.get(index) + "': " + text))
+	private List<String> lines(String output, int index, String text) {
+		return output.lines()
+			.filter((line) -> line.contains("Instance '" + this.members.get(index) + "' " + WAITING) && line.endsWith(text))
 			.toList();
 	}
 
@@ -123,13 +122,14 @@ class MissingMembersIntegrationTests {
 		awaitReadiness(first, Status.UP);
 
 		this.contexts.forEach(ConfigurableApplicationContext::close);
-		ConfigurableApplicationContext again = start(0);
+		int before = output.length();
+ConfigurableApplicationContext again = start(0);
 		assertThat(readiness(again)).isEqualTo(Status.OUT_OF_SERVICE);
-		String left = "Waiting for a leader: reachable [" + this.members.get(0) + "], missing [" + this.members.get(1)
+		String left = "reachable [" + this.members.get(0) + "], missing [" + this.members.get(1)
 				+ ", " + this.members.get(2) + "]";
 		Awaitility.await("line about those who have not come back")
 			.atMost(Limits.TIMEOUT)
-			.until(() -> !lines(output, 0, left).isEmpty());
+			.until(() -> !lines(output.toString().substring(before), 0, left).isEmpty());
 		close(again);
 	}
 

@@ -83,9 +83,9 @@ final class ClusterFinder {
 			String problem = Stream.of(wait.problem(), this.peers.describeRefusals())
 				.filter((part) -> !part.isEmpty())
 				.collect(Collectors.joining("; "));
-			String text = "Waiting for members: reachable " + wait.reachable() + ", missing " + wait.missing()
+			String reason = "reachable " + wait.reachable() + ", missing " + wait.missing()
 					+ (problem.isEmpty() ? "" : "; " + problem);
-			this.reporter.waits(NodeState.FORMING, text, !problem.isEmpty());
+			this.reporter.waits(NodeState.FORMING, "Waiting for members", reason, !problem.isEmpty());
 		}
 		else if (decision instanceof ClusterFormation.Form form && mayForm()) {
 			String clusterId = this.config.scheduler().randomUuid().toString();
@@ -117,13 +117,12 @@ final class ClusterFinder {
 		}
 		String objection = this.splitDetector.objection();
 		if (objection != null) {
-			this.reporter.waits(NodeState.FORMING, objection, true);
+			this.reporter.warn(NodeState.FORMING, objection);
 			return false;
 		}
 		if (this.config.scheduler().nanoTime() - this.created < LONE_MEMBER_DELAY && this.config.isReachable()) {
 			this.reporter.waits(NodeState.FORMING,
-					"Waiting briefly before creating a cluster of one, in case another instance lists this one as "
-							+ "a member",
+					"Waiting briefly before creating a cluster of one", "another instance may have this one in its list",
 					false);
 			return false;
 		}

@@ -196,7 +196,7 @@ misconfigured = true;
 		if (!refusals.isEmpty()) {
 			problems.append("; ").append(refusals);
 		}
-		this.reporter.waits(NodeState.RUNNING, "Waiting for a leader: reachable " + reachable + ", missing " + missing + problems, this.ready || misconfigured || !refusals.isEmpty());
+		this.reporter.waits(NodeState.RUNNING, "Waiting for a leader", "reachable " + reachable + ", missing " + missing + problems, this.ready || misconfigured || !refusals.isEmpty());
 	}
 
 }

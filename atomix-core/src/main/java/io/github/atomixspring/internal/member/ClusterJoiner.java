@@ -132,8 +132,8 @@ final class ClusterJoiner {
 			JoinReply reply = pending.exceptionally((ex) -> JoinReply.no(String.valueOf(ex.getMessage()))).join();
 			this.leaderHint = reply.leader();
 			if (!reply.accepted()) {
-				String text = "Waiting to be admitted to cluster '" + this.config.cluster() + "': " + reply.reason();
-				this.reporter.waits(NodeState.JOINING, text, false);
+				String title = "Waiting to be admitted to cluster '" + this.config.cluster() + "'";
+				this.reporter.waits(NodeState.JOINING, title, reply.reason(), false);
 			}
 		}
 	}

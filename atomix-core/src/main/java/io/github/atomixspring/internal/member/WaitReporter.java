@@ -51,9 +51,7 @@ private final String node;
 
 	private final Interval warningTimer;
 
-private final Interval infoTimer;
-
-private @Nullable String announced;
+private @Nullable NodeState announced;
 
 	private @Nullable Long waitingSince;
 
@@ -61,29 +59,37 @@ private @Nullable String announced;
 		this.node = context.config().self().id();
 		this.scheduler = context.scheduler();
 		this.view = context.view();
-		this.infoTimer = context.interval(TimeUnit.SECONDS.toNanos(5));
-this.warningTimer = context.interval(TimeUnit.SECONDS.toNanos(10));
+		this.warningTimer = context.interval(TimeUnit.SECONDS.toNanos(10));
 	}
 
-	/**
-	 * Reports a wait.
-	 * @param warn whether the wait is a sign of a problem even before it has lasted for long
-	 */
-	void waits(NodeState state, String text, boolean warn) {
-		this.view.set(state, text);
-		long now = this.scheduler.nanoTime();
+/**
+ * Reports a wait.
+ * @param title what the member waits for
+ * @param reason why it has to, such as which members are missing
+ * @param warn whether the wait is a sign of a problem even before it has lasted long
+ */
+void waits(NodeState state, String title, String reason, boolean warn) {
+long now = this.scheduler.nanoTime();
 if (this.waitingSince == null) {
 this.waitingSince = now;
 }
 long waited = now - this.waitingSince;
+String text = title + ": " + reason;
 if (warn || waited > START_ALLOWANCE) {
+warn(state, text);
+return;
+}
+this.view.set(state, text);
+if (waited >= ANSWER_ALLOWANCE && state != this.announced) {
+this.announced = state;
+logger.info("Instance '{}' is waiting for the other instances of its cluster: {}", this.node, reason);
+}
+}
+
+void warn(NodeState state, String problem) {
+this.view.set(state, problem);
 if (this.warningTimer.isDue()) {
-logger.warn("Instance '{}': {}", this.node, text);
-}
-}
-else if (waited >= ANSWER_ALLOWANCE && !text.equals(this.announced) && this.infoTimer.isDue()) {
-this.announced = text;
-logger.info("Instance '{}': {}", this.node, text);
+logger.warn("Instance '{}': {}", this.node, problem);
 }
 }
 

@@ -61,7 +61,7 @@ void namesTheMissingMembersAndWarnsOnlyAfterAMinute() {
 waitFor(1, "missing [b, c, d]");
 waitFor(20, "missing [b, c]");
 waitFor(39, "missing [c]");
-assertThat(own(this.log.lines())).containsExactly("missing [b, c]", "missing [c]");
+assertThat(own(this.log.lines())).containsExactly("missing [b, c]");
 assertThat(own(this.log.warnings())).isEmpty();
 waitFor(5, "missing [c]");
 assertThat(own(this.log.warnings())).containsExactly("missing [c]");
@@ -70,13 +70,13 @@ assertThat(own(this.log.warnings())).containsExactly("missing [c]");
 @Test
 void warnsOfAProblemAtOnce() {
 waitFor(3, "missing [b]");
-this.reporter.waits(NodeState.FORMING, "wrong certificate", true);
+this.reporter.waits(NodeState.FORMING, "Waiting", "wrong certificate", true);
 assertThat(own(this.log.warnings())).containsExactly("wrong certificate");
 }
 
 private void waitFor(int seconds, String text) {
 for (int second = 0; second < seconds; second++) {
-this.reporter.waits(NodeState.FORMING, text, false);
+this.reporter.waits(NodeState.FORMING, "Waiting", text, false);
 this.time.runFor(Duration.ofSeconds(1));
 }
 }
