@@ -24,6 +24,7 @@ import java.util.function.Function;
 import io.github.atomixspring.internal.gateway.ArchiveGate;
 import io.github.atomixspring.internal.gateway.ArchiveProgress;
 import io.github.atomixspring.internal.problem.Problem;
+import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.runtime.AsyncPoller;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
 import io.github.atomixspring.internal.runtime.DrainQueue;
@@ -217,7 +218,7 @@ public final class Archiver implements AutoCloseable {
 		String reason = (progress != null) ? this.outages.check(!progress.isComplete()) : null;
 		if (reason != null) {
 			report(reason);
-			this.gate.setOutage(StoreFailures.outage(this.archive.toString(), "archive", reason));
+			this.gate.setOutage(StoreFailures.outage(this.archive.toString(), ProblemKind.ARCHIVE_OUTAGE, reason));
 		}
 	}
 

@@ -20,6 +20,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.concurrent.TimeoutException;
 
+import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.text.Texts;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.RegistryException;
@@ -41,10 +42,10 @@ public final class StoreFailures {
 	/**
 	 * Returns the sentence with which the failure of an operation begins.
 	 * @param store the name of the registry or the archive
-	 * @param role what it is to the cluster, unless it is a database
+	 * @param kind the kind of the outage, unless the store is a database
 	 */
-	public static String outage(String store, String role, String reason) {
-		return "The " + ((store.startsWith("JDBC ")) ? "database" : role) + " cannot be used (" + store + "): "
+	public static String outage(String store, ProblemKind kind, String reason) {
+		return ((store.startsWith("JDBC ")) ? ProblemKind.DATABASE_OUTAGE : kind).label() + " (" + store + "): "
 				+ Texts.truncate(reason, MAX_REASON_LENGTH).replaceFirst("\\.$", "");
 	}
 

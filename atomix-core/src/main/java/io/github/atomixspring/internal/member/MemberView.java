@@ -39,8 +39,8 @@ import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.peer.NodeMetadata;
+import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.problem.Problems;
-import io.github.atomixspring.internal.problem.ReadinessProblems;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.registry.RegistryNodeStatus;
 import io.github.atomixspring.internal.runtime.Futures;
@@ -166,7 +166,7 @@ final class MemberView {
 		// flap.
 		boolean awaitsVote = current.provisional() && !Objects.requireNonNull(this.config.registry()).isStarting();
 		NodeState state = (awaitsVote) ? NodeState.JOINING : current.state();
-		Problems problems = new Problems().add((awaitsVote) ? ReadinessProblems.PENDING_VOTE : null)
+		Problems problems = new Problems().add((awaitsVote) ? ProblemKind.PENDING_VOTE.label() : null)
 			.add(current.problem())
 			.add(this.headroom.problem())
 			.add(this.stall);

@@ -26,7 +26,7 @@ import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.Gossip;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.problem.ReadinessProblems;
+import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import org.jspecify.annotations.Nullable;
@@ -221,7 +221,7 @@ final class RegistryNodeReporter {
 		}
 		else if (record != null && unreachable) {
 			starting = false;
-			problem = ReadinessProblems.ISOLATION + ": its lease is being renewed" + missing(record, self)
+			problem = ProblemKind.ISOLATION.label() + ": its lease is being renewed" + missing(record, self)
 					+ ". Instances must reach each other directly, so check firewalls, network policies, service meshes and the"
 					+ " addresses (atomix.registry.host, atomix.registry.port). On Cloud Run, App Runner, Azure Container Apps and"
 					+ " Heroku's Common Runtime they cannot. " + IsolatingPlatforms.REMEDY;
@@ -329,7 +329,7 @@ final class RegistryNodeReporter {
 			return new RegistryNodeStatus(state, null, voter, leader, this.provisional != null);
 		}
 		String registry = this.context.calls().problem();
-		String text = problem + countdown + ((registry != null) ? ". The registry cannot be used: " + registry : "");
+		String text = problem + countdown + ((registry != null) ? ". " + ProblemKind.REGISTRY_OUTAGE.label() + ": " + registry : "");
 		int delay = (starting && registry == null) ? SLOW_START_TIMEOUTS : WARNING_DELAY_TIMEOUTS;
 		if (this.context.scheduler().nanoTime() - this.since > this.context.electionTimeouts(delay)
 				&& this.warnings.isDue(problem)) {

@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.archive.StoreFailures;
 import io.github.atomixspring.internal.gateway.ServingLease;
+import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +112,7 @@ final class RegistryServingLease implements ServingLease {
 	public @Nullable String outage() {
 		String problem = this.calls.problem();
 		return (problem != null && isPausedByFailures())
-				? StoreFailures.outage(this.calls.registryName(), "registry", problem) : null;
+				? StoreFailures.outage(this.calls.registryName(), ProblemKind.REGISTRY_OUTAGE, problem) : null;
 	}
 
 	/**

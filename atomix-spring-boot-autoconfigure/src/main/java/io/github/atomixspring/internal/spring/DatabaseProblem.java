@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.spring;
 
+import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +29,6 @@ import org.jspecify.annotations.Nullable;
  * @param error what has failed
  */
 public record DatabaseProblem(String table, String error) {
-
-	/**
-	 * How the text of each such problem begins.
-	 */
-	public static final String TITLE = "The database cannot be used";
 
 	/**
 	 * Returns the problem of a registry, or null if it has none or is in no database.
@@ -56,7 +52,7 @@ public record DatabaseProblem(String table, String error) {
 
 	@Override
 	public String toString() {
-		return TITLE + " (" + this.table + "): " + this.error;
+		return ProblemKind.DATABASE_OUTAGE.label() + " (" + this.table + "): " + this.error;
 	}
 
 }

@@ -27,6 +27,7 @@ import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.problem.Problems;
 import io.github.atomixspring.internal.spring.DatabaseProblem;
 import io.github.atomixspring.internal.spring.NodePersistence;
@@ -89,7 +90,7 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 			String error = withoutNumbers(database.error());
 			problems = problems.stream()
 				.filter((problem) -> !withoutNumbers(problem).contains(error)
-						&& !problem.contains(DatabaseProblem.TITLE) && !problem.contains("The registry cannot be used"))
+						&& !ProblemKind.DATABASE_OUTAGE.isIn(problem) && !ProblemKind.REGISTRY_OUTAGE.isIn(problem))
 				.toList();
 		}
 		return new ClusterVerdict((witness != null) ? witness.cluster() : null,
@@ -119,7 +120,7 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 		String consequence = (outage != null) ? outage.detail() : (persistent)
 				? "Writes, jobs and tasks have stopped. Locks, limits and caches work until the lease of the cluster ends."
 				: "The cluster works until its lease ends.";
-		return new Verdict((outage != null || persistent) ? Severity.CRITICAL : Severity.WARNING, DatabaseProblem.TITLE,
+		return new Verdict((outage != null || persistent) ? Severity.CRITICAL : Severity.WARNING, ProblemKind.DATABASE_OUTAGE.label(),
 				database.error().replaceFirst("\\.?$", ". ") + consequence);
 	}
 

@@ -20,7 +20,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
-import io.github.atomixspring.internal.problem.ReadinessProblems;
+import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.session.SessionState;
 
 import org.springframework.boot.health.contributor.Health;
@@ -77,7 +77,7 @@ final class OutageTolerance {
 			this.hasJoined = true;
 		}
 		// The other instances can serve the requests of one that is cut off.
-		return this.hasJoined && !ReadinessProblems.include(status.problem());
+		return this.hasJoined && !ProblemKind.ISOLATION.isIn(status.problem()) && !ProblemKind.PENDING_VOTE.isIn(status.problem());
 	}
 
 }

@@ -30,9 +30,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
+import io.github.atomixspring.internal.problem.StartupDelay;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.runtime.StartupDelay;
 import io.github.atomixspring.internal.spring.fencing.CompletionTable.Completion;
 import io.github.atomixspring.internal.spring.fencing.CompletionTable.Horizons;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;

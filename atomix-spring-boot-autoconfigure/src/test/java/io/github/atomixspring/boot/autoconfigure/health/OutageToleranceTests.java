@@ -26,7 +26,7 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
-import io.github.atomixspring.internal.problem.ReadinessProblems;
+import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -96,7 +96,9 @@ class OutageToleranceTests {
 	@Test
 	void nodeThatIsCutOffOrHasFailedIsNotUp() {
 		afterJoining((health) -> {
-			nodeIs(NodeState.RUNNING, ReadinessProblems.ISOLATION + ": its lease is being renewed");
+			nodeIs(NodeState.RUNNING, ProblemKind.ISOLATION.label() + ": its lease is being renewed");
+assertThat(statuses(health)).contains(Status.OUT_OF_SERVICE);
+nodeIs(NodeState.JOINING, "The disk is nearly full. Also: " + ProblemKind.PENDING_VOTE.label());
 			assertThat(statuses(health)).contains(Status.OUT_OF_SERVICE);
 			nodeIs(NodeState.FAILED, "The disk is broken");
 			assertThat(statuses(health)).contains(Status.DOWN);

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.runtime;
+package io.github.atomixspring.internal.problem;
 
 import java.util.stream.Stream;
 
