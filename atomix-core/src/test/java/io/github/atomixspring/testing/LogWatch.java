@@ -42,14 +42,14 @@ public final class LogWatch implements AutoCloseable {
 
 	private final List<String> warnings = new CopyOnWriteArrayList<>();
 
-private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+	private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
 
 		@Override
 		protected void append(ILoggingEvent event) {
 			if (event.getLevel().isGreaterOrEqual(Level.WARN)) {
-LogWatch.this.warnings.add(event.getFormattedMessage());
-}
-if (event.getLevel().isGreaterOrEqual(Level.INFO)) {
+				LogWatch.this.warnings.add(event.getFormattedMessage());
+			}
+			if (event.getLevel().isGreaterOrEqual(Level.INFO)) {
 				LogWatch.this.lines.add(event.getLoggerName() + ": " + event.getFormattedMessage()
 						+ ((event.getThrowableProxy() != null) ? " !" + event.getThrowableProxy().getMessage() : ""));
 			}
@@ -98,12 +98,12 @@ if (event.getLevel().isGreaterOrEqual(Level.INFO)) {
 		return List.copyOf(this.lines);
 	}
 
-/**
- * Returns the messages that were logged through SLF4J from WARN on.
- */
-public List<String> warnings() {
-return List.copyOf(this.warnings);
-}
+	/**
+	 * Returns the messages that were logged through SLF4J from WARN on.
+	 */
+	public List<String> warnings() {
+		return List.copyOf(this.warnings);
+	}
 
 	/**
 	 * Waits until a member has said that its server failed and will be rebuilt. Its state
@@ -114,8 +114,10 @@ return List.copyOf(this.warnings);
 	public void awaitFailure(String id, String reason) {
 		Awaitility.await()
 			.atMost(TestCluster.TIMEOUT)
-			.until(this::lines, (lines) -> lines.stream()
-				.anyMatch((line) -> line.contains("Instance '" + id + "' no longer takes part") && line.contains(reason)));
+			.until(this::lines,
+					(lines) -> lines.stream()
+						.anyMatch((line) -> line.contains("Instance '" + id + "' no longer takes part")
+								&& line.contains(reason)));
 	}
 
 	@Override

@@ -100,7 +100,8 @@ class MissingMembersIntegrationTests {
 	 */
 	private List<String> lines(String output, int index, String text) {
 		return output.lines()
-			.filter((line) -> line.contains("Instance '" + this.members.get(index) + "' " + WAITING) && line.endsWith(text))
+			.filter((line) -> line.contains("Instance '" + this.members.get(index) + "' " + WAITING)
+					&& line.endsWith(text))
 			.toList();
 	}
 
@@ -123,10 +124,10 @@ class MissingMembersIntegrationTests {
 
 		this.contexts.forEach(ConfigurableApplicationContext::close);
 		int before = output.length();
-ConfigurableApplicationContext again = start(0);
+		ConfigurableApplicationContext again = start(0);
 		assertThat(readiness(again)).isEqualTo(Status.OUT_OF_SERVICE);
-		String left = "reachable [" + this.members.get(0) + "], missing [" + this.members.get(1)
-				+ ", " + this.members.get(2) + "]";
+		String left = "reachable [" + this.members.get(0) + "], missing [" + this.members.get(1) + ", "
+				+ this.members.get(2) + "]";
 		Awaitility.await("line about those who have not come back")
 			.atMost(Limits.TIMEOUT)
 			.until(() -> !lines(output.toString().substring(before), 0, left).isEmpty());

@@ -94,8 +94,8 @@ final class ClusterFinder {
 			return metadata.with(clusterId, NodeMetadata.Phase.FORMED, form.peers());
 		}
 		else if (decision instanceof ClusterFormation.Adopt adopt) {
-			logger.debug("Instance '{}' takes part in cluster '{}' with the id {}", metadata.node(), this.config.cluster(),
-					adopt.clusterId());
+			logger.debug("Instance '{}' takes part in cluster '{}' with the id {}", metadata.node(),
+					this.config.cluster(), adopt.clusterId());
 			return metadata.with(adopt.clusterId(), NodeMetadata.Phase.FORMED, adopt.peers());
 		}
 		else if (decision instanceof ClusterFormation.Join join) {
@@ -121,9 +121,8 @@ final class ClusterFinder {
 			return false;
 		}
 		if (this.config.scheduler().nanoTime() - this.created < LONE_MEMBER_DELAY && this.config.isReachable()) {
-			this.reporter.waits(NodeState.FORMING,
-					"Waiting briefly before creating a cluster of one", "another instance may have this one in its list",
-					false);
+			this.reporter.waits(NodeState.FORMING, "Waiting briefly before creating a cluster of one",
+					"another instance may have this one in its list", false);
 			return false;
 		}
 		return true;

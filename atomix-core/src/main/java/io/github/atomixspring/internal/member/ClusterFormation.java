@@ -120,8 +120,8 @@ final class ClusterFormation {
 					+ "': correct the address or the cluster name";
 		}
 		if (!answer.node().equals(member.id())) {
-			return "the address " + member.address() + " belongs to instance '" + answer.node() + "', not '" + member.id()
-					+ "': correct the addresses of the members";
+			return "the address " + member.address() + " belongs to instance '" + answer.node() + "', not '"
+					+ member.id() + "': correct the addresses of the members";
 		}
 		if (answer.partitions() != config.partitions()) {
 			return "instance '" + answer.node() + "' has " + answer.partitions() + " partition(s), instance '"
@@ -139,8 +139,8 @@ final class ClusterFormation {
 	static @Nullable String checkMembers(ServerConfig config, NodeDescription answer) {
 		List<String> members = NodeDescription.describe(config.listed());
 		if (!answer.members().equals(members)) {
-			return "instance '" + answer.node() + "' has the members " + answer.members() + ", instance '" + config.self().id()
-					+ "' has " + members + ": configure the same list on all instances";
+			return "instance '" + answer.node() + "' has the members " + answer.members() + ", instance '"
+					+ config.self().id() + "' has " + members + ": configure the same list on all instances";
 		}
 		return null;
 	}

@@ -130,7 +130,7 @@ final class ClusterHealthMonitor {
 	private void reportAbsences(@Nullable String problem) {
 		long now = this.config.scheduler().nanoTime();
 		// Until this member is ready, the report of its wait names the absent ones.
-if (this.absences == null || !this.ready) {
+		if (this.absences == null || !this.ready) {
 			this.absencesSince = now;
 		}
 		this.absences = problem;
@@ -163,7 +163,7 @@ if (this.absences == null || !this.ready) {
 		List<String> reachable = new ArrayList<>(List.of(this.config.self().id()));
 		List<String> missing = new ArrayList<>();
 		StringBuilder problems = new StringBuilder();
-boolean misconfigured = false;
+		boolean misconfigured = false;
 		for (Member member : this.memberList.others()) {
 			NodeDescription answer = known.get(member.id());
 			String name = member.id() + ((member.listener()) ? " (listener)" : "");
@@ -181,7 +181,7 @@ boolean misconfigured = false;
 			}
 			if (problem != null) {
 				problems.append("; ").append(problem);
-misconfigured = true;
+				misconfigured = true;
 			}
 			else if (answer.leads()) {
 				problems.append("; instance '")
@@ -196,7 +196,9 @@ misconfigured = true;
 		if (!refusals.isEmpty()) {
 			problems.append("; ").append(refusals);
 		}
-		this.reporter.waits(NodeState.RUNNING, "Waiting for a leader", "reachable " + reachable + ", missing " + missing + problems, this.ready || misconfigured || !refusals.isEmpty());
+		this.reporter.waits(NodeState.RUNNING, "Waiting for a leader",
+				"reachable " + reachable + ", missing " + missing + problems,
+				this.ready || misconfigured || !refusals.isEmpty());
 	}
 
 }

@@ -133,7 +133,7 @@ final class ClusterJoiner {
 			this.leaderHint = reply.leader();
 			if (!reply.accepted()) {
 				String title = "Waiting to be admitted to cluster '" + this.config.cluster() + "'";
-				this.reporter.waits(NodeState.JOINING, title, reply.reason(), false);
+				this.reporter.waits(NodeState.JOINING, title, String.valueOf(reply.reason()), false);
 			}
 		}
 	}

@@ -148,8 +148,9 @@ public final class ClusterProbe {
 		List<Member> asked = this.members.apply(this.named);
 		NodeClient current = client();
 		if (current == null) {
-			return new ClusterReport(
-					asked.stream().map((member) -> new MemberReport(member, null, "This instance is stopped")).toList());
+			return new ClusterReport(asked.stream()
+				.map((member) -> new MemberReport(member, null, "This instance is stopped"))
+				.toList());
 		}
 		current.retain(asked.stream().map(Member::address).toList());
 		DescribeRequest request = new DescribeRequest(NodeDescription.VERSION, this.cluster, null, this.node,

@@ -103,8 +103,8 @@ final class ConfigurationChanger {
 		RaftStatus status = this.view.raftStatus(request.partition());
 		NodeMetadata metadata = this.storage.metadata();
 		if (!metadata.belongsTo(request.cluster(), request.clusterId())) {
-			return reply(ChangeReply.refused("instance '" + metadata.node() + "' belongs to cluster '" + metadata.cluster()
-					+ "' with the id " + metadata.clusterId()));
+			return reply(ChangeReply.refused("instance '" + metadata.node() + "' belongs to cluster '"
+					+ metadata.cluster() + "' with the id " + metadata.clusterId()));
 		}
 		if (server == null || status == null || !status.leaderReady()) {
 			return reply(ChangeReply.again("instance '" + metadata.node() + "' is not the Raft leader"));
@@ -134,8 +134,8 @@ final class ConfigurationChanger {
 				return reply(ChangeReply.done());
 			}
 			if (same || peer.address().equals(member.address())) {
-				return reply(ChangeReply.refused("instance '" + peer.node() + "' is a member already, at " + peer.address()
-						+ ((peer.listener()) ? " and without a vote" : "")
+				return reply(ChangeReply.refused("instance '" + peer.node() + "' is a member already, at "
+						+ peer.address() + ((peer.listener()) ? " and without a vote" : "")
 						+ ": remove or promote it, or correct the instance to add, " + member));
 			}
 		}
@@ -229,7 +229,8 @@ final class ConfigurationChanger {
 					return reply(ChangeReply
 						.again("instance '" + request.node() + "' is too far behind to become a " + "voter"));
 				}
-				logger.info("Instance '{}' asks instance '{}' to rejoin as a voter", this.config.self().id(), request.node());
+				logger.info("Instance '{}' asks instance '{}' to rejoin as a voter", this.config.self().id(),
+						request.node());
 				return requestRejoin(peer, JoinRole.VOTER)
 					.thenApply((notified) -> (notified.outcome() == ChangeReply.DONE) ? rejoining(answer) : notified);
 			})
@@ -271,8 +272,8 @@ final class ConfigurationChanger {
 			.exceptionally((ex) -> (NodeClient.isUnimplemented(ex))
 					? ChangeReply.refused("instance '" + member.id() + "' runs an older version that cannot be "
 							+ "promoted or demoted safely: upgrade it first")
-					: ChangeReply.again(
-							"instance '" + member.id() + "' does not answer: " + AtomixException.unwrap(ex).getMessage()));
+					: ChangeReply.again("instance '" + member.id() + "' does not answer: "
+							+ AtomixException.unwrap(ex).getMessage()));
 	}
 
 	/**
@@ -359,8 +360,8 @@ final class ConfigurationChanger {
 			if (up.size() > remaining.size() / 2) {
 				return null;
 			}
-			return "without instance '" + request.node() + "' the voters would be " + nodes(remaining) + ", of which only "
-					+ nodes(up) + " are running, which is not a majority: ";
+			return "without instance '" + request.node() + "' the voters would be " + nodes(remaining)
+					+ ", of which only " + nodes(up) + " are running, which is not a majority: ";
 		});
 	}
 
@@ -392,8 +393,8 @@ final class ConfigurationChanger {
 				if (ex.getCause() instanceof UnavailableException) {
 					return ChangeReply.again(FeatureLevelUpgrader.message(ex));
 				}
-				logger.warn("Instance '{}' {}, but the change is not known to be committed", this.config.self().id(), what,
-						ex);
+				logger.warn("Instance '{}' {}, but the change is not known to be committed", this.config.self().id(),
+						what, ex);
 				return ChangeReply.unknown(String.valueOf(ex.getMessage()));
 			});
 	}

@@ -75,8 +75,8 @@ final class JoinHandler {
 
 	CompletableFuture<JoinReply> join(JoinRequest request) {
 		if (request.version() > NodeDescription.VERSION) {
-			return done(JoinReply.no(PeerRequestHandler.versionMismatch(this.config, "instance '" + request.node() + "'",
-					request.version())));
+			return done(JoinReply.no(PeerRequestHandler.versionMismatch(this.config,
+					"instance '" + request.node() + "'", request.version())));
 		}
 		Consensus server = this.view.server();
 		RaftStatus status = this.view.raftStatus(request.partition());
@@ -153,8 +153,8 @@ final class JoinHandler {
 				: null;
 		return (peer != null)
 				? verifyAndAdmit(server, Member.parse(peer.node() + "=" + peer.address()), request, peer.listener())
-				: done(JoinReply.no("the leader of partition " + request.partition() + " has yet to hear that instance '"
-						+ request.node() + "' is a member"));
+				: done(JoinReply.no("the leader of partition " + request.partition()
+						+ " has yet to hear that instance '" + request.node() + "' is a member"));
 	}
 
 	private CompletableFuture<JoinReply> verifyAndAdmit(Consensus server, Member member, JoinRequest request,

@@ -117,7 +117,8 @@ final class LeaderBalancer {
 			.toList();
 		if (decide(this.self, leaders, all) != null) {
 			this.running = balance(server, leaders).exceptionally((failure) -> {
-				logger.debug("Instance '{}' could not hand over a partition and will try again later", this.self, failure);
+				logger.debug("Instance '{}' could not hand over a partition and will try again later", this.self,
+						failure);
 				return false;
 			});
 		}
@@ -170,7 +171,8 @@ final class LeaderBalancer {
 		if (server.lastIndex(move.partition()) - receiver.lastIndex(move.partition()) > MAX_GAP) {
 			return CompletableFuture.completedFuture(true);
 		}
-		logger.debug("Instance '{}' hands the leadership of partition {} over to instance '{}', which leads fewer partitions",
+		logger.debug(
+				"Instance '{}' hands the leadership of partition {} over to instance '{}', which leads fewer partitions",
 				this.self, move.partition(), move.receiver());
 		return this.scheduler
 			.orTimeout(server.transferLeadership(move.partition(), receiver.peer(), TRANSFER_TIMEOUT_MILLIS)

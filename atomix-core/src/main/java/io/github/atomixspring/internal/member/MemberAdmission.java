@@ -59,8 +59,8 @@ final class MemberAdmission {
 				: CompletableFuture.completedFuture(null);
 		return ready.thenCompose((known) -> this.levels.exclusively(
 				() -> this.levels.mark(member, added.id(), this.levels.requiredLevel()).thenCompose((marked) -> {
-					logger.debug("Instance '{}' adds the peer {} of instance '{}' to partition {}{}", this.node, added.id(),
-							added.node(), partition, (added.listener()) ? " as a listener" : "");
+					logger.debug("Instance '{}' adds the peer {} of instance '{}' to partition {}{}", this.node,
+							added.id(), added.node(), partition, (added.listener()) ? " as a listener" : "");
 					return leader.addPeer(partition, added);
 				})));
 	}

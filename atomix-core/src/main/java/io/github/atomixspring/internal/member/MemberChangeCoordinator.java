@@ -96,7 +96,8 @@ final class MemberChangeCoordinator {
 	private CompletableFuture<ChangeReply> ask(ChangeRequest request, long nanos) {
 		RaftStatus status = this.view.raftStatus(request.partition());
 		if (status == null) {
-			return reply(ChangeReply.again("instance '" + this.config.self().id() + "' does not take part at the moment"));
+			return reply(
+					ChangeReply.again("instance '" + this.config.self().id() + "' does not take part at the moment"));
 		}
 		if (status.isLeader()) {
 			return this.changer.perform(request);

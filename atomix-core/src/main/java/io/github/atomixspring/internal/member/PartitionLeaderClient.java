@@ -141,11 +141,10 @@ final class PartitionLeaderClient implements PartitionLeaders {
 		BackupRequest request = new BackupRequest(NodeDescription.VERSION, this.config.cluster(),
 				Objects.requireNonNull(this.storage.metadata().clusterId()), partition, piece);
 		return this.client.backup(leader, request, CALL_TIMEOUT)
-			.exceptionally(
-					(failure) -> new BackupReply((piece != null) ? BackupReply.UNKNOWN : BackupReply.AGAIN,
-							ChangeReply.printable("Instance '" + leader.id() + "' has not answered: "
-									+ FeatureLevelUpgrader.message(failure)),
-							0, 0, 0))
+			.exceptionally((failure) -> new BackupReply((piece != null) ? BackupReply.UNKNOWN : BackupReply.AGAIN,
+					ChangeReply.printable("Instance '" + leader.id() + "' has not answered: "
+							+ FeatureLevelUpgrader.message(failure)),
+					0, 0, 0))
 			.thenApply(BackupReply::orThrow);
 	}
 

@@ -62,8 +62,10 @@ final class RemovalCheck {
 					return;
 				}
 				throw new ClusterMismatchException(this.storage.path(),
-						(replaced ? "The directory " + this.storage.path() + " belongs to an earlier installation of "
-								+ "instance '" + metadata.node() + "' that was replaced in cluster '" + metadata.cluster()
+						(replaced
+								? "The directory " + this.storage.path() + " belongs to an earlier installation of "
+										+ "instance '" + metadata.node() + "' that was replaced in cluster '"
+										+ metadata.cluster()
 								: "Instance '" + metadata.node() + "' with the directory " + this.storage.path()
 										+ " was removed from cluster '" + metadata.cluster())
 								+ "': delete the whole directory to rejoin as a new member");

@@ -46,7 +46,7 @@ public class ReplicaConnector implements Connector {
 
 	private volatile @Nullable String hint;
 
-private volatile boolean waitingForMembers;
+	private volatile boolean waitingForMembers;
 
 	public ReplicaConnector(ServingEngine engine, Supplier<Optional<LeaderFinder>> finder, Dialer links) {
 		this.engine = engine;
@@ -58,7 +58,7 @@ private volatile boolean waitingForMembers;
 	public Link connect(LinkHandler handler) {
 		Optional<LeaderFinder> gossip = this.finder.get();
 		String leader = leader(gossip);
-this.waitingForMembers = gossip.isEmpty() && leader == null && !this.engine.isLeading();
+		this.waitingForMembers = gossip.isEmpty() && leader == null && !this.engine.isLeading();
 		if (leader == null) {
 			// The gateway of this member serves, or it redirects and closes the link.
 			return this.engine.acceptor().accept(handler);
@@ -103,10 +103,10 @@ this.waitingForMembers = gossip.isEmpty() && leader == null && !this.engine.isLe
 		return true;
 	}
 
-@Override
-public boolean isWaitingForMembers() {
-return this.waitingForMembers;
-}
+	@Override
+	public boolean isWaitingForMembers() {
+		return this.waitingForMembers;
+	}
 
 	@Override
 	public void redirect(@Nullable String leader) {

@@ -126,7 +126,8 @@ final class ServerCloser {
 			this.last.get(Math.max(0, deadline - this.scheduler.nanoTime()), TimeUnit.NANOSECONDS);
 		}
 		catch (TimeoutException ex) {
-			logger.error("Instance '{}' was stopped, but its Raft server is still closing in the background", this.node);
+			logger.error("Instance '{}' was stopped, but its Raft server is still closing in the background",
+					this.node);
 		}
 		catch (ExecutionException ex) {
 			logger.warn("Instance '{}' did not close its Raft server cleanly", this.node, ex);

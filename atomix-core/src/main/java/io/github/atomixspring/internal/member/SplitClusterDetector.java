@@ -134,8 +134,9 @@ final class SplitClusterDetector {
 				.map(Map.Entry::getKey)
 				.toList();
 			return (nodes.isEmpty()) ? null
-					: "Instances " + nodes + " of cluster '" + this.config.cluster() + "' list this instance as one of the "
-							+ "members " + Objects.requireNonNull(this.listings.get(nodes.get(0))).members();
+					: "Instances " + nodes + " of cluster '" + this.config.cluster()
+							+ "' list this instance as one of the " + "members "
+							+ Objects.requireNonNull(this.listings.get(nodes.get(0))).members();
 		}
 	}
 

@@ -188,8 +188,8 @@ final class StallMonitor implements AutoCloseable {
 			}
 			case HAND_OVER -> {
 				String successor = Objects.requireNonNull(stall.successor());
-				logger.warn("Instance '{}' hands the leadership over to '{}': {}", this.self, PeerInfo.nodeOf(successor),
-						text);
+				logger.warn("Instance '{}' hands the leadership over to '{}': {}", this.self,
+						PeerInfo.nodeOf(successor), text);
 				LeadershipTransfers.handOver(server, partition, successor);
 			}
 		}

@@ -39,11 +39,11 @@ final class WaitReporter {
 	private static final long START_ALLOWANCE = TimeUnit.MINUTES.toNanos(1);
 
 	/**
- * Until they have had the time to answer, running members seem to be missing too.
- */
-private static final long ANSWER_ALLOWANCE = TimeUnit.SECONDS.toNanos(2);
+	 * Until they have had the time to answer, running members seem to be missing too.
+	 */
+	private static final long ANSWER_ALLOWANCE = TimeUnit.SECONDS.toNanos(2);
 
-private final String node;
+	private final String node;
 
 	private final Scheduler scheduler;
 
@@ -51,7 +51,7 @@ private final String node;
 
 	private final Interval warningTimer;
 
-private @Nullable NodeState announced;
+	private @Nullable NodeState announced;
 
 	private @Nullable Long waitingSince;
 
@@ -62,35 +62,35 @@ private @Nullable NodeState announced;
 		this.warningTimer = context.interval(TimeUnit.SECONDS.toNanos(10));
 	}
 
-/**
- * Reports a wait.
- * @param title what the member waits for
- * @param reason why it has to, such as which members are missing
- * @param warn whether the wait is a sign of a problem even before it has lasted long
- */
-void waits(NodeState state, String title, String reason, boolean warn) {
-long now = this.scheduler.nanoTime();
-if (this.waitingSince == null) {
-this.waitingSince = now;
-}
-long waited = now - this.waitingSince;
-String text = title + ": " + reason;
-if (warn || waited > START_ALLOWANCE) {
-warn(state, text);
-return;
-}
-this.view.set(state, text);
-if (waited >= ANSWER_ALLOWANCE && state != this.announced) {
-this.announced = state;
-logger.info("Instance '{}' is waiting for the other instances of its cluster: {}", this.node, reason);
-}
-}
+	/**
+	 * Reports a wait.
+	 * @param title what the member waits for
+	 * @param reason why it has to, such as which members are missing
+	 * @param warn whether the wait is a sign of a problem even before it has lasted long
+	 */
+	void waits(NodeState state, String title, String reason, boolean warn) {
+		long now = this.scheduler.nanoTime();
+		if (this.waitingSince == null) {
+			this.waitingSince = now;
+		}
+		long waited = now - this.waitingSince;
+		String text = title + ": " + reason;
+		if (warn || waited > START_ALLOWANCE) {
+			warn(state, text);
+			return;
+		}
+		this.view.set(state, text);
+		if (waited >= ANSWER_ALLOWANCE && state != this.announced) {
+			this.announced = state;
+			logger.info("Instance '{}' is waiting for the other instances of its cluster: {}", this.node, reason);
+		}
+	}
 
-void warn(NodeState state, String problem) {
-this.view.set(state, problem);
-if (this.warningTimer.isDue()) {
-logger.warn("Instance '{}': {}", this.node, problem);
-}
-}
+	void warn(NodeState state, String problem) {
+		this.view.set(state, problem);
+		if (this.warningTimer.isDue()) {
+			logger.warn("Instance '{}': {}", this.node, problem);
+		}
+	}
 
 }

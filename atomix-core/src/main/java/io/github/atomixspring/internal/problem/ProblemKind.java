@@ -19,56 +19,59 @@ package io.github.atomixspring.internal.problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kinds of problems that readiness and the console act on. A status has only a text, in the API and on the wire, so a problem carries its kind as a label. Released members write and read the same labels, which must therefore never change. The rest of a problem can be worded freely.
+ * The kinds of problems that readiness and the console act on. A status has only a text,
+ * in the API and on the wire, so a problem carries its kind as a label. Released members
+ * write and read the same labels, which must therefore never change. The rest of a
+ * problem can be worded freely.
  */
 public enum ProblemKind {
 
-/**
- * The cluster goes on without the node.
- */
-ISOLATION("The cluster is alive, but this instance cannot reach it"),
+	/**
+	 * The cluster goes on without the node.
+	 */
+	ISOLATION("The cluster is alive, but this instance cannot reach it"),
 
-/**
- * The node was a spare only for the start of its application, and has not yet got the
- * vote that it is due. A rolling update must stop no old voter before it has the
- * data.
- */
-PENDING_VOTE("This instance is waiting to become a voter"),
+	/**
+	 * The node was a spare only for the start of its application, and has not yet got the
+	 * vote that it is due. A rolling update must stop no old voter before it has the
+	 * data.
+	 */
+	PENDING_VOTE("This instance is waiting to become a voter"),
 
-/**
- * Calls to the database of the registry or the archive fail.
- */
-DATABASE_OUTAGE("The database cannot be used"),
+	/**
+	 * Calls to the database of the registry or the archive fail.
+	 */
+	DATABASE_OUTAGE("The database cannot be used"),
 
-/**
- * Calls to a registry of any type fail.
- */
-REGISTRY_OUTAGE("The registry cannot be used"),
+	/**
+	 * Calls to a registry of any type fail.
+	 */
+	REGISTRY_OUTAGE("The registry cannot be used"),
 
-/**
- * Calls to an archive outside a database fail.
- */
-ARCHIVE_OUTAGE("The archive cannot be used");
+	/**
+	 * Calls to an archive outside a database fail.
+	 */
+	ARCHIVE_OUTAGE("The archive cannot be used");
 
-private final String label;
+	private final String label;
 
-ProblemKind(String label) {
-this.label = label;
-}
+	ProblemKind(String label) {
+		this.label = label;
+	}
 
-/**
- * Returns the words with which each problem of this kind begins.
- */
-public String label() {
-return this.label;
-}
+	/**
+	 * Returns the words with which each problem of this kind begins.
+	 */
+	public String label() {
+		return this.label;
+	}
 
-/**
- * Returns whether a text names a problem of this kind, alone or among others.
- * @param problems the text, or null if there is no problem
- */
-public boolean isIn(@Nullable String problems) {
-return problems != null && problems.contains(this.label);
-}
+	/**
+	 * Returns whether a text names a problem of this kind, alone or among others.
+	 * @param problems the text, or null if there is no problem
+	 */
+	public boolean isIn(@Nullable String problems) {
+		return problems != null && problems.contains(this.label);
+	}
 
 }

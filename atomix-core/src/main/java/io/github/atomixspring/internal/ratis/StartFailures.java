@@ -76,8 +76,8 @@ public final class StartFailures {
 			return new StorageException(directory, "has data that cannot be used (" + reported + ")",
 					StorageFailures.REPLACE, failure);
 		}
-		return new AtomixException("The Raft server of instance '" + config.self().id() + "' did not start in " + directory
-				+ ": " + root(failure), failure);
+		return new AtomixException("The Raft server of instance '" + config.self().id() + "' did not start in "
+				+ directory + ": " + root(failure), failure);
 	}
 
 	private static boolean isDamage(Throwable cause, String text) {

@@ -94,7 +94,8 @@ public final class AutomaticTls implements KeyDirectory {
 		if (this.keys != null) {
 			return CompletableFuture.completedFuture(null);
 		}
-		logger.debug("Instance '{}' uses automatic TLS, and publishes the fingerprint {} of its key in the registry ({})",
+		logger.debug(
+				"Instance '{}' uses automatic TLS, and publishes the fingerprint {} of its key in the registry ({})",
 				this.owner.node(), this.owner.fingerprint(), this.registry);
 		PublishedKeys started = new PublishedKeys(
 				AsyncStore.of(this.registry, "registry", this.owner.node(), this.scheduler), this.cluster, this.owner,

@@ -90,8 +90,8 @@ final class KeyEntry {
 		this.role = role;
 		this.owner = owner;
 		this.scheduler = scheduler;
-		this.problem = new Problem(logger, (text) -> "Instance '" + owner.node() + "': " + text,
-				(last) -> "Instance '" + owner.node() + "' can use the " + role.label() + " keys in its registry again");
+		this.problem = new Problem(logger, (text) -> "Instance '" + owner.node() + "': " + text, (last) -> "Instance '"
+				+ owner.node() + "' can use the " + role.label() + " keys in its registry again");
 		this.grace = new RefusalGrace(scheduler);
 		this.exchanges = new AsyncPoller(scheduler, scheduler::execute, MIN_INTERVAL, this::step);
 	}

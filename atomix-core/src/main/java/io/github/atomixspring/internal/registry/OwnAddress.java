@@ -82,8 +82,8 @@ public final class OwnAddress {
 			return new Member(node, host, (port != 0) ? port : freePort(scheduler));
 		}
 		catch (IllegalArgumentException ex) {
-			throw new ClusterConfigurationException("The instance id '" + node + "' (atomix.node.id) or the host '" + host
-					+ "' (atomix.registry.host) is invalid: " + ex.getMessage(), ex);
+			throw new ClusterConfigurationException("The instance id '" + node + "' (atomix.node.id) or the host '"
+					+ host + "' (atomix.registry.host) is invalid: " + ex.getMessage(), ex);
 		}
 	}
 

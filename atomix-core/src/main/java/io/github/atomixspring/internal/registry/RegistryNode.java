@@ -209,8 +209,8 @@ public final class RegistryNode implements AutoCloseable {
 		catch (RuntimeException | Error ex) {
 			// Includes OutOfMemoryError: the lease ends unless the next round runs.
 			if (this.warnings.isDue()) {
-				logger.error("Instance '{}' could not check the state of its cluster, and will retry", this.context.node(),
-						ex);
+				logger.error("Instance '{}' could not check the state of its cluster, and will retry",
+						this.context.node(), ex);
 			}
 		}
 		return BUSY_INTERVAL;

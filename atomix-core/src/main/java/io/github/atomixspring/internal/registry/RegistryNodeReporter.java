@@ -329,7 +329,8 @@ final class RegistryNodeReporter {
 			return new RegistryNodeStatus(state, null, voter, leader, this.provisional != null);
 		}
 		String registry = this.context.calls().problem();
-		String text = problem + countdown + ((registry != null) ? ". " + ProblemKind.REGISTRY_OUTAGE.label() + ": " + registry : "");
+		String text = problem + countdown
+				+ ((registry != null) ? ". " + ProblemKind.REGISTRY_OUTAGE.label() + ": " + registry : "");
 		int delay = (starting && registry == null) ? SLOW_START_TIMEOUTS : WARNING_DELAY_TIMEOUTS;
 		if (this.context.scheduler().nanoTime() - this.since > this.context.electionTimeouts(delay)
 				&& this.warnings.isDue(problem)) {

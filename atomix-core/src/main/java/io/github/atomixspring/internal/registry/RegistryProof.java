@@ -206,8 +206,9 @@ final class RegistryProof {
 		// A takeover without a loss changes the id and keeps the history.
 		boolean successor = !readable && welcome.history() == claim.history();
 		if (!claim.clusterId().equals(welcome.clusterId()) && !successor) {
-			return "it belongs to the cluster with the id " + welcome.clusterId() + ", but the registry of this instance ("
-					+ this.registry + ") names the cluster with the id " + claim.clusterId();
+			return "it belongs to the cluster with the id " + welcome.clusterId()
+					+ ", but the registry of this instance (" + this.registry + ") names the cluster with the id "
+					+ claim.clusterId();
 		}
 		return (claim.proven()) ? null : "this instance " + lack(claim);
 	}

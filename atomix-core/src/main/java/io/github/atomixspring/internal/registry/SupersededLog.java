@@ -104,7 +104,8 @@ final class SupersededLog {
 			return Gossip.Position.of(history, last.term(), last.index());
 		}
 		catch (IOException | StorageException ex) {
-			logger.warn("Instance '{}' cannot continue from its former log: {}", this.member.self().id(), ex.toString());
+			logger.warn("Instance '{}' cannot continue from its former log: {}", this.member.self().id(),
+					ex.toString());
 			return null;
 		}
 	}
@@ -144,10 +145,9 @@ final class SupersededLog {
 			save(current, NEW_HISTORY);
 		}
 		else if (current != null && !waiting.isEmpty()) {
-			save(current,
-					"it has to exit, and no remaining instance is known to have all of its data. The instances " + waiting
-							+ " have not announced a shutdown, and may be unreachable or still need the data; if "
-							+ "they are gone permanently and the cluster was meant to end, the backup can be deleted");
+			save(current, "it has to exit, and no remaining instance is known to have all of its data. The instances "
+					+ waiting + " have not announced a shutdown, and may be unreachable or still need the data; if "
+					+ "they are gone permanently and the cluster was meant to end, the backup can be deleted");
 		}
 	}
 

@@ -79,10 +79,11 @@ final class VoterChanges {
 	 */
 	private volatile @Nullable String failed;
 
-/**
- * Whether this node or another one is shutting down. A step can then cross a handover or an exit, and the leaving node warns if it is not released in time.
- */
-private volatile boolean shutdownUnderWay;
+	/**
+	 * Whether this node or another one is shutting down. A step can then cross a handover
+	 * or an exit, and the leaving node warns if it is not released in time.
+	 */
+	private volatile boolean shutdownUnderWay;
 
 	VoterChanges(RegistryNodeContext context,
 			Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
@@ -180,7 +181,7 @@ private volatile boolean shutdownUnderWay;
 	boolean advance(Consensus node, RegistryView view, Gossip self) {
 		RaftStatus status = this.context.log().status();
 		this.shutdownUnderWay = self.leaving() || this.context.peers().answers().stream().anyMatch(Gossip::leaving);
-transferLeadershipIfNeeded(node, Objects.requireNonNull(view.record()), self);
+		transferLeadershipIfNeeded(node, Objects.requireNonNull(view.record()), self);
 		if (!this.pending.isDone() || !this.context.store().isReady() || status == null) {
 			return false;
 		}
@@ -285,8 +286,8 @@ transferLeadershipIfNeeded(node, Objects.requireNonNull(view.record()), self);
 		ClusterRecord announcement = (dead) ? attempt.record.removingSilent(peer) : attempt.record.removing(peer);
 		track(attempt.change(announcement, attempt.view.mark(), () -> true, () -> {
 			if (dead) {
-				logger.warn("Instance '{}' removes '{}' from the voters, because it is unreachable", this.context.node(),
-						name);
+				logger.warn("Instance '{}' removes '{}' from the voters, because it is unreachable",
+						this.context.node(), name);
 			}
 			else {
 				logger.debug("Instance '{}' removes '{}' from the voters", this.context.node(), name);
@@ -303,11 +304,12 @@ transferLeadershipIfNeeded(node, Objects.requireNonNull(view.record()), self);
 
 	private void track(CompletableFuture<?> step, String what, @Nullable String peer) {
 		boolean expected = this.shutdownUnderWay;
-this.pending = step.thenApply((done) -> true).exceptionallyCompose((failure) -> {
+		this.pending = step.thenApply((done) -> true).exceptionallyCompose((failure) -> {
 			this.failed = peer;
 			if (this.warnings.isDue()) {
-				logger.atLevel((expected || this.shutdownUnderWay) ? Level.INFO : Level.WARN).log("Instance '{}' could not {}, and tries again: {}", this.context.node(), what,
-						AtomixException.unwrap(failure).toString());
+				logger.atLevel((expected || this.shutdownUnderWay) ? Level.INFO : Level.WARN)
+					.log("Instance '{}' could not {}, and tries again: {}", this.context.node(), what,
+							AtomixException.unwrap(failure).toString());
 			}
 			return this.context.scheduler().delay(this.context.electionTimeouts(1) / 2).thenApply((elapsed) -> false);
 		});

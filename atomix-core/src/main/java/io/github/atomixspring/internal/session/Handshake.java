@@ -88,7 +88,8 @@ final class Handshake {
 	 */
 	@Nullable String objection(ServerFrame.Welcome welcome) {
 		if (welcome.version() != PROTOCOL_VERSION) {
-			return "it uses protocol version " + welcome.version() + ", but this instance uses version " + PROTOCOL_VERSION;
+			return "it uses protocol version " + welcome.version() + ", but this instance uses version "
+					+ PROTOCOL_VERSION;
 		}
 		if (welcome.partitions() != this.config.partitions()) {
 			return "its cluster has " + welcome.partitions() + " partition(s), this instance is configured for "

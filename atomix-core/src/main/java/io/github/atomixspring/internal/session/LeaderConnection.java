@@ -185,17 +185,17 @@ final class LeaderConnection {
 	 */
 	void logProblem() {
 		long now = this.section.now();
-if (hadConnectedBy(now) || !this.connector.isWaitingForMembers()) {
-this.problem.log(now);
-}
-}
+		if (hadConnectedBy(now) || !this.connector.isWaitingForMembers()) {
+			this.problem.log(now);
+		}
+	}
 
-/**
- * Returns whether a link had been ready between the start and a monotonic time.
- */
-boolean hadConnectedBy(long time) {
-return this.problem.hadConnectedBy(time);
-}
+	/**
+	 * Returns whether a link had been ready between the start and a monotonic time.
+	 */
+	boolean hadConnectedBy(long time) {
+		return this.problem.hadConnectedBy(time);
+	}
 
 	boolean hasLoggedProblem() {
 		return this.problem.wasLogged();

@@ -49,7 +49,7 @@ final class LinkProblem {
 
 	private boolean logged;
 
-private @Nullable Long firstConnectedAt;
+	private @Nullable Long firstConnectedAt;
 
 	LinkProblem(SessionConfig config, boolean member) {
 		this.config = config;
@@ -67,14 +67,14 @@ private @Nullable Long firstConnectedAt;
 			this.loggedAt = now;
 		}
 		if (problem.isEmpty() && this.firstConnectedAt == null) {
-this.firstConnectedAt = now;
-}
-this.text = problem;
+			this.firstConnectedAt = now;
+		}
+		this.text = problem;
 	}
 
-boolean hadConnectedBy(long time) {
-return this.firstConnectedAt != null && time - this.firstConnectedAt >= 0;
-}
+	boolean hadConnectedBy(long time) {
+		return this.firstConnectedAt != null && time - this.firstConnectedAt >= 0;
+	}
 
 	/**
 	 * Takes note that the node was started.
@@ -85,7 +85,7 @@ return this.firstConnectedAt != null && time - this.firstConnectedAt >= 0;
 		this.loggedAt = now + ((this.member) ? START_ALLOWANCE : 0);
 		this.text = "no member has answered yet";
 		this.logged = false;
-this.firstConnectedAt = null;
+		this.firstConnectedAt = null;
 	}
 
 	/**

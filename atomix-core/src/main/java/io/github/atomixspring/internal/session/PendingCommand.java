@@ -137,8 +137,8 @@ final class PendingCommand {
 	 */
 	void completeLate(long session, String within, boolean atStartup) {
 		if (this.sequence == 0) {
-			this.future
-				.completeExceptionally(StartupDelay.markIf(atStartup, new UnavailableException("The cluster could not be reached" + within, null)));
+			this.future.completeExceptionally(StartupDelay.markIf(atStartup,
+					new UnavailableException("The cluster could not be reached" + within, null)));
 		}
 		else {
 			completeLost(session, "there was no answer" + within, atStartup);
@@ -151,10 +151,10 @@ final class PendingCommand {
 	 * @param reason why there will be no answer
 	 */
 	void completeLost(long session, String reason) {
-completeLost(session, reason, false);
-}
+		completeLost(session, reason, false);
+	}
 
-private void completeLost(long session, String reason, boolean atStartup) {
+	private void completeLost(long session, String reason, boolean atStartup) {
 		Result kept = this.result;
 		if (kept != null && this.barrier == 0) {
 			Failures.complete(this.future, kept);

@@ -151,7 +151,8 @@ final class SessionLiveness {
 			this.keepAlives.notStalled();
 		}
 		else if (this.keepAlives.isStalled(sent, this.operations.progress().acknowledged())) {
-			logger.warn("Session {} of instance '{}' gets no answers to its commands; resending them on a new connection",
+			logger.warn(
+					"Session {} of instance '{}' gets no answers to its commands; resending them on a new connection",
 					this.session, this.config.node());
 			this.connection.fail("commands were lost on the way");
 		}

@@ -37,52 +37,52 @@ import static org.mockito.Mockito.mock;
  */
 class WaitReporterTests {
 
-private final VirtualTime time = new VirtualTime(1);
+	private final VirtualTime time = new VirtualTime(1);
 
-private final LogWatch log = new LogWatch();
+	private final LogWatch log = new LogWatch();
 
-private final WaitReporter reporter;
+	private final WaitReporter reporter;
 
-WaitReporterTests() {
-MemberContext context = mock(MemberContext.class, RETURNS_DEEP_STUBS);
-given(context.config().self().id()).willReturn("waiting");
-given(context.scheduler()).willReturn(this.time.newProcess("waiting"));
-given(context.interval(anyLong())).willCallRealMethod();
-this.reporter = new WaitReporter(context);
-}
+	WaitReporterTests() {
+		MemberContext context = mock(MemberContext.class, RETURNS_DEEP_STUBS);
+		given(context.config().self().id()).willReturn("waiting");
+		given(context.scheduler()).willReturn(this.time.newProcess("waiting"));
+		given(context.interval(anyLong())).willCallRealMethod();
+		this.reporter = new WaitReporter(context);
+	}
 
-@AfterEach
-void close() {
-this.log.close();
-}
+	@AfterEach
+	void close() {
+		this.log.close();
+	}
 
-@Test
-void namesTheMissingMembersAndWarnsOnlyAfterAMinute() {
-waitFor(1, "missing [b, c, d]");
-waitFor(20, "missing [b, c]");
-waitFor(39, "missing [c]");
-assertThat(own(this.log.lines())).containsExactly("missing [b, c]");
-assertThat(own(this.log.warnings())).isEmpty();
-waitFor(5, "missing [c]");
-assertThat(own(this.log.warnings())).containsExactly("missing [c]");
-}
+	@Test
+	void namesTheMissingMembersAndWarnsOnlyAfterAMinute() {
+		waitFor(1, "missing [b, c, d]");
+		waitFor(20, "missing [b, c]");
+		waitFor(39, "missing [c]");
+		assertThat(own(this.log.lines())).containsExactly("missing [b, c]");
+		assertThat(own(this.log.warnings())).isEmpty();
+		waitFor(5, "missing [c]");
+		assertThat(own(this.log.warnings())).containsExactly("missing [c]");
+	}
 
-@Test
-void warnsOfAProblemAtOnce() {
-waitFor(3, "missing [b]");
-this.reporter.waits(NodeState.FORMING, "Waiting", "wrong certificate", true);
-assertThat(own(this.log.warnings())).containsExactly("wrong certificate");
-}
+	@Test
+	void warnsOfAProblemAtOnce() {
+		waitFor(3, "missing [b]");
+		this.reporter.waits(NodeState.FORMING, "Waiting", "wrong certificate", true);
+		assertThat(own(this.log.warnings())).containsExactly("wrong certificate");
+	}
 
-private void waitFor(int seconds, String text) {
-for (int second = 0; second < seconds; second++) {
-this.reporter.waits(NodeState.FORMING, "Waiting", text, false);
-this.time.runFor(Duration.ofSeconds(1));
-}
-}
+	private void waitFor(int seconds, String text) {
+		for (int second = 0; second < seconds; second++) {
+			this.reporter.waits(NodeState.FORMING, "Waiting", text, false);
+			this.time.runFor(Duration.ofSeconds(1));
+		}
+	}
 
-private static Stream<String> own(List<String> lines) {
-return lines.stream().filter((line) -> line.contains("'waiting'")).map((line) -> line.replaceFirst(".*: ", ""));
-}
+	private static Stream<String> own(List<String> lines) {
+		return lines.stream().filter((line) -> line.contains("'waiting'")).map((line) -> line.replaceFirst(".*: ", ""));
+	}
 
 }

@@ -320,19 +320,19 @@ class VoterChangesTests {
 	}
 
 	@ParameterizedTest
-@CsvSource({ "true, b c, false", "false, b c-, false", "false, b, true" })
-void failedStepIsNoWarningDuringAShutdown(boolean leaves, String answering, boolean warns) {
-this.leaving = leaves;
-agree("a b c", answering);
-advance();
-try (LogWatch log = new LogWatch()) {
-this.step.completeExceptionally(new IllegalStateException("Stepping down"));
-assertThat(log.lines()).anyMatch((line) -> line.contains("Stepping down"));
-assertThat(log.warnings().stream().anyMatch((line) -> line.contains("Stepping down"))).isEqualTo(warns);
-}
-}
+	@CsvSource({ "true, b c, false", "false, b c-, false", "false, b, true" })
+	void failedStepIsNoWarningDuringAShutdown(boolean leaves, String answering, boolean warns) {
+		this.leaving = leaves;
+		agree("a b c", answering);
+		advance();
+		try (LogWatch log = new LogWatch()) {
+			this.step.completeExceptionally(new IllegalStateException("Stepping down"));
+			assertThat(log.lines()).anyMatch((line) -> line.contains("Stepping down"));
+			assertThat(log.warnings().stream().anyMatch((line) -> line.contains("Stepping down"))).isEqualTo(warns);
+		}
+	}
 
-@Test
+	@Test
 	void failedTransferIsRepeatedToAnyVoter() {
 		this.leaving = true;
 		agree("a b c", "b c");

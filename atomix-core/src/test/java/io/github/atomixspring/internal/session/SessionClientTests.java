@@ -227,23 +227,23 @@ class SessionClientTests {
 	}
 
 	@Test
-void onlyTimeoutsFromBeforeTheFirstConnectionAreMarked() {
-this.network.setDown(true);
-this.session.start();
-CompletableFuture<Result> early = add(1);
-pass(Duration.ofSeconds(16));
-assertThat(failure(early)).isExactlyInstanceOf(UnavailableException.class).matches(StartupDelay::explains);
-this.network.setDown(false);
-pass(Duration.ofSeconds(2));
-this.network.setDown(true);
-this.network.cut();
-settle();
-CompletableFuture<Result> later = add(1);
-pass(Duration.ofSeconds(16));
-assertThat(StartupDelay.explains(failure(later))).isFalse();
-}
+	void onlyTimeoutsFromBeforeTheFirstConnectionAreMarked() {
+		this.network.setDown(true);
+		this.session.start();
+		CompletableFuture<Result> early = add(1);
+		pass(Duration.ofSeconds(16));
+		assertThat(failure(early)).isExactlyInstanceOf(UnavailableException.class).matches(StartupDelay::explains);
+		this.network.setDown(false);
+		pass(Duration.ofSeconds(2));
+		this.network.setDown(true);
+		this.network.cut();
+		settle();
+		CompletableFuture<Result> later = add(1);
+		pass(Duration.ofSeconds(16));
+		assertThat(StartupDelay.explains(failure(later))).isFalse();
+	}
 
-@Test
+	@Test
 	void operationsFailSoonOnceTheClusterIsAwayForLong() {
 		connect();
 		this.network.setDown(true);

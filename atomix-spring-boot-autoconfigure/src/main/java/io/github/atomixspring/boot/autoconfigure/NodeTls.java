@@ -149,8 +149,8 @@ final class NodeTls {
 	private void replace(TlsConfig tls, SslBundle bundle) {
 		try {
 			tls.replace(namedCredentials(bundle));
-			logger
-				.info("SSL bundle '" + name() + "' was replaced: new connections of the instance use " + tls.credentials());
+			logger.info("SSL bundle '" + name() + "' was replaced: new connections of the instance use "
+					+ tls.credentials());
 		}
 		catch (InvalidConfigurationException ex) {
 			logger.error("SSL bundle '" + name() + "' was replaced by one that cannot be used, so the instance keeps "

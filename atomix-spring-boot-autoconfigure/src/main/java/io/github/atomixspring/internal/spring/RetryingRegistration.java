@@ -193,18 +193,18 @@ public final class RetryingRegistration<T> {
 		}
 	}
 
-private void log(Throwable failure) {
-String message = this.description + " is not registered yet and keeps retrying: " + failure.getMessage();
-// The addresses, times and counts in the message change with each attempt.
-String kind = message.replaceAll("\\S+:\\d+|\\d+", "");
-if (this.quiet || StartupDelay.explains(failure)) {
-logger.debug(message);
-}
-else if (!kind.equals(this.lastFailure)) {
-this.lastFailure = kind;
-logger.warn(message);
-}
-}
+	private void log(Throwable failure) {
+		String message = this.description + " is not registered yet and keeps retrying: " + failure.getMessage();
+		// The addresses, times and counts in the message change with each attempt.
+		String kind = message.replaceAll("\\S+:\\d+|\\d+", "");
+		if (this.quiet || StartupDelay.explains(failure)) {
+			logger.debug(message);
+		}
+		else if (!kind.equals(this.lastFailure)) {
+			this.lastFailure = kind;
+			logger.warn(message);
+		}
+	}
 
 	/**
 	 * Returns what is registered, as soon as it is.

@@ -83,10 +83,10 @@ abstract class AbstractLoop implements Runnable {
 		Throwable before = this.failure;
 		this.failure = cause;
 		boolean logged = before != null && before.getClass() == cause.getClass() && !StartupDelay.explains(before);
-if (StartupDelay.explains(cause)) {
-this.logger.debug(failure());
-}
-else if (!this.stopped && !logged) {
+		if (StartupDelay.explains(cause)) {
+			this.logger.debug(failure());
+		}
+		else if (!this.stopped && !logged) {
 			this.logger.warn(failure(), (cause instanceof AtomixException) ? null : cause);
 		}
 	}

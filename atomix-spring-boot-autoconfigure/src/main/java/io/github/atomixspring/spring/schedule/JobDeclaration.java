@@ -172,8 +172,8 @@ final class JobDeclaration {
 		});
 		this.declared = own.settings();
 		if (!before.schedule().equals(schedule)) {
-			logger.info(
-					"Job '" + own.name() + "' changes from " + before.schedule() + " to " + schedule + " on all instances");
+			logger.info("Job '" + own.name() + "' changes from " + before.schedule() + " to " + schedule
+					+ " on all instances");
 		}
 		else if (schedule.runsOnce() && before.describe(own.name()).last() != null) {
 			logger.debug("Job '" + own.name() + "' is a one-time job that has already run in this cluster, and "

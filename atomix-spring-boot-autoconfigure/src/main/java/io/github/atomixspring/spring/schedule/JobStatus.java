@@ -69,7 +69,8 @@ public record JobStatus(String name, String schedule, boolean paused, boolean re
 			JobState.OwedRun retry = state.retry();
 			// The console recognizes a retry by the beginning of this text.
 			String pending = (retry != null) ? "Attempt " + retry.attempt() + " is pending. " : "";
-			problem = pending + "Run " + last.number() + " on instance '" + last.node() + "' ended as " + last.outcome();
+			problem = pending + "Run " + last.number() + " on instance '" + last.node() + "' ended as "
+					+ last.outcome();
 		}
 		return new JobStatus(name, info.schedule(), info.paused(), info.requested(), info.next(), info.running(), last,
 				info.lastSuccess(), state.handler(), state.failures(),

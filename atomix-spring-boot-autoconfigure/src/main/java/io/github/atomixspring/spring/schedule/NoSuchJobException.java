@@ -30,7 +30,8 @@ public class NoSuchJobException extends AtomixException {
 	 * @param name the name that was asked for
 	 */
 	public NoSuchJobException(String name) {
-		super("The cluster knows no job '" + name + "': check the name, or wait until an instance that has it has started");
+		super("The cluster knows no job '" + name
+				+ "': check the name, or wait until an instance that has it has started");
 	}
 
 }

@@ -188,8 +188,8 @@ class AtomixAutoConfigurationTests {
 					.untilAsserted(() -> assertThat(replica.status().problem()).contains("for members",
 							"reachable [w1]", "missing [n2]"));
 				await().atMost(TIMEOUT)
-					.untilAsserted(
-							() -> assertThat(output).contains("reachable [w1], missing [n2]").contains("2 members", "failure of 0"));
+					.untilAsserted(() -> assertThat(output).contains("reachable [w1], missing [n2]")
+						.contains("2 members", "failure of 0"));
 			});
 		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NodeThreads.of("w1")).isEmpty());
 	}

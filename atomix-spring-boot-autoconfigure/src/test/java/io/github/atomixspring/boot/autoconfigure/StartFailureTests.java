@@ -141,12 +141,15 @@ class StartFailureTests {
 	}
 
 	@ParameterizedTest
-@CsvSource(delimiter = '|', quoteCharacter = '"', value = { "work.start= | 'context', 'ready', 'never'", "work.start=${NOT_SET:} | 'ready'", "mode= | 'replica', 'client'", "cluster.registry= | 'jdbc'", "session.timeout= | a value" })
-void emptyValue(String setting, String choices) {
-assertFails("--atomix." + setting).containsSubsequence(setting.split("=")[0] + "' is empty", "Action:", choices);
-}
+	@CsvSource(delimiter = '|', quoteCharacter = '"',
+			value = { "work.start= | 'context', 'ready', 'never'", "work.start=${NOT_SET:} | 'ready'",
+					"mode= | 'replica', 'client'", "cluster.registry= | 'jdbc'", "session.timeout= | a value" })
+	void emptyValue(String setting, String choices) {
+		assertFails("--atomix." + setting).containsSubsequence(setting.split("=")[0] + "' is empty", "Action:",
+				choices);
+	}
 
-@Test
+	@Test
 	void clientWithoutMembers() {
 		assertFails("--atomix.mode=client").contains("'atomix.cluster.members' is not set")
 			.contains("Set atomix.cluster.members");

@@ -48,43 +48,49 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 class WaitingMemberTests {
 
-@Test
-void namesTheMissingMembersAndNothingWarns(@TempDir Path directory, CapturedOutput output) {
-new ApplicationContextRunner()
-.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class, AtomixCacheAutoConfiguration.class))
-.withUserConfiguration(Work.class)
-.withPropertyValues("atomix.storage.directory=" + directory, "atomix.node.id=a", "atomix.cache.enabled=true", "atomix.session.operation-timeout=500ms",
-"atomix.cluster.members=a=127.0.0.1:%d,b=127.0.0.1:%d,c=127.0.0.1:%d".formatted(FreePort.find(), FreePort.find(), FreePort.find()))
-.run((context) -> {
-assertThat(context.getBean(CacheManager.class).getCache("prices").get("tea")).isNull();
-// This times out after the first attempts of the background work.
-assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> context.getBean(Atomix.class).election("other").campaign("a"));
-await().untilAsserted(() -> assertThat(output).contains("missing [b, c]"));
-// Instances of other tests may log too.
-assertThat(output.getAll().lines()).filteredOn((line) -> line.contains("WARN")).noneMatch((line) -> line.contains("'a'") || line.contains("there is no leader") || line.contains("500 ms"));
-});
-}
+	@Test
+	void namesTheMissingMembersAndNothingWarns(@TempDir Path directory, CapturedOutput output) {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class,
+					AtomixCacheAutoConfiguration.class))
+			.withUserConfiguration(Work.class)
+			.withPropertyValues("atomix.storage.directory=" + directory, "atomix.node.id=a",
+					"atomix.cache.enabled=true", "atomix.session.operation-timeout=500ms",
+					"atomix.cluster.members=a=127.0.0.1:%d,b=127.0.0.1:%d,c=127.0.0.1:%d".formatted(FreePort.find(),
+							FreePort.find(), FreePort.find()))
+			.run((context) -> {
+				assertThat(context.getBean(CacheManager.class).getCache("prices").get("tea")).isNull();
+				// This times out after the first attempts of the background work.
+				assertThatExceptionOfType(UnavailableException.class)
+					.isThrownBy(() -> context.getBean(Atomix.class).election("other").campaign("a"));
+				await().untilAsserted(() -> assertThat(output).contains("missing [b, c]"));
+				// Instances of other tests may log too.
+				assertThat(output.getAll().lines()).filteredOn((line) -> line.contains("WARN"))
+					.noneMatch((line) -> line.contains("'a'") || line.contains("there is no leader")
+							|| line.contains("500 ms"));
+			});
+	}
 
-@Configuration(proxyBeanMethods = false)
-@EnableCaching
-static class Work {
+	@Configuration(proxyBeanMethods = false)
+	@EnableCaching
+	static class Work {
 
-@LeaderOnly
-void lead() {
-}
+		@LeaderOnly
+		void lead() {
+		}
 
-@ClusterScheduled(name = "daily", fixedRate = "1d")
-void report() {
-}
+		@ClusterScheduled(name = "daily", fixedRate = "1d")
+		void report() {
+		}
 
-@TopicListener("news")
-void read(String news) {
-}
+		@TopicListener("news")
+		void read(String news) {
+		}
 
-@TaskListener(queue = "mails")
-void send(String mail) {
-}
+		@TaskListener(queue = "mails")
+		void send(String mail) {
+		}
 
-}
+	}
 
 }

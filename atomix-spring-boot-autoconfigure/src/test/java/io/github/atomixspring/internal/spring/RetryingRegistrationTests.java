@@ -91,17 +91,19 @@ class RetryingRegistrationTests {
 	}
 
 	@Test
-@ExtendWith(OutputCaptureExtension.class)
-void failureIsLoggedOnlyIfItOutlastsTheWaitForTheFirstConnection(CapturedOutput output) throws InterruptedException {
-this.registration.open();
-this.attempts.remove().completeExceptionally(StartupDelay.markIf(true, new UnavailableException("no quorum", null)));
-assertThat(output).doesNotContain("no quorum");
-this.timers.remove(0).run();
-this.attempts.poll(1, TimeUnit.MINUTES).completeExceptionally(new UnavailableException("no quorum", null));
-await().untilAsserted(() -> assertThat(output).contains("no quorum"));
-}
+	@ExtendWith(OutputCaptureExtension.class)
+	void failureIsLoggedOnlyIfItOutlastsTheWaitForTheFirstConnection(CapturedOutput output)
+			throws InterruptedException {
+		this.registration.open();
+		this.attempts.remove()
+			.completeExceptionally(StartupDelay.markIf(true, new UnavailableException("no quorum", null)));
+		assertThat(output).doesNotContain("no quorum");
+		this.timers.remove(0).run();
+		this.attempts.poll(1, TimeUnit.MINUTES).completeExceptionally(new UnavailableException("no quorum", null));
+		await().untilAsserted(() -> assertThat(output).contains("no quorum"));
+	}
 
-@Test
+	@Test
 	void closeCancelsTheNextAttempt() {
 		this.registration.open();
 		this.attempts.remove().completeExceptionally(new UnavailableException("no quorum", null));

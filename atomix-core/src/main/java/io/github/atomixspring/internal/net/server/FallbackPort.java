@@ -96,8 +96,10 @@ public final class FallbackPort {
 		}
 		catch (Exception | Error ex) {
 			if (socket.isOpen() && this.errors.isDue()) {
-				logger.error("Instance '{}' cannot serve an HTTP/2 connection, and closes it. Instances of earlier releases "
-						+ "and instances behind a proxy may be unable to reach this instance", this.node, ex);
+				logger.error(
+						"Instance '{}' cannot serve an HTTP/2 connection, and closes it. Instances of earlier releases "
+								+ "and instances behind a proxy may be unable to reach this instance",
+						this.node, ex);
 			}
 		}
 		Acceptor.close(socket);

@@ -69,12 +69,13 @@ public interface Connector extends AutoCloseable {
 		return false;
 	}
 
-/**
- * Returns whether the session belongs to a fixed member that knew no leader at the last attempt. Such a member logs by itself which members are missing.
- */
-default boolean isWaitingForMembers() {
-return false;
-}
+	/**
+	 * Returns whether the session belongs to a fixed member that knew no leader at the
+	 * last attempt. Such a member logs by itself which members are missing.
+	 */
+	default boolean isWaitingForMembers() {
+		return false;
+	}
 
 	/**
 	 * Takes note of what a member said about who leads.

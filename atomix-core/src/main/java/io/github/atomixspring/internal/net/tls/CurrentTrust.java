@@ -46,7 +46,8 @@ public final class CurrentTrust extends X509ExtendedTrustManager {
 	private X509ExtendedTrustManager trustFor(X509Certificate[] chain) throws UntrustedKeyException {
 		if (KeyRole.of(chain[0]) != null && TlsMode.of(this.tls) != TlsMode.AUTOMATIC) {
 			throw new UntrustedKeyException(
-					"it uses automatic TLS, and this instance has a certificate of its own" + TlsMode.SAME_BUNDLE, false);
+					"it uses automatic TLS, and this instance has a certificate of its own" + TlsMode.SAME_BUNDLE,
+					false);
 		}
 		return current();
 	}

@@ -39,7 +39,8 @@ final class FingerprintTrust extends X509ExtendedTrustManager {
 		KeyRole role = KeyRole.of(certificate);
 		if (role == null) {
 			throw new UntrustedKeyException(
-					"it has a certificate of its own, and this instance uses automatic TLS" + TlsMode.SAME_BUNDLE, false);
+					"it has a certificate of its own, and this instance uses automatic TLS" + TlsMode.SAME_BUNDLE,
+					false);
 		}
 		this.directory.check(role, NodeKey.fingerprint(certificate));
 	}

@@ -145,7 +145,8 @@ class TlsProvidersTests {
 		TlsCredentials expired = authority.issue(Instant.now().minus(Duration.ofDays(2)), Duration.ofDays(1), "client");
 		connect(() -> TlsConfig.of(expired), () -> TlsConfig.of(authority.issue("a", "127.0.0.1")));
 		assertThat(PeerProblem.describe(this.server.failure, TlsMode.CONFIGURED)).contains("certificate");
-		assertThat(PeerProblem.describe(this.client.failure, TlsMode.CONFIGURED)).contains("certificate of this instance");
+		assertThat(PeerProblem.describe(this.client.failure, TlsMode.CONFIGURED))
+			.contains("certificate of this instance");
 	}
 
 	@Test

@@ -110,9 +110,11 @@ public final class AtomixLocalCacheAutoConfiguration {
 				AtomixCacheProperties properties, Environment environment,
 				ConfigurableListableBeanFactory beanFactory) {
 			if (managers.containsKey("atomixCacheManager") && properties.isEnabled()) {
-throw new InvalidConfigurationPropertyValueException(ENABLED, true, "It cannot be combined with 'atomix.cache.enabled=true'. Keep '" + ENABLED + "' for caches in the memory of each instance, or 'atomix.cache.enabled' for caches in the cluster, and remove the other property.");
-}
-Map.Entry<String, CacheManager> target = managers.entrySet().iterator().next();
+				throw new InvalidConfigurationPropertyValueException(ENABLED, true,
+						"It cannot be combined with 'atomix.cache.enabled=true'. Keep '" + ENABLED
+								+ "' for caches in the memory of each instance, or 'atomix.cache.enabled' for caches in the cluster, and remove the other property.");
+			}
+			Map.Entry<String, CacheManager> target = managers.entrySet().iterator().next();
 			if (managers.size() > 1 || target.getValue() instanceof AtomixCacheManager
 					|| isPrimary(beanFactory, target.getKey())) {
 				throw new InvalidConfigurationPropertyValueException(ENABLED, true,

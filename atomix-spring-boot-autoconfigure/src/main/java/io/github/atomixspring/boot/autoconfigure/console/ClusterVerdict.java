@@ -120,8 +120,8 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 		String consequence = (outage != null) ? outage.detail() : (persistent)
 				? "Writes, jobs and tasks have stopped. Locks, limits and caches work until the lease of the cluster ends."
 				: "The cluster works until its lease ends.";
-		return new Verdict((outage != null || persistent) ? Severity.CRITICAL : Severity.WARNING, ProblemKind.DATABASE_OUTAGE.label(),
-				database.error().replaceFirst("\\.?$", ". ") + consequence);
+		return new Verdict((outage != null || persistent) ? Severity.CRITICAL : Severity.WARNING,
+				ProblemKind.DATABASE_OUTAGE.label(), database.error().replaceFirst("\\.?$", ". ") + consequence);
 	}
 
 	private static Optional<NodeStatus> latest(ClusterReport report) {

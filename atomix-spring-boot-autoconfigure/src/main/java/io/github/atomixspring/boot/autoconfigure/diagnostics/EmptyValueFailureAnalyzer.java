@@ -33,35 +33,43 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 /**
- * Explains an empty value of a property that needs one. It comes before the analyzer of Spring Boot, which would only say that the property was left unbound.
+ * Explains an empty value of a property that needs one. It comes before the analyzer of
+ * Spring Boot, which would only say that the property was left unbound.
  */
 @Order(0)
 class EmptyValueFailureAnalyzer extends AbstractFailureAnalyzer<UnboundConfigurationPropertiesException> {
 
-private final @Nullable Environment environment;
+	private final @Nullable Environment environment;
 
-EmptyValueFailureAnalyzer(@Nullable Environment environment) {
-this.environment = environment;
-}
+	EmptyValueFailureAnalyzer(@Nullable Environment environment) {
+		this.environment = environment;
+	}
 
-@Override
-protected @Nullable FailureAnalysis analyze(Throwable rootFailure, UnboundConfigurationPropertiesException cause) {
-if (this.environment == null) {
-return null;
-}
-PropertyNames known = new PropertyNames(AtomixProperties.class, ConfigurationPropertySources.get(this.environment));
-for (ConfigurationProperty property : cause.getUnboundProperties()) {
-Class<?> type = known.types().get(property.getName());
-if (type != null && !known.isGroup(property.getName()) && this.environment.resolvePlaceholders(property.getValue().toString()).isBlank()) {
-return new FailureAnalysis("'" + property.getName() + "' is empty. It is set by " + property.getOrigin() + ".",
-"Set it to " + (type.isEnum() ? "one of " + choices(type) : "a value") + ", or remove it to use the default.", cause);
-}
-}
-return null;
-}
+	@Override
+	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, UnboundConfigurationPropertiesException cause) {
+		if (this.environment == null) {
+			return null;
+		}
+		PropertyNames known = new PropertyNames(AtomixProperties.class,
+				ConfigurationPropertySources.get(this.environment));
+		for (ConfigurationProperty property : cause.getUnboundProperties()) {
+			Class<?> type = known.types().get(property.getName());
+			if (type != null && !known.isGroup(property.getName())
+					&& this.environment.resolvePlaceholders(property.getValue().toString()).isBlank()) {
+				return new FailureAnalysis(
+						"'" + property.getName() + "' is empty. It is set by " + property.getOrigin() + ".",
+						"Set it to " + (type.isEnum() ? "one of " + choices(type) : "a value")
+								+ ", or remove it to use the default.",
+						cause);
+			}
+		}
+		return null;
+	}
 
-private static String choices(Class<?> type) {
-return Stream.of(type.getEnumConstants()).map((choice) -> "'" + ((Enum<?>) choice).name().toLowerCase(Locale.ROOT).replace('_', '-') + "'").collect(Collectors.joining(", "));
-}
+	private static String choices(Class<?> type) {
+		return Stream.of(type.getEnumConstants())
+			.map((choice) -> "'" + ((Enum<?>) choice).name().toLowerCase(Locale.ROOT).replace('_', '-') + "'")
+			.collect(Collectors.joining(", "));
+	}
 
 }

@@ -76,7 +76,8 @@ class MissingPrimitiveFailureAnalyzer extends AbstractInjectionFailureAnalyzer<N
 					cause);
 		}
 		if (!hasNode()) {
-			return new FailureAnalysis(required + ", but there is no Atomix instance: AtomixAutoConfiguration is not used.",
+			return new FailureAnalysis(
+					required + ", but there is no Atomix instance: AtomixAutoConfiguration is not used.",
 					"In a test slice such as @WebMvcTest, add @AutoConfigureAtomix of atomix-spring-boot-starter-test, "
 							+ "or replace the bean that needs it with @MockitoBean. Elsewhere, do not exclude "
 							+ "AtomixAutoConfiguration.",

@@ -77,7 +77,8 @@ final class OutageTolerance {
 			this.hasJoined = true;
 		}
 		// The other instances can serve the requests of one that is cut off.
-		return this.hasJoined && !ProblemKind.ISOLATION.isIn(status.problem()) && !ProblemKind.PENDING_VOTE.isIn(status.problem());
+		return this.hasJoined && !ProblemKind.ISOLATION.isIn(status.problem())
+				&& !ProblemKind.PENDING_VOTE.isIn(status.problem());
 	}
 
 }

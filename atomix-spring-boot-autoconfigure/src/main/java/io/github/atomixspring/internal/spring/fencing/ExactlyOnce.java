@@ -187,9 +187,9 @@ public final class ExactlyOnce {
 			}
 			catch (RuntimeException ex) {
 				if (!StartupDelay.explains(ex)) {
-logger.warn("Old completion records of '" + this.name
-						+ "' could not be deleted; this will be retried in an hour: " + ex);
-}
+					logger.warn("Old completion records of '" + this.name
+							+ "' could not be deleted; this will be retried in an hour: " + ex);
+				}
 			}
 		}
 

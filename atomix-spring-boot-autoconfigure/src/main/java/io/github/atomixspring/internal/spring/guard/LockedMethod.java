@@ -238,7 +238,8 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 
 	private static void unreleased(String lock, AtomixException ex) {
 		if (ex instanceof PrimitiveClosedException) {
-			throw new LockLostException("Lock '" + lock + "': was lost because this lock object or its Atomix instance was closed");
+			throw new LockLostException(
+					"Lock '" + lock + "': was lost because this lock object or its Atomix instance was closed");
 		}
 		logger.warn("The release of lock '" + lock + "' is not confirmed yet and continues in the background: " + ex);
 	}

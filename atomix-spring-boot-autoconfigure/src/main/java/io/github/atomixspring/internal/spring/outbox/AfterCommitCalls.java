@@ -211,8 +211,8 @@ public final class AfterCommitCalls implements CallerTransaction {
 	private PendingCalls.Delivery write(OutboxCall call, ThreadTransaction transaction,
 			Supplier<CompletableFuture<?>> send) {
 		if (this.outboxes == null) {
-			return this.fromMemory.delivery(call, "its Atomix instance is not the primary Atomix bean of an application context",
-					send);
+			return this.fromMemory.delivery(call,
+					"its Atomix instance is not the primary Atomix bean of an application context", send);
 		}
 		if (ThreadTransaction.isReadOnly()) {
 			return this.fromMemory.delivery(call, "the transaction is read-only", send);

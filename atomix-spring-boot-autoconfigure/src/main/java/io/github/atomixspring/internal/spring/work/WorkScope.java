@@ -198,7 +198,8 @@ public final class WorkScope {
 		ensureNotGivenUp();
 		if (!this.grant.held().getAsBoolean()) {
 			this.refused = true;
-			throw new AtomixException("The method is not called, because this instance no longer holds the " + this.grant);
+			throw new AtomixException(
+					"The method is not called, because this instance no longer holds the " + this.grant);
 		}
 		this.entered = true;
 		this.transactions = null;

@@ -106,12 +106,14 @@ class AtomixCacheAutoConfigurationTests {
 	}
 
 	@Test
-void bothKindsOfCachesAreRefusedWithTheNamesOfBothProperties() {
-this.contextRunner.withConfiguration(AutoConfigurations.of(AtomixLocalCacheAutoConfiguration.class)).withPropertyValues("atomix.cache.local.enabled=true")
-.run((context) -> assertThat(context).getFailure().hasMessageContainingAll("atomix.cache.enabled", "atomix.cache.local.enabled"));
-}
+	void bothKindsOfCachesAreRefusedWithTheNamesOfBothProperties() {
+		this.contextRunner.withConfiguration(AutoConfigurations.of(AtomixLocalCacheAutoConfiguration.class))
+			.withPropertyValues("atomix.cache.local.enabled=true")
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("atomix.cache.enabled", "atomix.cache.local.enabled"));
+	}
 
-@Test
+	@Test
 	void cachesAreKeptInTheCluster() {
 		this.contextRunner.run((context) -> {
 			assertThat(context).hasSingleBean(CacheManager.class).hasBean("atomixCacheManager");

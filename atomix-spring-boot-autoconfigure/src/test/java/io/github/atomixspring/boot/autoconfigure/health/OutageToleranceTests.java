@@ -97,8 +97,8 @@ class OutageToleranceTests {
 	void nodeThatIsCutOffOrHasFailedIsNotUp() {
 		afterJoining((health) -> {
 			nodeIs(NodeState.RUNNING, ProblemKind.ISOLATION.label() + ": its lease is being renewed");
-assertThat(statuses(health)).contains(Status.OUT_OF_SERVICE);
-nodeIs(NodeState.JOINING, "The disk is nearly full. Also: " + ProblemKind.PENDING_VOTE.label());
+			assertThat(statuses(health)).contains(Status.OUT_OF_SERVICE);
+			nodeIs(NodeState.JOINING, "The disk is nearly full. Also: " + ProblemKind.PENDING_VOTE.label());
 			assertThat(statuses(health)).contains(Status.OUT_OF_SERVICE);
 			nodeIs(NodeState.FAILED, "The disk is broken");
 			assertThat(statuses(health)).contains(Status.DOWN);

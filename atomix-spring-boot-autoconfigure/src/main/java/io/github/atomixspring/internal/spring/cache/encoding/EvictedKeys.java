@@ -77,8 +77,8 @@ public final class EvictedKeys {
 		}
 		catch (CodecException ex) {
 			if (this.warned.compareAndSet(false, true)) {
-				logger.warn("Evicting a key like this one clears all of cache '" + this.cache + "' on the other instances: "
-						+ ex.getMessage()
+				logger.warn("Evicting a key like this one clears all of cache '" + this.cache
+						+ "' on the other instances: " + ex.getMessage()
 						+ ". Use keys of other types, for instance by the 'key' attribute of the annotation");
 			}
 			return null;

@@ -353,9 +353,10 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	private void warnOfEvictedLoads(String reason) {
 		if (this.warned.compareAndSet(false, true)) {
-			logger.warn("Each put into cache '" + this.name + "' evicts the key on the other instances, because " + reason
-					+ ". If these puts only store what was loaded after a miss, use Cache.get(key, valueLoader) or "
-					+ "@Cacheable instead, which evict nothing");
+			logger
+				.warn("Each put into cache '" + this.name + "' evicts the key on the other instances, because " + reason
+						+ ". If these puts only store what was loaded after a miss, use Cache.get(key, valueLoader) or "
+						+ "@Cacheable instead, which evict nothing");
 		}
 	}
 

@@ -75,10 +75,10 @@ public final class CacheOutage {
 
 	private final Interval warnings;
 
-/**
- * Whether the node has yet to connect, and so logs by itself what it waits for.
- */
-private volatile boolean starting;
+	/**
+	 * Whether the node has yet to connect, and so logs by itself what it waits for.
+	 */
+	private volatile boolean starting;
 
 	CacheOutage(Scheduler scheduler) {
 		this.warnings = new Interval(WARNING_INTERVAL.toNanos(), scheduler::nanoTime);
@@ -94,16 +94,16 @@ private volatile boolean starting;
 	public static CacheOutage of(Session session) {
 		CacheOutage outage = new CacheOutage(Schedulers.of(session));
 		outage.starting = true;
-session.addListener((id, state) -> {
+		session.addListener((id, state) -> {
 			if (state == SessionState.CONNECTED) {
-outage.starting = false;
+				outage.starting = false;
 				outage.answered();
 			}
 		});
 		if (session.id() != 0) {
-outage.starting = false;
-}
-return outage;
+			outage.starting = false;
+		}
+		return outage;
 	}
 
 	/**
@@ -145,12 +145,12 @@ return outage;
 
 	private void warn(String reason) {
 		if (!this.told.compareAndSet(false, true)) {
-return;
-}
-if (this.starting) {
-logger.info("Shared caches are bypassed until this instance is connected to its cluster");
-}
-else {
+			return;
+		}
+		if (this.starting) {
+			logger.info("Shared caches are bypassed until this instance is connected to its cluster");
+		}
+		else {
 			logger.warn("Shared caches are bypassed until the cluster is available, and failed evictions are "
 					+ "repeated then. " + reason);
 		}
