@@ -60,8 +60,7 @@ final class BenchmarkOptions {
 			                           are compared with; TYPE is atomix (fixed members, the default),
 			                           registry or persistent (both need PostgreSQL), redisson (needs
 			                           redis-server), hazelcast, zookeeper or jgroups, or for tasks
-			                           starter, db-scheduler or jobrunr, or for the cost of the starter
-			                           without-starter or with-starter (all need PostgreSQL), or for methods
+			                           starter, db-scheduler or jobrunr (all need PostgreSQL), or for methods
 			                           annotations, redisson-replicated or jdbc-locks;
 			                           an OPTION is one of the JVM, or core=JAR for another build
 			  --steps A,B,...          some of the loads: put_1 put_32 put_async_256 get_1 get_32
@@ -70,8 +69,7 @@ final class BenchmarkOptions {
 			                           snapshot_none snapshot_leader snapshot_all failover, and of:
 			                           tasks_24 tasks_outbox tasks_submit tasks_delayed tasks_backlog
 			                           tasks_heap young_tasks (as long as 4 steps) young_lock young_put
-			                           (together as long as 12 steps), and of: application_start
-			                           application_memory, and of: locked_1 locked_24 young_locked
+			                           (together as long as 12 steps), and of: locked_1 locked_24 young_locked
 			                           rate_name_24 rate_users_24 rate_new_1 concurrency_1 concurrency_24
 			                           shared_cache_1 near_cache_1 local_cache_1 map_1 near_map_1 write_map_1
 			                           locked_contended_12 rate_ten_1 crash_leader_of_3 crash_leader_of_2
@@ -286,9 +284,9 @@ final class BenchmarkOptions {
 		this.published = true;
 		this.step = Duration.ofSeconds(3);
 		this.defaultSystems = List.of("redisson", "persistent", "db-scheduler", "starter",
-				"starter:" + NO_PREFETCH + ":-Dbenchmark.prefetch=0", "jobrunr", "without-starter", "with-starter");
+				"starter:" + NO_PREFETCH + ":-Dbenchmark.prefetch=0", "jobrunr");
 		Stream<Step> more = Stream.of(Step.PUT_ASYNC_256, Step.GET_1, Step.GET_32, Step.MIXED_1, Step.MIXED_32,
-				Step.IDLE, Step.HEAP, Step.APPLICATION_START, Step.APPLICATION_MEMORY);
+				Step.IDLE, Step.HEAP);
 		this.steps = Stream.concat(this.steps.stream(), more).sorted().toList();
 		this.otherTrials = Map.of(Step.Kind.TASK_HEAP, 1);
 		this.minWarmUp = Duration.ofSeconds(70);

@@ -87,17 +87,14 @@ final class Cluster implements AutoCloseable {
 
 	/**
 	 * Starts the processes and waits until they are ready.
-	 * @return the time that this took, without the start of the server
 	 * @throws IOException if it does not start
 	 */
-	Duration start() throws IOException {
+	void start() throws IOException {
 		startServer();
-		long begun = System.nanoTime();
 		launchAll();
 		for (Worker worker : this.workers.values()) {
 			worker.awaitReady();
 		}
-		return Duration.ofNanos(System.nanoTime() - begun);
 	}
 
 	/**
@@ -345,15 +342,6 @@ final class Cluster implements AutoCloseable {
 			largest = Math.max(largest, worker(member).reachableHeap());
 		}
 		return largest;
-	}
-
-	/**
-	 * Returns the resident memory of the first member, shortly after its start.
-	 * @throws IOException if it cannot be read
-	 */
-	double residentMebibytes() throws IOException {
-		Polling.sleep(RECOVERY);
-		return worker(this.members.get(0)).residentKibibytes() / 1024.0;
 	}
 
 	void signal(String name) throws IOException {

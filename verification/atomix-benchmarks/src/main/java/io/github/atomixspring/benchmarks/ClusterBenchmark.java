@@ -134,8 +134,6 @@ public final class ClusterBenchmark {
 		Runtime.getRuntime().addShutdownHook(end);
 		describeRun();
 		say("The data and the logs are in " + directory);
-		attempt("the starts of applications",
-				() -> measureNewClusters(directory, Step.APPLICATION_START, Step.APPLICATION_MEMORY));
 		attempt("the starts of clusters", () -> measureNewClusters(directory, Step.START));
 		attempt("the heap of tasks", () -> measureNewClusters(directory, Step.TASKS_HEAP));
 		for (Step crash : steps((step) -> step.kind() == Step.Kind.CRASH)) {
@@ -301,14 +299,12 @@ public final class ClusterBenchmark {
 
 	/**
 	 * Starts and ends new clusters in turns, while no other system runs.
-	 * @param steps the steps that one cluster serves
 	 */
-	private void measureNewClusters(Path directory, Step... steps) throws IOException {
-		Step step = steps[0];
+	private void measureNewClusters(Path directory, Step step) throws IOException {
 		useNetworkOf(step);
 		for (int trial = 0; trial < this.options.trials(step.kind()); trial++) {
 			for (SystemSpec system : this.options.systems()) {
-				if (takesPart(system, List.of(steps)::contains)) {
+				if (takesPart(system, step::equals)) {
 					Cluster cluster = newCluster(system, system.type().members(step), directory);
 					measureNewCluster(cluster, step);
 					close(cluster);
@@ -321,10 +317,6 @@ public final class ClusterBenchmark {
 		SystemSpec system = cluster.system();
 		switch (step.kind()) {
 			case START -> record(system, Step.START, cluster.startToFirstAnswer().toMillis() / 1e3);
-			case APPLICATION -> {
-				record(system, Step.APPLICATION_START, cluster.start().toMillis() / 1e3);
-				record(system, Step.APPLICATION_MEMORY, cluster.residentMebibytes());
-			}
 			case TASK_HEAP -> {
 				cluster.start();
 				record(system, Step.TASKS_HEAP, cluster.tasks().heapOfWaitingTask());

@@ -17,9 +17,6 @@
 package io.github.atomixspring.benchmarks;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,11 +26,9 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 
-import org.jspecify.annotations.Nullable;
-
 /**
- * Measures what the starter costs code that does not use it. The
- * {@link OverheadApplication} runs with and without the starter, and the two take turns.
+ * Measures what the starter costs code that does not use it. The {@link WebApplication}
+ * runs with and without the starter, and the two take turns.
  */
 public final class OverheadBenchmark {
 
@@ -50,9 +45,14 @@ public final class OverheadBenchmark {
 		int warmUp = (args.length > 0) ? Integer.parseInt(args[0]) : 100;
 		int rounds = (args.length > 1) ? Integer.parseInt(args[1]) : 30;
 		Path directory = Files.createTempDirectory("atomix-overhead-");
-		try (Instance without = new Instance(); Instance with = new Instance()) {
-			without.start(false, directory.resolve("without"));
-			with.start(true, directory.resolve("with"));
+		try (WebApplicationProcess plain = new WebApplicationProcess(Setup.PLAIN);
+				WebApplicationProcess starter = new WebApplicationProcess(Setup.STARTER)) {
+			for (WebApplicationProcess process : List.of(plain, starter)) {
+				process.start(directory, "-Xms1g", "-Xmx1g");
+				process.get("fill");
+			}
+			Instance without = new Instance(plain);
+			Instance with = new Instance(starter);
 			for (int round = -warmUp; round < rounds; round++) {
 				for (Load load : Load.values()) {
 					for (Instance instance : (round % 2 == 0) ? List.of(without, with) : List.of(with, without)) {
@@ -86,7 +86,7 @@ public final class OverheadBenchmark {
 	 */
 	private enum Load {
 
-		REQUEST("A web request", 1), TRANSACTION("A JPA transaction", OverheadApplication.TRANSACTIONS),
+		REQUEST("A web request", 1), TRANSACTION("A JPA transaction", WebApplication.TRANSACTIONS),
 		QUERY("A read-only query of 10,000 entities", 1);
 
 		private final String title;
@@ -104,70 +104,35 @@ public final class OverheadBenchmark {
 	}
 
 	/**
-	 * A process of the application, with its own database.
+	 * A process of the application, with what has been measured in it.
 	 */
-	private static final class Instance implements AutoCloseable {
+	private static final class Instance {
 
-		private final PostgresServer database;
-
-		private final Topology topology = Topology.withFreePorts(List.of(OverheadApplication.NODE));
+		private final WebApplicationProcess process;
 
 		private final List<Cost> costs = new ArrayList<>();
 
-		private @Nullable Process process;
-
-		Instance() throws IOException {
-			this.database = new PostgresServer();
-			Runtime.getRuntime().addShutdownHook(new Thread(this::close));
-		}
-
-		void start(boolean starter, Path directory) throws IOException {
-			InstanceKey.create(Files.createDirectory(directory));
-			Path log = directory.resolve("application.log");
-			ProcessBuilder builder = new ProcessBuilder(
-					Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xms1g", "-Xmx1g", "-cp",
-					WorkerClassPath.ofWebApplication(starter, System.getProperty("java.class.path"), directory),
-					OverheadApplication.class.getName(), this.topology.format(), directory.resolve("node").toString());
-			builder.environment()
-				.put(Server.URL_VARIABLE,
-						this.database.start(directory, this.topology.port(OverheadApplication.NODE, 2)));
-			Process started = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-			this.process = started;
-			Server.awaitText(started, log, OverheadApplication.READY);
+		Instance(WebApplicationProcess process) {
+			this.process = process;
 		}
 
 		Cost measure(Load load) throws IOException {
 			String path = load.name().toLowerCase(Locale.ROOT);
-			long allocated = Long.parseLong(get("allocated"));
+			long allocated = Long.parseLong(this.process.get("allocated"));
 			long start = System.nanoTime();
 			double operations = 0;
 			do {
-				get(path);
+				this.process.get(path);
 				operations += load.perRequest;
 			}
 			while (System.nanoTime() - start < TURN.toNanos());
 			double micros = (System.nanoTime() - start) / 1000.0;
-			return new Cost(load, micros / operations, (Long.parseLong(get("allocated")) - allocated) / operations);
-		}
-
-		private String get(String path) throws IOException {
-			URI uri = URI
-				.create("http://" + Topology.HOST + ":" + this.topology.port(OverheadApplication.NODE, 1) + "/" + path);
-			try (InputStream body = uri.toURL().openStream()) {
-				return new String(body.readAllBytes(), StandardCharsets.UTF_8);
-			}
+			return new Cost(load, micros / operations,
+					(Long.parseLong(this.process.get("allocated")) - allocated) / operations);
 		}
 
 		List<Double> figures(Load load, Function<Cost, Double> figure) {
 			return this.costs.stream().filter((cost) -> cost.load() == load).map(figure).toList();
-		}
-
-		@Override
-		public synchronized void close() {
-			if (this.process != null) {
-				this.process.destroyForcibly().onExit().join();
-			}
-			this.database.close();
 		}
 
 	}

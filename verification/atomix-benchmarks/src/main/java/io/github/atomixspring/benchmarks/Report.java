@@ -29,10 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Report {
 
-	static final Subject WITHOUT_STARTER = new Subject("without-starter", Place.ALL);
-
-	static final Subject WITH_STARTER = new Subject("with-starter", Place.ALL);
-
 	private final Measurements measurements;
 
 	private final List<Step> steps;
@@ -65,7 +61,6 @@ final class Report {
 		tasksAndYoungJvms();
 		pacedCalls();
 		readings();
-		costOfStarter();
 		trials();
 		goals(Goal.ALL);
 		goals((subjects.contains(Goal.ANNOTATIONS) || subjects.contains(Goal.RELEASE_STARTER)) ? Goal.OF_ANNOTATIONS
@@ -139,15 +134,6 @@ final class Report {
 				this.steps.stream().filter(Step::isPaced).toList(),
 				(subject, step) -> spread(subject, step, Figure.P50::of).format() + " / "
 						+ spread(subject, step, Figure.P99::of).format());
-	}
-
-	private void costOfStarter() {
-		section("What the starter adds (median of the trials' differences [min..max])", List.of(WITH_STARTER),
-				this.steps.stream().filter((step) -> isMeasured(WITHOUT_STARTER, step)).toList(),
-				(subject, step) -> Spread
-					.ofDifferences(figures(subject, step, Sample::reading),
-							figures(WITHOUT_STARTER, step, Sample::reading))
-					.format());
 	}
 
 	private void readings() {

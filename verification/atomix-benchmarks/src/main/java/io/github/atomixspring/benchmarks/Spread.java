@@ -74,12 +74,6 @@ record Spread(double median, double min, double max) {
 			.toList();
 	}
 
-	static Spread ofDifferences(List<Double> figures, List<Double> base) {
-		return of(IntStream.range(0, Math.min(figures.size(), base.size()))
-			.mapToObj((round) -> figures.get(round) - base.get(round))
-			.toList());
-	}
-
 	String format() {
 		return "**" + number(this.median) + "** [" + number(this.min) + ".." + number(this.max) + "]";
 	}

@@ -155,12 +155,6 @@ enum Step {
 	/** The time from the launch of all processes to the client's first lock. */
 	START(Kind.START, 1, "from the start to the first answer, in s"),
 
-	/** The time from the launch of an application until it is ready. */
-	APPLICATION_START(Kind.APPLICATION, 1, "start of an application, in s"),
-
-	/** The resident memory of an application shortly after its start. */
-	APPLICATION_MEMORY(Kind.APPLICATION, 1, "resident memory of an application, in MiB"),
-
 	/** The processor time of a member without load. */
 	IDLE(Kind.IDLE, 1, "idle processor time of a member, in ms a minute"),
 
@@ -222,8 +216,7 @@ enum Step {
 	 * Returns whether each trial has new processes, beside which no other system runs.
 	 */
 	boolean needsOwnCluster() {
-		return this.kind == Kind.START || this.kind == Kind.APPLICATION || this.kind == Kind.TASK_HEAP
-				|| this.kind == Kind.CRASH;
+		return this.kind == Kind.START || this.kind == Kind.TASK_HEAP || this.kind == Kind.CRASH;
 	}
 
 	boolean hasTasks() {
@@ -358,9 +351,6 @@ enum Step {
 
 		/** A new cluster is started. */
 		START,
-
-		/** A single Spring Boot application is started. */
-		APPLICATION,
 
 		/** The cluster is left alone. */
 		IDLE,

@@ -67,7 +67,7 @@ record SystemSpec(String name, SystemType type, List<String> jvmOptions, @Nullab
 		if (this.core == null) {
 			return List.of();
 		}
-		if (!List.of(SystemType.STARTER, SystemType.WITH_STARTER, SystemType.ANNOTATIONS).contains(this.type)) {
+		if (!List.of(SystemType.STARTER, SystemType.ANNOTATIONS).contains(this.type)) {
 			return List.of(this.core);
 		}
 		Path spring = this.core

@@ -64,13 +64,7 @@ enum SystemType {
 	REDISSON_REPLICATED(Place.ALL),
 
 	/** The locks of Spring Integration in PostgreSQL. */
-	JDBC_LOCKS(Place.ALL),
-
-	/** One {@link EmptyApplication} without the jars of our starter. */
-	WITHOUT_STARTER(Place.ALL),
-
-	/** The same application with our starter in the recommended setup. */
-	WITH_STARTER(Place.ALL);
+	JDBC_LOCKS(Place.ALL);
 
 	private final List<Place> places;
 
@@ -86,18 +80,13 @@ enum SystemType {
 		return this == ANNOTATIONS || this == REDISSON_REPLICATED || this == JDBC_LOCKS;
 	}
 
-	private boolean isEmptyApplication() {
-		return this == WITHOUT_STARTER || this == WITH_STARTER;
-	}
-
 	boolean supports(Step step) {
 		boolean needsMethods = step.callsMethods() || step.kind() == Step.Kind.CRASH;
-		if (runsTasks() != step.hasTasks() || hasMethods() != needsMethods
-				|| isEmptyApplication() != (step.kind() == Step.Kind.APPLICATION)) {
+		if (runsTasks() != step.hasTasks() || hasMethods() != needsMethods) {
 			return false;
 		}
 		return switch (step.kind()) {
-			case PUT, PUT_ASYNC, GET, GET_ASYNC, MIXED, APPLICATION -> true;
+			case PUT, PUT_ASYNC, GET, GET_ASYNC, MIXED -> true;
 			case LOCK_PAIR, HANDOVER -> this != JGROUPS;
 			case TASKS -> this != JOBRUNR || step != Step.TASKS_OUTBOX;
 			case METHOD -> this != JDBC_LOCKS
@@ -131,9 +120,6 @@ enum SystemType {
 	 * Returns the names of the members that run in a {@link WorkerProcess}.
 	 */
 	List<String> members() {
-		if (isEmptyApplication()) {
-			return List.of("n1");
-		}
 		return (this != REDISSON) ? List.of("n1", "n2", "n3") : List.of();
 	}
 
@@ -167,9 +153,7 @@ enum SystemType {
 	 */
 	@Nullable Server server() throws IOException {
 		return switch (this) {
-			case REGISTRY, PERSISTENT, STARTER, DB_SCHEDULER, JOBRUNR, WITHOUT_STARTER, WITH_STARTER, ANNOTATIONS,
-					JDBC_LOCKS ->
-				new PostgresServer();
+			case REGISTRY, PERSISTENT, STARTER, DB_SCHEDULER, JOBRUNR, ANNOTATIONS, JDBC_LOCKS -> new PostgresServer();
 			case REDISSON -> new RedisServer(false);
 			case REDISSON_REPLICATED -> new RedisServer(true);
 			default -> null;
@@ -181,7 +165,7 @@ enum SystemType {
 	 * @throws IOException if it cannot be created
 	 */
 	void prepare(Path directory, String serverUrl) throws IOException {
-		if (this == REGISTRY || this == PERSISTENT || this == STARTER || this == WITH_STARTER || this == ANNOTATIONS) {
+		if (this == REGISTRY || this == PERSISTENT || this == STARTER || this == ANNOTATIONS) {
 			InstanceKey.create(directory);
 		}
 		else if (this == JDBC_LOCKS) {
@@ -211,8 +195,6 @@ enum SystemType {
 			case ANNOTATIONS -> new AnnotationSystem(topology, self, directory);
 			case REDISSON_REPLICATED -> new RedissonMethodSystem(self);
 			case JDBC_LOCKS -> new JdbcLockSystem(self);
-			case WITHOUT_STARTER -> EmptyApplication.withoutStarter();
-			case WITH_STARTER -> EmptyApplication.withStarter(topology, self, directory);
 			case REDISSON -> throw new UnsupportedOperationException("Redis is not a Java process");
 		};
 	}

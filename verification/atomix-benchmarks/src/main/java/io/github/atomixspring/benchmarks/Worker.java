@@ -21,7 +21,6 @@ import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,16 +112,6 @@ final class Worker implements AutoCloseable {
 	 */
 	long reachableHeap() throws IOException {
 		return Long.parseLong(ask("heap", Polling.LIMIT));
-	}
-
-	long residentKibibytes() throws IOException {
-		Path status = Path.of("/proc", Long.toString(this.process.pid()), "status");
-		return Files.readAllLines(status)
-			.stream()
-			.filter((line) -> line.startsWith("VmRSS:"))
-			.mapToLong((line) -> Long.parseLong(line.split("\\s+")[1]))
-			.findFirst()
-			.orElseThrow(() -> new IOException(status + " does not have the resident memory of " + this.name));
 	}
 
 	void ballast(int entries) throws IOException {

@@ -44,7 +44,17 @@ final class WorkerClassPath {
 
 	private static final List<String> WEB_AND_JPA = List.of("spring-web", "spring-orm", "spring-boot-web",
 			"spring-boot-http", "spring-boot-servlet", "spring-boot-tomcat", "spring-boot-jackson", "spring-boot-jpa",
-			"spring-boot-hibernate", "tomcat-", "hibernate-", "antlr", "jaxb-", "jboss-logging");
+			"spring-boot-hibernate", "tomcat-", "hibernate-", "antlr", "jaxb-", "jboss-logging", "spring-data-",
+			"spring-boot-data-", "spring-aspects", "aspectj");
+
+	private static final List<String> REDISSON_STARTER = List.of("redisson-spring", "spring-boot-starter-data-redis",
+			"spring-boot-data-redis", "spring-boot-netty", "spring-data-redis", "spring-data-keyvalue", "spring-oxm");
+
+	/** The jars of Netty with native code belong to ZooKeeper. */
+	private static final List<String> REDISSON_AND_DB_SCHEDULER = List.of("redisson", "netty-buffer", "netty-codec",
+			"netty-common", "netty-handler", "netty-resolver", "netty-transport-4", "netty-transport-native-unix",
+			"cache-api", "reactor-core", "reactive-streams", "rxjava", "kryo", "reflectasm", "objenesis", "minlog",
+			"jodd-", "db-scheduler");
 
 	private WorkerClassPath() {
 	}
@@ -70,22 +80,26 @@ final class WorkerClassPath {
 	}
 
 	/**
-	 * Returns the class path of the {@link OverheadApplication}.
+	 * Returns the class path of the {@link WebApplication}.
 	 */
-	static String ofWebApplication(boolean starter, String own, Path directory) throws IOException {
+	static String ofWebApplication(Setup setup, String own, Path directory) throws IOException {
 		return expand(own, directory).stream().filter((entry) -> {
 			String jar = entry.getFileName().toString();
 			if (Stream.of("atomix-core", "atomix-spring", "ratis-").anyMatch(jar::startsWith)) {
-				return starter;
+				return setup == Setup.STARTER;
+			}
+			if (Stream.concat(REDISSON_STARTER.stream(), REDISSON_AND_DB_SCHEDULER.stream())
+				.anyMatch(jar::startsWith)) {
+				return setup == Setup.REDISSON;
 			}
 			return needs(SystemType.ANNOTATIONS, jar)
-					|| Stream.concat(WEB_AND_JPA.stream(), Stream.of("jakarta.", "byte-buddy"))
+					|| Stream.concat(WEB_AND_JPA.stream(), Stream.of("jakarta.", "byte-buddy", "snakeyaml"))
 						.anyMatch(jar::startsWith);
 		}).map(Path::toString).collect(Collectors.joining(File.pathSeparator));
 	}
 
 	private static boolean needs(SystemType type, String jar) {
-		if (WEB_AND_JPA.stream().anyMatch(jar::startsWith)) {
+		if (Stream.concat(WEB_AND_JPA.stream(), REDISSON_STARTER.stream()).anyMatch(jar::startsWith)) {
 			return false;
 		}
 		if (ACTUATOR_AND_CACHES.stream().anyMatch(jar::startsWith)) {
@@ -106,11 +120,11 @@ final class WorkerClassPath {
 			case REGISTRY, PERSISTENT -> List.of("atomix-core", "ratis-", "jackson-", "HikariCP", "postgresql");
 			case ZOOKEEPER -> List.of("zookeeper", "curator-", "netty-", "guava", "failureaccess", "commons-io",
 					"metrics-core", "snappy");
-			case WITHOUT_STARTER, JDBC_LOCKS -> List.of("HikariCP", "postgresql", "spring-", "commons-logging",
-					"jakarta.annotation", "micrometer-observation", "micrometer-commons", "jspecify");
-			case STARTER, WITH_STARTER -> Stream
-				.concat(Stream.of("atomix-", "ratis-", "jackson-"), libraries(SystemType.WITHOUT_STARTER).stream())
-				.toList();
+			case JDBC_LOCKS -> List.of("HikariCP", "postgresql", "spring-", "commons-logging", "jakarta.annotation",
+					"micrometer-observation", "micrometer-commons", "jspecify");
+			case STARTER ->
+				Stream.concat(Stream.of("atomix-", "ratis-", "jackson-"), libraries(SystemType.JDBC_LOCKS).stream())
+					.toList();
 			case ANNOTATIONS ->
 				Stream.concat(Stream.of("micrometer-", "caffeine"), libraries(SystemType.STARTER).stream()).toList();
 			case DB_SCHEDULER -> List.of("db-scheduler", "HikariCP", "postgresql", "spring-", "commons-logging");

@@ -98,7 +98,7 @@ final class Workload {
 			case INSERT -> insert(step, duration);
 			case TASKS, TASK_HEAP -> throw new IllegalArgumentException(step + " needs a system with tasks");
 			case METHOD -> throw new IllegalArgumentException(step + " needs a system with methods");
-			case CRASH, START, APPLICATION, IDLE, HEAP, LARGE_STATE, FAILOVER ->
+			case CRASH, START, IDLE, HEAP, LARGE_STATE, FAILOVER ->
 				throw new IllegalArgumentException(step + " is no load");
 		};
 	}

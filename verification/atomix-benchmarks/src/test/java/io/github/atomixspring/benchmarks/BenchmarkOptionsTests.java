@@ -83,10 +83,8 @@ class BenchmarkOptionsTests {
 		BenchmarkOptions options = BenchmarkOptions.parse("--published", "--release", core.toString());
 		List<String> run = turnsThatCover(Goal.OF_TASKS, options);
 		assertThat(run).contains("redisson MIXED_32", "persistent @follower IDLE", "jobrunr TASKS_BACKLOG")
-			.doesNotContain("jobrunr YOUNG_TASKS", "persistent @follower APPLICATION_START");
+			.doesNotContain("jobrunr YOUNG_TASKS");
 		assertThat(run).filteredOn((turn) -> turn.startsWith("release")).hasSize(6);
-		assertThat(run).filteredOn((turn) -> turn.startsWith("with-starter"))
-			.containsExactly("with-starter APPLICATION_START", "with-starter APPLICATION_MEMORY");
 		assertThat(options.systems()).map(options::phase).startsWith(0, 33, 66);
 		assertThat(options.subjects()).startsWith(Goal.REDISSON, Goal.RELEASE_PERSISTENT, Goal.PERSISTENT);
 		assertThat(options.warmUpSteps(options.systems().get(1))).hasSize(9)

@@ -108,16 +108,6 @@ class ReportTests {
 	}
 
 	@Test
-	void costOfTheStarterIsTheDifferenceWithinEachCompleteTrial() {
-		Measurements measurements = new Measurements(List.of(Report.WITHOUT_STARTER, Report.WITH_STARTER));
-		Step step = Step.APPLICATION_START;
-		List.of(3, 5, 4)
-			.forEach((seconds) -> measurements.add(Report.WITHOUT_STARTER, step, Sample.ofReading(seconds)));
-		List.of(7, 6).forEach((seconds) -> measurements.add(Report.WITH_STARTER, step, Sample.ofReading(seconds)));
-		assertThat(new Report(measurements, List.of(step)).format(List.of())).contains("| **2.50** [1.00..4.00] |");
-	}
-
-	@Test
 	void verdictSaysWhetherTheRoundsCanTell() {
 		Measurements measurements = new Measurements(List.of(Goal.REGISTRY, Goal.REDISSON));
 		for (int round = 1; round <= 9; round++) {

@@ -50,4 +50,17 @@ class WorkerClassPathTests {
 				target.resolve("lib/ratis-server-3.jar").toString());
 	}
 
+	@Test
+	void webApplicationGetsOnlyTheLibrariesOfItsSetup(@TempDir Path directory) throws IOException {
+		String all = String.join(File.pathSeparator, "spring-data-jpa-4.jar", "spring-data-redis-4.jar",
+				"netty-common-4.jar", "netty-tcnative-classes-2.jar", "ratis-server-3.jar", "hazelcast-5.jar");
+		assertThat(WorkerClassPath.ofWebApplication(Setup.PLAIN, all, directory)).isEqualTo("spring-data-jpa-4.jar");
+		assertThat(WorkerClassPath.ofWebApplication(Setup.REDISSON, all, directory).split(File.pathSeparator))
+			.containsExactly("spring-data-jpa-4.jar", "spring-data-redis-4.jar", "netty-common-4.jar");
+		assertThat(WorkerClassPath.ofWebApplication(Setup.STARTER, all, directory).split(File.pathSeparator))
+			.containsExactly("spring-data-jpa-4.jar", "ratis-server-3.jar");
+		assertThat(WorkerClassPath.of(new SystemSpec("starter", SystemType.STARTER, List.of(), null), all, directory))
+			.isEqualTo("ratis-server-3.jar");
+	}
+
 }

@@ -39,8 +39,8 @@ class WorkloadTests {
 
 	@ParameterizedTest
 	@EnumSource(value = Step.class, mode = EnumSource.Mode.MATCH_NONE,
-			names = { "SNAPSHOT_.*", "FAILOVER", "START", "APPLICATION_.*", "IDLE", "HEAP", "INSERT_1", ".*TASKS.*",
-					".*LOCKED.*", "RATE_.*", "CONCURRENCY_.*", ".*_CACHE_1", ".*MAP_1", "CRASH_.*" })
+			names = { "SNAPSHOT_.*", "FAILOVER", "START", "IDLE", "HEAP", "INSERT_1", ".*TASKS.*", ".*LOCKED.*",
+					"RATE_.*", "CONCURRENCY_.*", ".*_CACHE_1", ".*MAP_1", "CRASH_.*" })
 	void everyStepCompletesOperations(Step step) throws InterruptedException {
 		StepResult result = run(new InMemorySystem(), step, (attempt) -> attempt.latencies().getTotalCount() > 0);
 		assertThat(result.errors()).isZero();

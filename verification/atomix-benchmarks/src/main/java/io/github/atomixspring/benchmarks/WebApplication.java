@@ -28,9 +28,6 @@ import java.util.stream.LongStream;
 
 import com.sun.management.ThreadMXBean;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.spring.annotation.Locked;
-import io.github.atomixspring.spring.annotation.TaskListener;
-import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
@@ -42,17 +39,16 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.Assert;
-import org.springframework.util.ClassUtils;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The web application that {@link OverheadBenchmark} measures. It has a lock, a job and a
- * listener if the starter is on its class path. It ends with its input.
+ * The web application that {@link ApplicationStartBenchmark} and
+ * {@link OverheadBenchmark} measure. It ends with its input.
  */
 @EnableAutoConfiguration
 @RestController
-public final class OverheadApplication {
+public final class WebApplication {
 
 	static final String NODE = "shop";
 
@@ -64,18 +60,22 @@ public final class OverheadApplication {
 
 	private final Purchases purchases;
 
-	private OverheadApplication(Purchases purchases) {
+	private final JdbcTemplate jdbc;
+
+	private WebApplication(Purchases purchases, JdbcTemplate jdbc) {
 		this.purchases = purchases;
+		this.jdbc = jdbc;
 	}
 
 	/**
 	 * Runs the application.
-	 * @param args the topology, whose second port is for HTTP, and a directory
+	 * @param args the topology, whose second port is for HTTP, a directory, and the
+	 * {@link Setup}
 	 */
 	public static void main(String[] args) throws IOException {
 		Topology topology = Topology.parse(args[0]);
-		boolean starter = ClassUtils.isPresent("io.github.atomixspring.Atomix", null);
-		SpringApplicationBuilder builder = new SpringApplicationBuilder(OverheadApplication.class, Purchases.class)
+		Setup setup = Setup.valueOf(args[2]);
+		SpringApplicationBuilder builder = new SpringApplicationBuilder(WebApplication.class, Purchases.class)
 			.properties("server.address=" + Topology.HOST, "server.port=" + topology.port(NODE, 1),
 					"server.tomcat.max-keep-alive-requests=-1", "spring.datasource.url=" + Server.urlFromEnvironment(),
 					"spring.jpa.hibernate.ddl-auto=create",
@@ -84,22 +84,34 @@ public final class OverheadApplication {
 		// With open-in-view, a read-only transaction does not make its entities
 		// read-only.
 		builder.properties("spring.jpa.open-in-view=false");
-		if (starter) {
-			builder.sources(Elsewhere.class)
-				.properties(StarterSystem.recommendedSetup(topology, NODE, Path.of(args[1])));
-		}
-		ApplicationContext context = builder.run();
-		context.getBean(JdbcTemplate.class)
-			.update("insert into purchase (id, customer, article, quantity, price, placed) "
-					+ "select n, 'customer ' || n, 'article ' || n, n % 10, n, now() from generate_series(1, ?) n",
-					ROWS);
-		if (starter) {
+		if (setup == Setup.STARTER) {
+			ApplicationContext context = builder.sources(StarterFeatures.class)
+				.properties(StarterSystem.recommendedSetup(topology, NODE, Path.of(args[1])))
+				.properties("atomix.work.start=ready")
+				.run();
 			AtomixSystem.awaitVote(context.getBean(AtomixReplica.class), true);
-			context.getBean(Elsewhere.class).locked();
+			context.getBean(StarterFeatures.class).writeUnderLock();
+		}
+		else if (setup == Setup.REDISSON) {
+			ApplicationContext context = builder.sources(RedissonFeatures.class)
+				.properties("spring.data.redis.host=" + Topology.HOST, "spring.data.redis.port=" + topology.port(NODE))
+				.run();
+			context.getBean(RedissonFeatures.class).writeUnderLock();
+		}
+		else {
+			builder.run();
 		}
 		System.out.println(READY);
 		System.in.transferTo(OutputStream.nullOutputStream());
 		System.exit(0);
+	}
+
+	@GetMapping("/fill")
+	void fill() {
+		this.jdbc.update(
+				"insert into purchase (id, customer, article, quantity, price, placed) "
+						+ "select n, 'customer ' || n, 'article ' || n, n % 10, n, now() from generate_series(1, ?) n",
+				ROWS);
 	}
 
 	@GetMapping("/request")
@@ -115,6 +127,11 @@ public final class OverheadApplication {
 	@GetMapping("/query")
 	void query() {
 		Assert.state(this.purchases.all().size() == ROWS, "The query has not returned all rows");
+	}
+
+	@GetMapping("/classes")
+	long classes() {
+		return ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
 	}
 
 	@GetMapping("/allocated")
@@ -142,25 +159,6 @@ public final class OverheadApplication {
 		@Transactional(readOnly = true)
 		List<Purchase> all() {
 			return this.entities.createQuery("from Purchase", Purchase.class).getResultList();
-		}
-
-	}
-
-	/**
-	 * The code that does.
-	 */
-	static class Elsewhere {
-
-		@Locked("newsletter")
-		void locked() {
-		}
-
-		@ClusterScheduled(name = "billing", cron = "0 0 2 * * *")
-		void job() {
-		}
-
-		@TaskListener(queue = "mails")
-		void listen(String mail) {
 		}
 
 	}
