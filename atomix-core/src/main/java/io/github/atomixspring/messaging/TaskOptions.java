@@ -167,7 +167,7 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 		}
 		// No command can carry such a key, so its row would block the outbox of its
 		// queue.
-		if (Texts.hasUnpairedSurrogate(key)) {
+		if (Texts.indexOfUnpairedSurrogate(key) >= 0) {
 			throw new IllegalArgumentException("'" + name
 					+ "' must not have half a surrogate pair. Do not cut a text inside a character, such as an emoji");
 		}

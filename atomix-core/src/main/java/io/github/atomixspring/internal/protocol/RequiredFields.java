@@ -18,6 +18,8 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.Objects;
 
+import io.github.atomixspring.internal.text.Texts;
+
 /**
  * Checks components that bytes may lack, and that text can be written again: bytes may
  * hold half a surrogate pair, which no encoder takes, so that one such name in the state
@@ -38,13 +40,9 @@ final class RequiredFields {
 	}
 
 	static void checkText(String text) {
-		for (int i = 0; i < text.length(); i++) {
-			if (Character.isSurrogate(text.charAt(i))) {
-				if (i + 1 == text.length() || !Character.isSurrogatePair(text.charAt(i), text.charAt(i + 1))) {
-					throw new IllegalArgumentException("The text has half a surrogate pair at " + i);
-				}
-				i++;
-			}
+		int index = Texts.indexOfUnpairedSurrogate(text);
+		if (index >= 0) {
+			throw new IllegalArgumentException("The text has half a surrogate pair at " + index);
 		}
 	}
 

@@ -17,7 +17,7 @@
 package io.github.atomixspring.internal.text;
 
 /**
- * Shortens texts.
+ * Checks and shortens texts.
  */
 public final class Texts {
 
@@ -25,10 +25,18 @@ public final class Texts {
 	}
 
 	/**
-	 * Returns whether a text has half a surrogate pair, and so cannot be encoded.
+	 * Returns where a text has half a surrogate pair, which cannot be encoded, or -1.
 	 */
-	public static boolean hasUnpairedSurrogate(String text) {
-		return text.codePoints().anyMatch((point) -> Character.getType(point) == Character.SURROGATE);
+	public static int indexOfUnpairedSurrogate(String text) {
+		for (int i = 0; i < text.length(); i++) {
+			if (Character.isSurrogate(text.charAt(i))) {
+				if (i + 1 == text.length() || !Character.isSurrogatePair(text.charAt(i), text.charAt(i + 1))) {
+					return i;
+				}
+				i++;
+			}
+		}
+		return -1;
 	}
 
 	/**

@@ -35,4 +35,12 @@ class TextsTests {
 		assertThat(Texts.truncate("abc", 0)).isEmpty();
 	}
 
+	@Test
+	void findsEitherHalfOfASurrogatePair() {
+		assertThat(Texts.indexOfUnpairedSurrogate("a" + EMOJI)).isEqualTo(-1);
+		assertThat(Texts.indexOfUnpairedSurrogate(EMOJI.charAt(0) + EMOJI)).isZero();
+		assertThat(Texts.indexOfUnpairedSurrogate(EMOJI + EMOJI.charAt(0))).isEqualTo(2);
+		assertThat(Texts.indexOfUnpairedSurrogate(EMOJI + EMOJI.charAt(1) + "a")).isEqualTo(2);
+	}
+
 }

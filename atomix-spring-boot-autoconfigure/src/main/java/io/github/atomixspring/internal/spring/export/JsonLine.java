@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.spring.export;
 
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +27,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.text.Texts;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -138,7 +138,7 @@ public final class JsonLine {
 		return json(name, expected, (json) -> {
 			Assert.isTrue(json.startsWith("\""), "It is no string");
 			String text = MAPPER.readValue(json, String.class);
-			Assert.isTrue(StandardCharsets.UTF_8.newEncoder().canEncode(text), "It has half a surrogate pair");
+			Assert.isTrue(Texts.indexOfUnpairedSurrogate(text) < 0, "It has half a surrogate pair");
 			return parser.apply(text);
 		});
 	}
