@@ -187,15 +187,14 @@ final class OutboxOpening {
 	private void prepareWriter() throws SQLException {
 		if (this.state.writer() == null) {
 			DataSource application = this.connections.application();
-			this.state = this.state
-				.withWriter(new RowWriter(application, connect(application), this.source, this.clock));
+			OutboxDatabase database = connect(application, new ConnectionBorrower(application, this.clock::nanoTime));
+			this.state = this.state.withWriter(new RowWriter(application, database, this.source, this.clock));
 		}
 	}
 
-	private OutboxDatabase connect(DataSource dataSource) throws SQLException {
+	private OutboxDatabase connect(DataSource dataSource, ConnectionBorrower borrower) throws SQLException {
 		try {
-			return (dataSource == this.connections) ? new OutboxDatabase(dataSource, this.borrower)
-					: new OutboxDatabase(dataSource);
+			return new OutboxDatabase(dataSource, borrower);
 		}
 		catch (RuntimeException ex) {
 			// A pool may fail to fetch its password for a while, whereas a DataSource
@@ -210,7 +209,8 @@ final class OutboxOpening {
 	private OutboxTable findTable() throws SQLException {
 		OutboxTable table = null;
 		try {
-			table = findOrCreate(OutboxTable.candidates(connect(this.connections), this.source, this.clock));
+			OutboxDatabase database = connect(this.connections, this.borrower);
+			table = findOrCreate(OutboxTable.candidates(database, this.source, this.clock));
 			return table;
 		}
 		finally {
