@@ -18,8 +18,7 @@ package io.github.atomixspring.docs;
 
 import java.nio.file.Path;
 
-import io.github.atomixspring.internal.jdbc.SqlDialect;
-import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
+import io.github.atomixspring.internal.spring.fencing.FenceDialect;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,15 +37,15 @@ class ChecklistPageTests {
 
 	@ParameterizedTest
 	@CsvSource({ "postgresql,POSTGRESQL", "mysql,MYSQL", "mariadb,MARIADB", "h2,H2", "oracle,", "sqlserver," })
-	void scriptForAllTablesContainsThoseOfTheSingleTables(String platform, @Nullable SqlDialect fenceDialect) {
+	void scriptForAllTablesContainsThoseOfTheSingleTables(String platform, @Nullable FenceDialect fenceDialect) {
 		assertThat(Pages.read(SCRIPTS.resolve("schema-" + platform + ".sql"))).containsIgnoringWhitespaces(
 				Pages.read(SCRIPTS.resolve("registry/schema-" + platform + ".sql")),
 				Pages.read(SCRIPTS.resolve("registry/schema-archive-" + platform + ".sql")), "ATOMIX_OUTBOX",
 				(fenceDialect != null) ? fenceTable(fenceDialect) : ";");
 	}
 
-	private static String fenceTable(SqlDialect dialect) {
-		return ReflectionTestUtils.invokeMethod(FenceDatabase.class, "createTable", dialect, "ATOMIX_FENCE");
+	private static String fenceTable(FenceDialect dialect) {
+		return ReflectionTestUtils.invokeMethod(dialect, "createTable", "ATOMIX_FENCE");
 	}
 
 }

@@ -31,6 +31,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * What differs between databases, for the registry, the archive, the outbox and the
  * fence: how to read their clock and their role, and what their errors and warnings mean.
+ * <p>
+ * What belongs to one feature stays with it, in a switch without a default, so that the
+ * compiler asks for each new constant. Such switches are in {@link StatementIsolation}
+ * and, in the Spring module, in {@code OutboxTable}, {@code OldSnapshots} and
+ * {@code FenceDialect}. No other class compares a dialect with a constant.
+ * <p>
+ * Three classes of the Spring module depend on the driver instead, and leave an unknown
+ * one alone: {@code OwnLoginTimeout}, {@code JdbcCalls} and
+ * {@code StatementCancellation}.
  */
 public enum SqlDialect {
 
@@ -81,10 +90,7 @@ public enum SqlDialect {
 		return TABLE_NAME.matcher(name).matches();
 	}
 
-	/**
-	 * Returns whether this is MySQL or MariaDB.
-	 */
-	public boolean isMySql() {
+	private boolean isMySql() {
 		return this == MYSQL || this == MARIADB;
 	}
 
@@ -149,6 +155,22 @@ public enum SqlDialect {
 	}
 
 	/**
+	 * Returns a query for the role and the search path of a session, or null if the user
+	 * and the schema that the driver reports are enough.
+	 */
+	public @Nullable String selectRoleAndSearchPath() {
+		return (this == POSTGRESQL) ? "SELECT CURRENT_USER || current_schemas(false)::text" : null;
+	}
+
+	/**
+	 * Returns a query that finds 1 if row-level security restricts the session's view of
+	 * a table, or null if that is not checked.
+	 */
+	public @Nullable String selectRowSecurity(String table) {
+		return (this == POSTGRESQL) ? "SELECT 1 WHERE row_security_active(to_regclass('" + table + "'))" : null;
+	}
+
+	/**
 	 * Returns a warning that may mean that a write is not durable. PostgreSQL reports
 	 * success with a warning when its wait for a synchronous standby is canceled. That
 	 * warning has no state of its own, and its text is translated. Other drivers are not
@@ -173,6 +195,38 @@ public enum SqlDialect {
 
 	public boolean canReadUncommitted() {
 		return this != POSTGRESQL && this != ORACLE;
+	}
+
+	public boolean abortsTransactionOnFailure() {
+		return this == POSTGRESQL;
+	}
+
+	public boolean reportsSchemaAsCatalog() {
+		return isMySql();
+	}
+
+	/**
+	 * Returns whether a statement needs MySQL's hints to use the right index.
+	 */
+	public boolean needsIndexHints() {
+		return isMySql();
+	}
+
+	/**
+	 * Returns whether parsing a new text costs more than a plan for its values saves.
+	 */
+	public boolean prefersParameters() {
+		return this == ORACLE;
+	}
+
+	// H2 would keep it for the session, and has a lock timeout of its own.
+	boolean supportsQueryTimeout() {
+		return this != H2;
+	}
+
+	// On SQL Server, SET TRANSACTION would last for the session.
+	String readCommittedHint() {
+		return (this == SQLSERVER) ? " WITH (READCOMMITTED)" : "";
 	}
 
 	public boolean isDuplicateKey(SQLException failure) {

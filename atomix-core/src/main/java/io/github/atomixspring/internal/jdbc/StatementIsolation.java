@@ -36,11 +36,10 @@ import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 public record StatementIsolation(SqlDialect dialect, int sessionLevel) {
 
 	/**
-	 * Returns what must follow each table, or its alias, in a statement. On SQL Server,
-	 * {@code SET TRANSACTION} would last for the session.
+	 * Returns what must follow each table, or its alias, in a statement.
 	 */
 	public String tableHint() {
-		return (!isReadCommitted() && this.dialect == SqlDialect.SQLSERVER) ? " WITH (READCOMMITTED)" : "";
+		return isReadCommitted() ? "" : this.dialect.readCommittedHint();
 	}
 
 	/**
@@ -56,7 +55,7 @@ public record StatementIsolation(SqlDialect dialect, int sessionLevel) {
 			case POSTGRESQL -> runOnPostgres(connection, sql, execution);
 			case MYSQL, MARIADB -> runOnMySql(connection, sql, execution);
 			case H2 -> runOnH2(connection, sql, execution);
-			default -> execution.apply(sql);
+			case ORACLE, SQLSERVER -> execution.apply(sql);
 		};
 	}
 

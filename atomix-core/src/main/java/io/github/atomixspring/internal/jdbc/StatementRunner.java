@@ -100,8 +100,7 @@ public record StatementRunner(Connection connection, StatementIsolation isolatio
 	}
 
 	private void setTimeout(Statement statement, int timeout) throws SQLException {
-		// H2 would keep it for the session, and has a lock timeout of its own.
-		if (timeout > 0 && dialect() != SqlDialect.H2) {
+		if (timeout > 0 && dialect().supportsQueryTimeout()) {
 			statement.setQueryTimeout(timeout);
 		}
 	}

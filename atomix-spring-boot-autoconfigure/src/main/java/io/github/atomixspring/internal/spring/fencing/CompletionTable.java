@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce.Unfinished;
 
 /**
@@ -80,14 +79,14 @@ final class CompletionTable {
 	Optional<Completion> begin(Connection connection, String id, long position) throws SQLException {
 		String table = this.database.qualifiedNameFor(connection);
 		String row = this.prefix + id;
-		return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS, (timeout) -> {
-			if (this.database.dialect() == SqlDialect.POSTGRESQL) {
-				return PostgresCompletion.begin(this.database, connection, table, timeout, row, position)
-					.map(this.pipeline::of);
-			}
-			return this.database.insert(connection, table, timeout, row, BEGUN) ? Optional.of(update(table, row))
-					: Optional.empty();
-		});
+		return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS,
+				(timeout) -> switch (this.database.dialect()) {
+					case POSTGRESQL ->
+						PostgresCompletion.begin(this.database, connection, table, timeout, row, position)
+							.map(this.pipeline::of);
+					case MYSQL, MARIADB, H2 -> this.database.insert(connection, table, timeout, row, BEGUN)
+							? Optional.of(update(table, row)) : Optional.empty();
+				});
 	}
 
 	private Completion update(String table, String row) {
@@ -103,9 +102,7 @@ final class CompletionTable {
 	 * Returns whether the record that an insert has met is only begun.
 	 */
 	boolean isPartial(Connection connection, String id) throws SQLException {
-		// On MySQL, a plain read could see a snapshot from before that record.
-		String lock = this.database.dialect().isMySql() ? " LOCK IN SHARE MODE" : "";
-		return query(connection, "TOKEN", "NAME = ?" + lock, this.prefix + id) == BEGUN;
+		return query(connection, "TOKEN", "NAME = ?" + this.database.dialect().readLatest(), this.prefix + id) == BEGUN;
 	}
 
 	Horizons horizons(Connection connection) throws SQLException {
@@ -162,7 +159,7 @@ final class CompletionTable {
 		if (newest > 0 && newest >= current && (current > 0
 				|| !this.database.insert(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, row, newest + 1))) {
 			this.database.execute(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS,
-					this.database.raise(this.database.nameFor(connection)), row, newest + 1);
+					this.database.dialect().raise(this.database.nameFor(connection)), row, newest + 1);
 		}
 	}
 

@@ -29,16 +29,15 @@ import org.jspecify.annotations.Nullable;
  * of a tenant that has no such table. A tenant's own table comes first, because instances
  * of earlier releases lock their rows there.
  *
- * @param dialect that of PostgreSQL, MySQL, MariaDB or H2
  * @param name the name of the schema, which MySQL calls a database
  * @param table the name of the table, without a schema
  */
-record DefaultSchema(SqlDialect dialect, String name, String table) {
+record DefaultSchema(FenceDialect dialect, String name, String table) {
 
 	/**
 	 * Returns the schema of a table, or null if the name of the table includes one.
 	 */
-	static @Nullable DefaultSchema find(Connection connection, SqlDialect dialect, String table) throws SQLException {
+	static @Nullable DefaultSchema find(Connection connection, FenceDialect dialect, String table) throws SQLException {
 		if (table.contains(".")) {
 			return null;
 		}
@@ -46,26 +45,39 @@ record DefaultSchema(SqlDialect dialect, String name, String table) {
 			case POSTGRESQL -> "SELECT NSPNAME FROM PG_NAMESPACE N JOIN PG_CLASS C ON C.RELNAMESPACE = N.OID"
 					+ " WHERE C.OID = TO_REGCLASS('" + table + "')";
 			case MYSQL, MARIADB -> "SELECT DATABASE()";
-			default -> "SELECT CURRENT_SCHEMA";
+			case H2 -> "SELECT CURRENT_SCHEMA";
 		});
 		return (name != null) ? new DefaultSchema(dialect, name, table) : null;
 	}
 
 	String qualifiedTable() {
-		String quote = this.dialect.isMySql() ? "`" : "\"";
-		return quote + this.name.replace(quote, quote + quote) + quote + "." + this.table;
+		return this.dialect.quote(this.name) + "." + this.table;
+	}
+
+	/**
+	 * Returns the schema in which a connection sees the table, or else this one.
+	 */
+	DefaultSchema resolveFor(Connection connection) throws SQLException {
+		DefaultSchema own = switch (this.dialect) {
+			// The search itself tells whether the connection sees a table.
+			case POSTGRESQL -> find(connection, this.dialect, this.table);
+			case MYSQL, MARIADB, H2 -> isNeededBy(connection) ? null : find(connection, this.dialect, this.table);
+		};
+		return (own != null) ? own : this;
 	}
 
 	boolean isNeededBy(Connection connection) throws SQLException {
-		// A statement that fails would abort the transaction.
-		if (this.dialect == SqlDialect.POSTGRESQL) {
-			return query(connection, "SELECT TO_REGCLASS('" + this.table + "')") == null;
-		}
-		// Its driver logs a warning for each statement that fails.
-		if (this.dialect == SqlDialect.MARIADB) {
-			return query(connection, "SELECT TABLE_NAME FROM information_schema.TABLES"
+		return switch (this.dialect) {
+			// A statement that fails would abort the transaction.
+			case POSTGRESQL -> query(connection, "SELECT TO_REGCLASS('" + this.table + "')") == null;
+			// Its driver logs a warning for each statement that fails.
+			case MARIADB -> query(connection, "SELECT TABLE_NAME FROM information_schema.TABLES"
 					+ " WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '" + this.table + "'") == null;
-		}
+			case MYSQL, H2 -> isReadRefused(connection);
+		};
+	}
+
+	private boolean isReadRefused(Connection connection) throws SQLException {
 		try {
 			// A plain read could begin a snapshot before the row is locked.
 			query(connection, "SELECT NAME FROM " + this.table + " WHERE 1 = 0 FOR UPDATE");
@@ -83,19 +95,21 @@ record DefaultSchema(SqlDialect dialect, String name, String table) {
 	 * Tells where the table is, with the same text as a connection of this schema gets.
 	 */
 	String locate(Connection connection) throws SQLException {
-		return locate(connection, this.dialect, qualifiedTable())
-				+ ((this.dialect != SqlDialect.POSTGRESQL) ? "/" + this.name : "");
+		return locate(connection, this.dialect, qualifiedTable()) + switch (this.dialect) {
+			case POSTGRESQL -> "";
+			case MYSQL, MARIADB, H2 -> "/" + this.name;
+		};
 	}
 
 	// Answers alike on all connections that reach the same table, through whatever pool.
-	static @Nullable String locate(Connection connection, SqlDialect dialect, String table) throws SQLException {
+	static @Nullable String locate(Connection connection, FenceDialect dialect, String table) throws SQLException {
 		boolean qualified = table.contains(".");
 		return query(connection, switch (dialect) {
 			case POSTGRESQL -> "SELECT CONCAT_WS('/', EXTRACT(EPOCH FROM PG_POSTMASTER_START_TIME()),"
 					+ " CURRENT_DATABASE(), CAST(CAST('" + table.replace("'", "''") + "' AS REGCLASS) AS OID))";
 			case MYSQL, MARIADB ->
 				"SELECT CONCAT_WS('/', @@HOSTNAME, @@PORT, @@DATADIR" + ((qualified) ? ")" : ", DATABASE())");
-			default -> "SELECT CONCAT_WS('/', DATABASE_PATH(), DATABASE()" + ((qualified) ? ")" : ", CURRENT_SCHEMA)");
+			case H2 -> "SELECT CONCAT_WS('/', DATABASE_PATH(), DATABASE()" + ((qualified) ? ")" : ", CURRENT_SCHEMA)");
 		});
 	}
 

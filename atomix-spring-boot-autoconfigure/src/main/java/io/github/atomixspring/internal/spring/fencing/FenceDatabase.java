@@ -26,8 +26,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -77,9 +77,6 @@ public final class FenceDatabase {
 	 */
 	private static final int INNER_LOCK_WAIT_SECONDS = 5;
 
-	private static final Set<SqlDialect> SUPPORTED = Set.of(SqlDialect.POSTGRESQL, SqlDialect.MYSQL, SqlDialect.MARIADB,
-			SqlDialect.H2);
-
 	private static final int DIGEST_BYTES = 16;
 
 	// The managers of JDBC, JPA and Hibernate have it, without a common type.
@@ -93,7 +90,7 @@ public final class FenceDatabase {
 
 	private final String cluster;
 
-	private final SingletonSupplier<SqlDialect> dialect;
+	private final SingletonSupplier<FenceDialect> dialect;
 
 	private volatile @Nullable DefaultSchema defaultSchema;
 
@@ -108,8 +105,8 @@ public final class FenceDatabase {
 		// Statements of the fence wait for rows on purpose. Its connections are those of
 		// the application, so a new one would lack the same privileges.
 		this.connections = new ConnectionBorrower(dataSource, Schedulers.fallback()::nanoTime,
-				(failure) -> SqlDialect.isRefusedStatement(failure)
-						|| SUPPORTED.stream().anyMatch((candidate) -> candidate.isTimeout(failure)));
+				(failure) -> SqlDialect.isRefusedStatement(failure) || Stream.of(FenceDialect.values())
+					.anyMatch((candidate) -> candidate.sql().isTimeout(failure)));
 		this.table = table;
 		this.cluster = cluster;
 		this.dialect = SingletonSupplier
@@ -153,7 +150,7 @@ public final class FenceDatabase {
 	 * @throws IllegalStateException if the table is missing, or the database is not
 	 * supported
 	 */
-	public SqlDialect dialect() {
+	public FenceDialect dialect() {
 		return this.dialect.obtain();
 	}
 
@@ -166,32 +163,22 @@ public final class FenceDatabase {
 			.formatHex(Sha256.of((this.cluster + "\n" + name).getBytes(StandardCharsets.UTF_8)), 0, DIGEST_BYTES);
 	}
 
-	private SqlDialect setUp(Connection connection, BooleanSupplier create) throws SQLException {
-		String product = connection.getMetaData().getDatabaseProductName();
-		SqlDialect found = SqlDialect.find(product)
-			.filter(SUPPORTED::contains)
-			.orElseThrow(() -> new IllegalStateException(
-					"Fencing supports PostgreSQL, MySQL, MariaDB and H2, not " + product));
+	private FenceDialect setUp(Connection connection, BooleanSupplier create) throws SQLException {
+		FenceDialect found = FenceDialect.of(connection.getMetaData().getDatabaseProductName());
 		String probe = "SELECT NAME, TOKEN, WRITTEN_AT FROM " + this.table + " WHERE 1 = 0";
 		SQLException missing = attempt(connection, probe);
 		if (missing != null && create.getAsBoolean()) {
 			// It may fail because another instance is faster.
-			SQLException refused = attempt(connection, createTable(found, this.table));
+			SQLException refused = attempt(connection, found.createTable(this.table));
 			missing = (attempt(connection, probe) != null) ? Objects.requireNonNullElse(refused, missing) : null;
 		}
 		if (missing != null) {
 			throw new IllegalStateException("The table " + this.table + " cannot be read (" + missing.getMessage()
 					+ "). " + SqlFailures.otherSchemaAdvice("atomix.fencing.table-name") + ". It is created by: "
-					+ createTable(found, this.table), missing);
+					+ found.createTable(this.table), missing);
 		}
 		this.defaultSchema = DefaultSchema.find(connection, found, this.table);
 		return found;
-	}
-
-	private static String createTable(SqlDialect dialect, String table) {
-		return "CREATE TABLE IF NOT EXISTS " + table
-				+ " (NAME VARCHAR(160) NOT NULL PRIMARY KEY, TOKEN BIGINT NOT NULL, WRITTEN_AT BIGINT NOT NULL)"
-				+ (dialect.isMySql() ? " ENGINE=InnoDB" : "");
 	}
 
 	/**
@@ -262,14 +249,11 @@ public final class FenceDatabase {
 		if (schema == null) {
 			return this.table;
 		}
-		// On PostgreSQL, the search itself tells whether the connection sees a table.
-		DefaultSchema own = (dialect() == SqlDialect.POSTGRESQL || !schema.isNeededBy(connection))
-				? DefaultSchema.find(connection, dialect(), this.table) : null;
-		return Objects.requireNonNullElse(own, schema).qualifiedTable();
+		return schema.resolveFor(connection).qualifiedTable();
 	}
 
 	public String locate(Connection connection) {
-		SqlDialect found = this.dialect.obtain();
+		FenceDialect found = this.dialect.obtain();
 		try {
 			DefaultSchema schema = this.defaultSchema;
 			return String.valueOf((schema != null && schema.isNeededBy(connection)) ? schema.locate(connection)
@@ -299,7 +283,7 @@ public final class FenceDatabase {
 			return statements.apply(Math.min(timeout, task.wasEntered() ? onceBegun : TASK_WAIT_SECONDS));
 		}
 		catch (SQLException ex) {
-			if (dialect().isTimeout(ex)) {
+			if (dialect().sql().isTimeout(ex)) {
 				task.lockedOutOf(row);
 			}
 			throw ex;
@@ -316,10 +300,10 @@ public final class FenceDatabase {
 
 	boolean insert(Connection connection, String name, int timeout, String row, long token) throws SQLException {
 		try {
-			return execute(connection, timeout, insertInto(name, "?"), row, token) > 0;
+			return execute(connection, timeout, dialect().insertInto(name, "?"), row, token) > 0;
 		}
 		catch (SQLException ex) {
-			if (dialect() != SqlDialect.POSTGRESQL && dialect().isDuplicateKey(ex)) {
+			if (!dialect().sql().abortsTransactionOnFailure() && dialect().sql().isDuplicateKey(ex)) {
 				return false;
 			}
 			throw ex;
@@ -327,43 +311,15 @@ public final class FenceDatabase {
 	}
 
 	/**
-	 * Returns a statement that takes the name of a row, and then the parameters of the
-	 * expression for its token.
-	 */
-	String insertInto(String name, String tokenSql) {
-		// On PostgreSQL, a duplicate key would abort the transaction.
-		return "INSERT INTO " + name + " (NAME, TOKEN, WRITTEN_AT) VALUES (?, " + tokenSql + ", " + epochSeconds() + ")"
-				+ ((dialect() == SqlDialect.POSTGRESQL) ? " ON CONFLICT (NAME) DO NOTHING" : "");
-	}
-
-	/**
 	 * Reads the clock of the database, which a scan would otherwise convert for each row.
 	 */
 	public long readEpochSeconds(Connection connection) throws SQLException {
-		return execute(connection, HOUSEKEEPING_TIMEOUT_SECONDS, "SELECT " + epochSeconds());
-	}
-
-	String epochSeconds() {
-		return dialect().isMySql() ? "UNIX_TIMESTAMP()" : "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) AS BIGINT)";
-	}
-
-	// Takes a name and a token, and keeps the greater token. PostgreSQL only locks a row
-	// that has this token, since a new version of it would fail concurrent snapshots.
-	public String raise(String name) {
-		String sql = switch (dialect()) {
-			case POSTGRESQL -> "INSERT INTO %1$s AS F (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, %2$s) ON CONFLICT (NAME)"
-					+ " DO UPDATE SET TOKEN = GREATEST(F.TOKEN, EXCLUDED.TOKEN), WRITTEN_AT = %2$s"
-					+ " WHERE F.TOKEN <> EXCLUDED.TOKEN RETURNING TOKEN";
-			case MYSQL, MARIADB -> "INSERT INTO %1$s (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, %2$s)"
-					+ " ON DUPLICATE KEY UPDATE TOKEN = GREATEST(TOKEN, VALUES(TOKEN)), WRITTEN_AT = %2$s";
-			default -> "UPDATE %1$s SET TOKEN = GREATEST(TOKEN, ?2), WRITTEN_AT = %2$s WHERE NAME = ?1";
-		};
-		return sql.formatted(name, epochSeconds());
+		return execute(connection, HOUSEKEEPING_TIMEOUT_SECONDS, "SELECT " + dialect().epochSeconds());
 	}
 
 	// Returns the count of an update, or the number that a query finds, or else zero.
 	public long execute(Connection connection, int timeout, String sql, Object... values) throws SQLException {
-		return new StatementRunner(connection, dialect()).run(sql, timeout, List.of(values), (statement) -> {
+		return new StatementRunner(connection, dialect().sql()).run(sql, timeout, List.of(values), (statement) -> {
 			if (!statement.execute()) {
 				return (long) statement.getUpdateCount();
 			}

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.jdbc.StatementRunner;
 import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 
@@ -118,10 +117,7 @@ public final class FenceRange {
 		String maxTokens = Stream.of(conditions)
 			.map(", MAX(CASE WHEN %s THEN TOKEN END)"::formatted)
 			.collect(Collectors.joining());
-		// Given a plain limit, PostgreSQL would sort the whole range for each page if its
-		// statistics take that range for a small one.
-		String limit = ((this.database.dialect() == SqlDialect.POSTGRESQL) ? "(SELECT %s)" : "%s")
-			.formatted(ROWS_PER_QUERY);
+		String limit = this.database.dialect().pageLimit(ROWS_PER_QUERY);
 		// A collation that ignores punctuation can put other names between the bounds.
 		return "SELECT COUNT(*), MAX(NAME), OBSOLETE" + maxTokens + " FROM (SELECT NAME, TOKEN, WRITTEN_AT, CASE WHEN "
 				+ obsolete + " AND NAME LIKE ? THEN NAME END AS OBSOLETE FROM " + table
@@ -132,19 +128,17 @@ public final class FenceRange {
 	// waits for no row, so it cannot deadlock with the application.
 	private long deleteUnlessLocked(Connection connection, String table, List<String> rows, String condition)
 			throws SQLException {
+		FenceDialect dialect = this.database.dialect();
 		boolean autoCommit = connection.getAutoCommit();
 		connection.setAutoCommit(false);
 		try {
-			List<String> free = query(connection,
-					"SELECT NAME FROM " + table + whereNameIn(rows) + " AND " + condition + skipLocked(), rows,
-					(row) -> row.getString(1));
-			// For a long list, MySQL may scan the table, and wait for rows that are not
-			// listed.
-			int step = this.database.dialect().isMySql() ? 1 : free.size();
+			List<String> free = query(connection, "SELECT NAME FROM " + table + dialect.whereNameIn(rows) + " AND "
+					+ condition + dialect.skipLocked(), rows, (row) -> row.getString(1));
+			int step = dialect.rowsPerDelete(free.size());
 			for (int i = 0; i < free.size(); i += step) {
 				List<String> part = free.subList(i, i + step);
 				this.database.execute(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS,
-						"DELETE FROM " + table + whereNameIn(part), part.toArray());
+						"DELETE FROM " + table + dialect.whereNameIn(part), part.toArray());
 			}
 			connection.commit();
 			return free.size();
@@ -158,24 +152,10 @@ public final class FenceRange {
 		}
 	}
 
-	// MySQL before 8.0 and MariaDB before 10.6 ignore these comments, and wait instead.
-	private String skipLocked() {
-		return this.database.dialect().isMySql() ? " FOR UPDATE /*!80001 SKIP LOCKED */ /*M!100600 SKIP LOCKED */"
-				: " FOR UPDATE SKIP LOCKED";
-	}
-
-	private String whereNameIn(List<String> rows) {
-		// PostgreSQL scans the table if it can see that the names are many.
-		if (this.database.dialect() == SqlDialect.POSTGRESQL) {
-			return " WHERE NAME = ANY (ARRAY(VALUES (?)" + ", (?)".repeat(rows.size() - 1) + "))";
-		}
-		return " WHERE NAME IN (?" + ", ?".repeat(rows.size() - 1) + ")";
-	}
-
 	private <T> List<T> query(Connection connection, String sql, List<String> values, SqlFunction<ResultSet, T> mapper)
 			throws SQLException {
-		return new StatementRunner(connection, this.database.dialect()).execute(sql, FenceDatabase.MAX_WAIT_SECONDS,
-				values, mapper);
+		return new StatementRunner(connection, this.database.dialect().sql()).execute(sql,
+				FenceDatabase.MAX_WAIT_SECONDS, values, mapper);
 	}
 
 	/**

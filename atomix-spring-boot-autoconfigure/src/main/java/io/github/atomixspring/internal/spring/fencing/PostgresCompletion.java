@@ -50,7 +50,7 @@ record PostgresCompletion(String table, String row, Identity writer, long writte
 	static Optional<PostgresCompletion> begin(FenceDatabase database, Connection connection, String table, int timeout,
 			String row, long position) throws SQLException {
 		String token = "CASE WHEN ROW_SECURITY_ACTIVE(CAST(? AS TEXT)) THEN ? ELSE " + CompletionTable.BEGUN + " END";
-		String sql = database.insertInto(table, token) + " RETURNING " + Identity.COLUMNS
+		String sql = database.dialect().insertInto(table, token) + " RETURNING " + Identity.COLUMNS
 				+ ", WRITTEN_AT, TOKEN, SET_CONFIG('atomix.begun', 'on', TRUE)";
 		return new StatementRunner(connection, SqlDialect.POSTGRESQL)
 			.execute(sql, timeout, List.of(row, table, position),

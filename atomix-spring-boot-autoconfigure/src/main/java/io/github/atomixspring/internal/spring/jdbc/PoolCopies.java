@@ -30,6 +30,7 @@ import java.util.function.Function;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jdbc.HikariPools.Copy;
 import org.apache.commons.logging.Log;
@@ -83,7 +84,7 @@ public final class PoolCopies {
 			return known;
 		}
 		// A busy pool must not be awaited under the lock.
-		List<@Nullable String> expected = (pool != this.target) ? identify(this.target) : null;
+		Identity expected = (pool != this.target) ? identify(this.target) : null;
 		synchronized (this) {
 			Optional<Copy> copy = this.copies.get(pool);
 			if (copy == null) {
@@ -106,14 +107,14 @@ public final class PoolCopies {
 		}
 	}
 
-	private boolean canCopy(DataSource pool, List<@Nullable String> expected) throws SQLException {
+	private boolean canCopy(DataSource pool, Identity expected) throws SQLException {
 		try (Copy trial = this.copier.apply(pool)) {
 			return isEquivalent(trial, expected);
 		}
 	}
 
-	private boolean isEquivalent(Copy copy, List<@Nullable String> expected) throws SQLException {
-		List<@Nullable String> found = null;
+	private boolean isEquivalent(Copy copy, Identity expected) throws SQLException {
+		Identity found = null;
 		try {
 			found = identify(copy.dataSource());
 		}
@@ -121,10 +122,10 @@ public final class PoolCopies {
 			logger.debug("A copy of the pool behind " + this.target.getClass().getName() + " cannot connect", ex);
 		}
 		// The database may have gone down since, or the table may have got its first row.
-		return expected.equals(found) || identify(this.target).equals(found);
+		return expected.matches(found) || identify(this.target).matches(found);
 	}
 
-	private List<@Nullable String> identify(DataSource dataSource) throws SQLException {
+	private Identity identify(DataSource dataSource) throws SQLException {
 		try (Connection connection = dataSource.getConnection()) {
 			if (this.table == null) {
 				// The outbox also meets drivers that have no network timeout.
@@ -135,28 +136,29 @@ public final class PoolCopies {
 			connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
 			// A rollback could undo the schema that the pool has set.
 			connection.setAutoCommit(true);
-			List<@Nullable String> identity = identify(connection);
+			Identity identity = identify(connection);
 			connection.setAutoCommit(autoCommit);
 			connection.setNetworkTimeout(Runnable::run, timeout);
 			return identity;
 		}
 	}
 
-	private List<@Nullable String> identify(Connection connection) throws SQLException {
+	private Identity identify(Connection connection) throws SQLException {
 		// Some drivers add the settings of a pool to the URL.
 		String server = String.valueOf(connection.getMetaData().getURL()).split("[?;]", 2)[0];
-		List<@Nullable String> identity = new ArrayList<>(
+		List<@Nullable String> traits = new ArrayList<>(
 				Arrays.asList(server, connection.getCatalog(), connection.getSchema()));
-		boolean postgres = "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName());
-		identity.add(postgres ? outcome(connection, "SELECT CURRENT_USER || current_schemas(false)::text")
-				: connection.getMetaData().getUserName());
-		if (this.table != null) {
-			// A row policy can depend on any setting, so that no two sessions are alike.
-			identity.add(postgres ? outcome(connection,
-					"SELECT random() WHERE row_security_active(to_regclass('" + this.table + "'))") : null);
-			identity.add(outcome(connection, "SELECT 1 FROM " + this.table));
+		SqlDialect dialect = SqlDialect.find(connection.getMetaData().getDatabaseProductName()).orElse(null);
+		String selectRole = (dialect != null) ? dialect.selectRoleAndSearchPath() : null;
+		traits.add((selectRole != null) ? outcome(connection, selectRole) : connection.getMetaData().getUserName());
+		if (this.table == null) {
+			return new Identity(traits, false);
 		}
-		return identity;
+		String selectRowSecurity = (dialect != null) ? dialect.selectRowSecurity(this.table) : null;
+		String rowSecurity = (selectRowSecurity != null) ? outcome(connection, selectRowSecurity) : null;
+		traits.add(rowSecurity);
+		traits.add(outcome(connection, "SELECT 1 FROM " + this.table));
+		return new Identity(traits, "1".equals(rowSecurity));
 	}
 
 	private static @Nullable String outcome(Connection connection, String query) throws SQLException {
@@ -181,6 +183,21 @@ public final class PoolCopies {
 		if (copy != null) {
 			copy.ifPresent(Copy::close);
 		}
+	}
+
+	/**
+	 * Where a connection leads.
+	 *
+	 * @param traits its server, schema and user, and what it sees of the table
+	 * @param hasRowSecurity whether row-level security applies to the table
+	 */
+	private record Identity(List<@Nullable String> traits, boolean hasRowSecurity) {
+
+		// A row policy can depend on any setting, so that no two sessions are alike.
+		boolean matches(@Nullable Identity other) {
+			return !this.hasRowSecurity && equals(other);
+		}
+
 	}
 
 }

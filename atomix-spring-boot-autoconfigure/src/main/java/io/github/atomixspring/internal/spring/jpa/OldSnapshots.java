@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.jdbc.SqlDialect;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -86,10 +87,14 @@ final class OldSnapshots {
 		if (isUnfetched(connection) || connection.getAutoCommit()) {
 			return false;
 		}
-		String product = connection.getMetaData().getDatabaseProductName();
-		// MySQL does not tell an ordinary user whether its transaction has begun.
-		return ("MySQL".equals(product) || ("MariaDB".equals(product) && hasBegun(connection)))
-				&& connection.getTransactionIsolation() == Connection.TRANSACTION_REPEATABLE_READ;
+		SqlDialect dialect = SqlDialect.find(connection.getMetaData().getDatabaseProductName()).orElse(null);
+		boolean affected = dialect != null && switch (dialect) {
+			// MySQL does not tell an ordinary user whether its transaction has begun.
+			case MYSQL -> true;
+			case MARIADB -> hasBegun(connection);
+			case POSTGRESQL, ORACLE, SQLSERVER, H2 -> false;
+		};
+		return affected && connection.getTransactionIsolation() == Connection.TRANSACTION_REPEATABLE_READ;
 	}
 
 	// A lazy proxy would choose its database too early, and has no other way to tell.

@@ -50,7 +50,7 @@ final class KeyIndex {
 	 * @param query is given the hint that must follow the alias of the table
 	 */
 	<T> List<T> query(OutboxStatements jdbc, Function<String, Sql> query, SqlFunction<ResultSet, T> mapper) {
-		if (!this.database.dialect().isMySql()) {
+		if (!this.database.dialect().needsIndexHints()) {
 			return jdbc.query(query.apply(""), mapper);
 		}
 		try {

@@ -72,7 +72,8 @@ final class OutboxDatabase {
 			this.url = String.valueOf(metaData.getURL());
 			this.product = metaData.getDatabaseProductName();
 			SqlDialect dialect = SqlDialect.find(this.product).orElse(null);
-			String name = (dialect != null && dialect.isMySql()) ? connection.getCatalog() : connection.getSchema();
+			String name = (dialect != null && dialect.reportsSchemaAsCatalog()) ? connection.getCatalog()
+					: connection.getSchema();
 			String quote = metaData.getIdentifierQuoteString();
 			this.schema = (name != null) ? quote + name.replace(quote, quote + quote) + quote : null;
 			this.isolation = (dialect != null) ? new StatementIsolation(dialect, connection.getTransactionIsolation())
@@ -99,7 +100,7 @@ final class OutboxDatabase {
 	}
 
 	Sql sql(String start) {
-		return new Sql(dialect() == SqlDialect.ORACLE).add(start);
+		return new Sql(dialect().prefersParameters()).add(start);
 	}
 
 	/**

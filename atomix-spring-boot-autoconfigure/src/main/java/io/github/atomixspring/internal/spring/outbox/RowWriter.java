@@ -29,7 +29,6 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
@@ -146,7 +145,7 @@ final class RowWriter {
 	 * Returns whether the caller's transaction can go on after a statement has failed.
 	 */
 	boolean survivesFailures() {
-		return this.database.dialect() != SqlDialect.POSTGRESQL;
+		return !this.database.dialect().abortsTransactionOnFailure();
 	}
 
 	/**

@@ -92,8 +92,8 @@ class PostgresFenceUpkeepTests {
 		FenceDatabase database = database(this.connection);
 		for (String queue : List.of("mails", "orders", "refunds")) {
 			this.jdbc.update(
-					"INSERT INTO fence SELECT ? || N, N, CASE WHEN N <= ? THEN 0 ELSE " + database.epochSeconds()
-							+ " END FROM generate_series(1, ?) N",
+					"INSERT INTO fence SELECT ? || N, N, CASE WHEN N <= ? THEN 0 ELSE "
+							+ database.dialect().epochSeconds() + " END FROM generate_series(1, ?) N",
 					"done:task:" + database.digest("task:" + queue) + ":", 2 * EXPIRED, RECORDS);
 		}
 		String horizon = "horizon:task:" + database.digest("task:orders");
