@@ -153,11 +153,28 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 */
 	CompletableFuture<Void> unlock(Grant grant) {
 		return this.mailbox.start(() -> switch (grant.state()) {
-			case HELD -> release(grant);
+			case HELD -> releaseUnlessExpired(grant);
 			case LOST -> CompletableFuture.failedFuture(lost(grant));
 			case RELEASED -> CompletableFuture.failedFuture(new NotLockOwnerException(
 					"Lock '" + this.id.name() + "', fencing token " + grant.token() + ": was already released"));
 		});
+	}
+
+	/**
+	 * The holder may have seen the loss by the clock, before the timer or the event that
+	 * reports it has reached the mailbox.
+	 */
+	private CompletableFuture<Void> releaseUnlessExpired(Grant grant) {
+		if (grant.isWithinLease(this.clock.getAsLong()) && this.session.state() != SessionState.SUSPENDED) {
+			return release(grant);
+		}
+		forfeit(grant, reasonByTheClock(grant));
+		return CompletableFuture.failedFuture(lost(grant));
+	}
+
+	private String reasonByTheClock(Grant grant) {
+		return grant.isWithinLease(this.clock.getAsLong()) ? "the session of this instance is suspended"
+				: "its lease has expired";
 	}
 
 	private CompletableFuture<Void> release(Grant grant) {
@@ -185,7 +202,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	LockLostException lost(Grant grant) {
-		String reason = grant.reason().isEmpty() ? "the session of this instance is suspended" : grant.reason();
+		String reason = grant.reason().isEmpty() ? reasonByTheClock(grant) : grant.reason();
 		return new LockLostException(
 				"Lock '" + this.id.name() + "', fencing token " + grant.token() + ": was lost because " + reason);
 	}

@@ -119,6 +119,31 @@ class AcquisitionsTests {
 		Grant grant = this.node.lock(LEASE);
 		this.node.pause = Duration.ofMillis(3800);
 		assertThat(this.node.holds(grant)).isFalse();
+		assertThat(this.node.acquisitions.lost(grant)).hasMessageContaining("lease");
+		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(LockLostException.class)
+			.hasMessageContaining("lease");
+		this.node.assertLost(grant);
+		assertThat(state().held()).isFalse();
+	}
+
+	@Test
+	void releaseJustBeforeTheEndOfTheLeaseSucceeds() {
+		Grant grant = this.node.lock(LEASE);
+		this.node.pause = Duration.ofMillis(3799);
+		assertThat(this.node.acquisitions.unlock(grant)).isCompleted();
+		this.node.pause = Duration.ofMillis(3800);
+		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(NotLockOwnerException.class);
+		assertThat(this.node.losses).isEmpty();
+	}
+
+	@Test
+	void releaseReportsASuspensionWhoseEventIsLate() {
+		Grant grant = this.node.lock(0);
+		this.node.session.withTransport(new ArrayList<Runnable>()::add);
+		this.node.session.suspend();
+		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(LockLostException.class)
+			.hasMessageContaining("suspended");
+		this.node.assertLost(grant);
 	}
 
 	@Test

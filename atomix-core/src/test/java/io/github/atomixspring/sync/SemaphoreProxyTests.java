@@ -425,6 +425,17 @@ class SemaphoreProxyTests {
 	}
 
 	@Test
+	void releaseReportsASuspensionWhoseEventIsLate() {
+		PermitHandle handle = this.semaphore.async().acquire().join();
+		this.session.withTransport(new CopyOnWriteArrayList<Runnable>()::add);
+		this.session.suspend();
+		assertThat(handle.isHeld()).isFalse();
+		assertThat(handle.release()).failsWithin(Duration.ofSeconds(10))
+			.withThrowableThat()
+			.withCauseInstanceOf(PermitsLostException.class);
+	}
+
+	@Test
 	void grantWhileSuspendedIsToldWhenConnectedAgain() throws Exception {
 		this.other.acquire(3);
 		CompletableFuture<PermitHandle> wait = this.semaphore.async().acquire();
