@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMember;
@@ -63,6 +64,10 @@ final class PublicApi {
 	static final List<String> PLUMBING = List.of(BASE + ".proxy.Participant", BASE + ".proxy.TransactionalCells",
 			BASE + ".session.PrimitiveSession", BASE + ".session.Sessions");
 
+	private static final JavaClasses CLASSES = new ClassFileImporter()
+		.withImportOption(new ImportOption.DoNotIncludeTests())
+		.importPackages(BASE);
+
 	private final Map<String, Set<String>> lines = new TreeMap<>();
 
 	private PublicApi() {
@@ -76,8 +81,7 @@ final class PublicApi {
 	 */
 	static Map<String, Set<String>> describe(boolean inherited) throws IOException {
 		PublicApi api = new PublicApi();
-		for (JavaClass type : new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-			.importPackages(BASE)) {
+		for (JavaClass type : CLASSES) {
 			if (isPublic(type) && !isInternal(type)) {
 				api.type(type, inherited);
 			}
