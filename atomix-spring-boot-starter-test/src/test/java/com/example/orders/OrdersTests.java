@@ -32,6 +32,7 @@ import io.github.atomixspring.spring.schedule.JobExecution;
 import io.github.atomixspring.spring.schedule.JobOutcome;
 import io.github.atomixspring.spring.schedule.JobRun;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -53,6 +54,7 @@ import static org.mockito.Mockito.times;
 @SpringBootTest(properties = "atomix.outbox.submit-after-commit=true")
 @AutoConfigureAtomix
 @MockitoBean(types = OrderRepository.class)
+@Tag("full-length")
 class OrdersTests {
 
 	@MockitoBean

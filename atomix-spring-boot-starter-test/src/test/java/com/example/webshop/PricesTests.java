@@ -17,6 +17,7 @@
 package com.example.webshop;
 
 import io.github.atomixspring.boot.test.AutoConfigureAtomix;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 @SpringBootTest
 @AutoConfigureAtomix
+@Tag("full-length")
 class PricesTests {
 
 	@Autowired

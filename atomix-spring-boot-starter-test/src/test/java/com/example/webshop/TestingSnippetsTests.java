@@ -24,6 +24,7 @@ import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.election.Leadership;
 import io.github.atomixspring.spring.election.LeadershipLostException;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -39,6 +40,7 @@ import static org.mockito.BDDMockito.given;
 /**
  * The examples of {@code docs/guides/testing.md}.
  */
+@Tag("full-length")
 class TestingSnippetsTests {
 
 	@Test

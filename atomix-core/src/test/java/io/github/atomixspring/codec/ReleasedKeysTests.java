@@ -24,6 +24,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.github.atomixspring.codec.ReleasedKeys.Key;
 import io.github.atomixspring.internal.keyform.WrittenKey;
 import io.github.atomixspring.internal.runtime.CapturedLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Compares the bytes of keys with those that the codecs of the releases have written.
  */
+@Tag("full-length")
 class ReleasedKeysTests {
 
 	private static final String KEYS = "io.github.atomixspring.codec.ReleasedKeys#";

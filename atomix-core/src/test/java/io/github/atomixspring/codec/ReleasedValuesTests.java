@@ -33,6 +33,7 @@ import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Compares the bytes of values with those that the codecs of the releases have written.
  */
+@Tag("full-length")
 class ReleasedValuesTests {
 
 	private static final String VALUES = "io.github.atomixspring.codec.ReleasedValues#";

@@ -35,6 +35,7 @@ import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.messaging.TaskQueueStatistics;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.Registration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * The contract of {@link DistributedTaskQueue}.
  */
+@Tag("full-length")
 class TaskQueueContractIntegrationTests extends AbstractContractTests {
 
 	private static final ConsumerOptions EXPLICIT = ConsumerOptions.parallel(4)

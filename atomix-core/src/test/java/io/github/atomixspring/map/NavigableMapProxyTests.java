@@ -37,6 +37,7 @@ import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,6 +67,7 @@ class NavigableMapProxyTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void behavesLikeATreeMapInAllDirectionsAndRanges() {
 		Random random = new Random(43);
 		TreeMap<Integer, Integer> model = new TreeMap<>();

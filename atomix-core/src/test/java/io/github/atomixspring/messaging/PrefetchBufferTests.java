@@ -27,6 +27,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.task.TaskDelivery;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.primitive.Registration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.AdditionalAnswers;
 
@@ -37,6 +38,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for {@link PrefetchBuffer}, with one worker and a prefetch of two.
  */
+@Tag("full-length")
 class PrefetchBufferTests {
 
 	private final FakeCluster cluster = new FakeCluster();

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.registry.RegistryOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Scenarios in which a port refuses connections, because its process has crashed or only
  * seems to have.
  */
+@Tag("full-length")
 class CrashScenarioTests extends AbstractScenarioTests {
 
 	private static final Duration SHORT_PAUSE = Duration.ofMillis(400);

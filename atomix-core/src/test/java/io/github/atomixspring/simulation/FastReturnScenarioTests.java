@@ -30,6 +30,7 @@ import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.registry.RegistryOptions;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Scenarios in which an instance starts on the machine of a killed one. All checks of the
  * random runs apply to them.
  */
+@Tag("full-length")
 class FastReturnScenarioTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(120);

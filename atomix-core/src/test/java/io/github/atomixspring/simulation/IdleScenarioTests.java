@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 import io.github.atomixspring.testing.VirtualEventLoop;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Counts what a steady cluster does in a minute, and checks that its sleep delays
  * nothing.
  */
+@Tag("full-length")
 class IdleScenarioTests extends AbstractScenarioTests {
 
 	@ParameterizedTest

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.registry.RegistryOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Scripted scenarios in which the database or a disk loses its last writes, while an
  * instance or the archive still has them.
  */
+@Tag("full-length")
 class LostWritesScenarioTests extends AbstractScenarioTests {
 
 	private static final Settings SETTINGS = Settings.DEFAULTS.withArchive()

@@ -26,6 +26,7 @@ import io.github.atomixspring.registry.PersistenceOptions;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.registry.RegistryOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +38,7 @@ import static org.awaitility.Awaitility.await;
  * Scripted scenarios of persistent clusters. The {@link CounterChecker} fails each of
  * them if an answered write is lost, also across histories.
  */
+@Tag("full-length")
 class PersistenceScenarioTests extends AbstractScenarioTests {
 
 	private static final Settings SHORT_LEASE = Settings.DEFAULTS.withArchive()

@@ -19,6 +19,7 @@ package io.github.atomixspring.simulation;
 import java.time.Duration;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Scenarios in which the clock of the registry jumps, or is the only one that knows the
  * age of the record. All checks of the random runs apply to them.
  */
+@Tag("full-length")
 class RegistryClockScenarioTests extends AbstractScenarioTests {
 
 	private static final Duration LEASE = Settings.DEFAULTS.registry().lease();

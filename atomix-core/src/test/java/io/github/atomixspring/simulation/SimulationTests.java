@@ -31,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the deterministic simulation of clusters with a registry, which
  * {@code docs/internals/how-it-is-tested.md} describes.
  */
+@Tag("full-length")
 class SimulationTests {
 
 	private static final int QUICK_SEEDS = 5;

@@ -19,6 +19,7 @@ package io.github.atomixspring.simulation;
 import java.time.Duration;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Scenarios with instances whose applications have not finished their start.
  */
+@Tag("full-length")
 class StartScenarioTests extends AbstractScenarioTests {
 
 	@Test

@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.proxy.ShakyClaims;
 import io.github.atomixspring.internal.proxy.ShakyNode;
 import io.github.atomixspring.testing.Iterations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * and once all is quiet the nodes and the cluster agree how many are held, and all can be
  * freed.
  */
+@Tag("full-length")
 class SemaphoreGapTests {
 
 	private static final int RUNS = Iterations.of(3000);

@@ -34,6 +34,7 @@ import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.UnavailableException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -198,6 +199,7 @@ class IdGeneratorProxyTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void threadsSeeGrowingIds() throws Exception {
 		int threads = 8;
 		ExecutorService pool = Executors.newFixedThreadPool(threads);

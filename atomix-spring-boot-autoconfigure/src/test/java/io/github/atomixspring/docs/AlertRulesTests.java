@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the tests of {@code deploy/prometheus/atomix-rules.yml} with Prometheus's own
  * tool.
  */
+@Tag("full-length")
 class AlertRulesTests {
 
 	@Test

@@ -39,6 +39,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that {@code deploy/grafana/atomix.json}, the alerts and the manual's meters of
  * Ratis use only what an application and the members of a running cluster expose.
  */
+@Tag("full-length")
 class GrafanaDashboardTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

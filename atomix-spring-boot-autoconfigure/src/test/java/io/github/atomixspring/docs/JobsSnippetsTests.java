@@ -41,6 +41,7 @@ import io.github.atomixspring.spring.schedule.JobSchedule;
 import io.github.atomixspring.spring.schedule.MissedTicks;
 import io.github.atomixspring.spring.schedule.NoSuchJobException;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -71,6 +72,7 @@ import static org.mockito.Mockito.timeout;
  * of jobs in {@code docs/start/migrating.md}.
  */
 @ExtendWith(SingleMember.class)
+@Tag("full-length")
 class JobsSnippetsTests {
 
 	private final ApplicationContextRunner runner = SharedNode.contextRunner()

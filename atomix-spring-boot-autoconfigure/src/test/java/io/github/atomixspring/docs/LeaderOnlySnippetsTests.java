@@ -46,6 +46,7 @@ import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import io.github.atomixspring.spring.event.LeadershipRevokedEvent;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * The examples of {@code docs/guides/leader-election.md}.
  */
+@Tag("full-length")
 class LeaderOnlySnippetsTests {
 
 	@TempDir

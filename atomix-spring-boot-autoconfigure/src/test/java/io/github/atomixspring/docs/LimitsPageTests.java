@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.test.util.ReflectionTestUtils;
@@ -35,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * without a unit for a count or a {@link Duration}. With {@code -Ddocs.update} the test
  * writes the tables.
  */
+@Tag("full-length")
 class LimitsPageTests {
 
 	private static final int KIB = 1 << 10;

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.metrics.OperationOutcome;
 import io.micrometer.core.instrument.Meter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The tables of meters are made from the meters of a running application. With
  * {@code -Ddocs.update} the test writes them.
  */
+@Tag("full-length")
 class MetersPageTests {
 
 	private static final String PAGE = "docs/reference/meters.md";

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that the messages that the manual quotes in its tables occur in the sources.
  */
+@Tag("full-length")
 class TroubleshootingPageTests {
 
 	private static final List<String> MODULES = List.of("atomix-core", "atomix-spring-boot-autoconfigure");

@@ -36,6 +36,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the parts of {@code deploy/kubernetes/deployment.yaml} fit each other and
  * the configuration of the sample, and that {@code jdbc.yaml} agrees with it.
  */
+@Tag("full-length")
 class KubernetesDeploymentTests {
 
 	private static final Map<String, String> FIELDS = Map.of("metadata.name", "shop-x1", "status.podIP", "127.0.0.7");

@@ -22,6 +22,7 @@ import io.github.atomixspring.boot.test.TestLeadership;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.annotation.Primitive;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -35,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @SpringBootTest(classes = Reporter.class)
 @AutoConfigureAtomix
 @AutoConfigureTestLeadership
+@Tag("full-length")
 class ReporterTests {
 
 	private final Reporter reporter;

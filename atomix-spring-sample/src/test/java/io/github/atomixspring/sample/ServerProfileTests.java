@@ -23,6 +23,7 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @SpringBootTest
 @ActiveProfiles("server")
 @DirtiesContext
+@Tag("full-length")
 class ServerProfileTests {
 
 	@TempDir

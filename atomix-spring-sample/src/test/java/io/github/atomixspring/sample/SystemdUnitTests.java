@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.cluster.Member;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * Tests that the unit in {@code deploy/systemd} fits the configuration of the sample and
  * how the JVM ends, and that systemd understands it where there is one.
  */
+@Tag("full-length")
 class SystemdUnitTests {
 
 	private static final Path ANALYZE = Path.of("/usr/bin/systemd-analyze");

@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.VirtualTime;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that commands take effect exactly once while entries and tenures fail at random.
  */
+@Tag("full-length")
 class GatewayFaultTests {
 
 	private static final PrimitiveId LONG = PrimitiveId.of(PrimitiveType.LONG, "n");

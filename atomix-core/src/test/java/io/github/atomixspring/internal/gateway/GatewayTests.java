@@ -42,6 +42,7 @@ import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -535,6 +536,7 @@ class GatewayTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void fullQueueIsBusyForCommandsAndQueries() {
 		this.member.lead();
 		TestLink link = TestLink.open(this.member, "t");

@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.ratis.TestEngines;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests of the feature level at which members of different releases form a cluster.
  */
+@Tag("full-length")
 class FoundersIntegrationTests {
 
 	@Test

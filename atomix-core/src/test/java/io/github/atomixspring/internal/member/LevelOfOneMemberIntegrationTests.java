@@ -35,6 +35,7 @@ import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.LogWatch;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Tests of {@link FeatureLevelUpgrader} for which one member is enough.
  */
+@Tag("full-length")
 class LevelOfOneMemberIntegrationTests {
 
 	private final List<Member> members = List.of(new Member("n1", "127.0.0.1", FreePorts.find(1).get(0)));

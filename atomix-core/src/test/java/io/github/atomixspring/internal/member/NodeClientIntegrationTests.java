@@ -30,11 +30,13 @@ import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.testing.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests for {@link NodeClient}.
  */
+@Tag("full-length")
 class NodeClientIntegrationTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -22,6 +22,7 @@ import java.time.Duration;
 import io.github.atomixspring.internal.member.RaftMember;
 import io.github.atomixspring.internal.member.TestMembers;
 import io.github.atomixspring.testing.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.awaitility.Awaitility.await;
@@ -30,6 +31,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that a closed member leaves nothing in the heap. An application with DevTools, or
  * a suite of tests, starts many members in one process.
  */
+@Tag("full-length")
 class ClosedMemberIntegrationTests {
 
 	@Test

@@ -51,6 +51,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that nodes load no library that they do not need. Other tests load these
  * libraries, so the nodes run in a class loader of their own.
  */
+@Tag("full-length")
 class ClassLoadingIntegrationTests {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -38,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests of persistent clusters with Ratis and real files. The simulator has the cases
  * that depend on timing.
  */
+@Tag("full-length")
 class PersistenceIntegrationTests {
 
 	private final MemoryArchive archive = new MemoryArchive();

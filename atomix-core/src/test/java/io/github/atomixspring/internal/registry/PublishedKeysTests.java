@@ -32,6 +32,7 @@ import io.github.atomixspring.registry.RegistryException;
 import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.testing.VirtualProcess;
 import io.github.atomixspring.testing.VirtualTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,6 +43,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 /**
  * Tests for {@link PublishedKeys}, in virtual time.
  */
+@Tag("full-length")
 class PublishedKeysTests {
 
 	private static final String MEMBER_KEYS = "shop.member-keys";

@@ -39,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests of nodes with a registry that share a certificate, which is for none of their
  * hosts.
  */
+@Tag("full-length")
 class RegistryTlsIntegrationTests {
 
 	private static final String NAME = "members.shop";

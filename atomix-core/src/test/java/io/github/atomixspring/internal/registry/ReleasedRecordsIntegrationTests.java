@@ -28,6 +28,7 @@ import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.released.ReleasedArchive;
 import io.github.atomixspring.released.ReleasedRecords;
 import io.github.atomixspring.testing.FreePorts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that this release reads the records which earlier ones have written to the
  * registry, and writes them back so that those can still read them.
  */
+@Tag("full-length")
 class ReleasedRecordsIntegrationTests {
 
 	@TempDir

@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -167,6 +168,7 @@ class LatchServiceTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void waitersHaveALimit() {
 		create("1");
 		for (int i = 0; i < Waiters.LIMIT; i++) {

@@ -40,6 +40,7 @@ import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -534,6 +535,7 @@ class QueueServiceTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void numberOfWaitersIsLimited() {
 		long busy = this.log.open("c", LONG_TIMEOUT);
 		for (int first = 1; first <= Waiters.LIMIT; first += 10_000) {

@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.ValueMessages;
 import io.github.atomixspring.primitive.PrimitiveType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.dataformat.cbor.CBORMapper;
 
@@ -111,6 +112,7 @@ class ReplicatedStateTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void restoredStateGoesOnTheSame() {
 		Random random = new Random(37);
 		StateLog log = randomLog(41, 5_000);

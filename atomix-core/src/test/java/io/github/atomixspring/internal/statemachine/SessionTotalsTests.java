@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ValueMessages;
 import io.github.atomixspring.primitive.PrimitiveType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link SessionTotals}.
  */
+@Tag("full-length")
 class SessionTotalsTests {
 
 	private static final PrimitiveId VALUE = PrimitiveId.of(PrimitiveType.VALUE, "v");

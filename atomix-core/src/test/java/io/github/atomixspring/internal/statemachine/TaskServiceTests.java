@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -125,6 +126,7 @@ class TaskServiceTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void behavesLikeTheModel() {
 		Random random = new Random(29);
 		for (int i = 0; i < 4; i++) {

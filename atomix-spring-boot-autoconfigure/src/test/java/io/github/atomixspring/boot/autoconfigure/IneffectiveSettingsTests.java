@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.annotation.Primitive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests the warnings about settings that apply to nothing.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class IneffectiveSettingsTests {
 
 	private final ApplicationContextRunner runner = TestAtomix.create().contextRunner();

@@ -30,6 +30,7 @@ import io.github.atomixspring.transaction.TransactionService;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ import static org.mockito.BDDMockito.then;
 /**
  * Tests for {@link InjectedPrimitives}: how injected primitives are configured.
  */
+@Tag("full-length")
 class InjectedPrimitivesTests {
 
 	private final TestAtomix node = TestAtomix.create();

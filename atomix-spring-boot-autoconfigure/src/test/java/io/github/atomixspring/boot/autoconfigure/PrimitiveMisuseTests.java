@@ -28,6 +28,7 @@ import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.value.DistributedValue;
 import io.github.atomixspring.value.ValueOptions;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -54,6 +55,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * it is, and what to do.
  */
 @ExtendWith(SingleMember.class)
+@Tag("full-length")
 class PrimitiveMisuseTests {
 
 	private static final String PLACE = PrimitiveMisuseTests.class.getName() + "$";

@@ -52,6 +52,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for how a node gets its registry, and for {@link StartupWait}.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class RegistrySettingsTests {
 
 	private final MemoryRegistry registry = new MemoryRegistry();

@@ -25,6 +25,7 @@ import io.github.atomixspring.spring.actuate.AtomixEndpoint;
 import io.github.atomixspring.spring.election.LeaderElections;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link SingleNode}.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class SingleNodeTests {
 
 	private static final String KUBERNETES = "spring.main.cloud-platform=kubernetes";

@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.actuate;
 
 import io.github.atomixspring.Atomix;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.Answers;
 
@@ -29,6 +30,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests that the archives say which version they are, as only those that were built do.
  */
+@Tag("full-length")
 class VersionIntegrationTests {
 
 	@Test

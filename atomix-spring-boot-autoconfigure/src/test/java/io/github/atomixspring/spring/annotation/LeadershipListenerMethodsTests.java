@@ -26,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.election.Leadership;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -50,6 +51,7 @@ import static org.mockito.BDDMockito.mock;
  * Tests for {@link OnLeadershipGranted @OnLeadershipGranted} and
  * {@link OnLeadershipRevoked @OnLeadershipRevoked}.
  */
+@Tag("full-length")
 class LeadershipListenerMethodsTests {
 
 	private final TestAtomix node = TestAtomix.create();

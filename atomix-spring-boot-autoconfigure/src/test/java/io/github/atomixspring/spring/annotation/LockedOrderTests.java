@@ -28,6 +28,7 @@ import io.github.atomixspring.spring.lock.HeldLock;
 import io.github.atomixspring.spring.lock.LockNotAcquiredException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -60,6 +61,7 @@ import static org.awaitility.Awaitility.await;
  * {@code @Transactional} and {@code @Cacheable}, and in the way of {@code @Scheduled}.
  */
 @ExtendWith(SingleMember.class)
+@Tag("full-length")
 class LockedOrderTests {
 
 	private final Atomix atomix = SharedNode.atomix();

@@ -26,6 +26,7 @@ import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -41,6 +42,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that caches stay within their {@link CacheBudget}.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class CacheBudgetTests {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);

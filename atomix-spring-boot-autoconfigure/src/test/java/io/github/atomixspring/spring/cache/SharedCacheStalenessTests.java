@@ -27,6 +27,7 @@ import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheAutoConfigurat
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.internal.spring.cache.encoding.CacheValues;
 import io.github.atomixspring.map.DistributedMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that neither a transaction nor a load leaves a stale value in a shared cache.
  */
 @ExtendWith(SingleMember.class)
+@Tag("full-length")
 class SharedCacheStalenessTests {
 
 	private final String prefix = UUID.randomUUID() + ":";

@@ -25,6 +25,7 @@ import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.context.Lifecycle;
@@ -44,6 +45,7 @@ import static org.mockito.Mockito.never;
 /**
  * Tests for {@link LeaderLifecycle}.
  */
+@Tag("full-length")
 class LeaderLifecycleTests {
 
 	private final FakeElection election = new FakeElection("main");

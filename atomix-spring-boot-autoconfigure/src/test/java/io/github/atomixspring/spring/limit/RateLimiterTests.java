@@ -31,6 +31,7 @@ import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.testing.OneMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for {@link RateLimiter}.
  */
 @ExtendWith(SingleMember.class)
+@Tag("full-length")
 class RateLimiterTests {
 
 	private final String name = UUID.randomUUID().toString();

@@ -44,6 +44,7 @@ import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -56,6 +57,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * moves when a test says so.
  */
 @ExtendWith(SingleMember.class)
+@Tag("full-length")
 class RoundTripTests implements OperationObserver {
 
 	private static final Rate SMALL = Rate.of(10, Duration.ofHours(1));

@@ -33,6 +33,7 @@ import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import org.assertj.core.api.AbstractThrowableAssert;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,7 @@ import static org.mockito.Mockito.never;
 /**
  * What a user reads about listeners that cannot work.
  */
+@Tag("full-length")
 class ListenerFailureTests {
 
 	private final ApplicationContextRunner contextRunner = TestAtomix.create().contextRunner();

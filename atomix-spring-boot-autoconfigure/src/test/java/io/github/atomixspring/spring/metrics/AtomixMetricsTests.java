@@ -41,6 +41,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,6 +51,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for {@link AtomixMetrics} on a real member.
  */
+@Tag("full-length")
 class AtomixMetricsTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -46,6 +46,7 @@ import static org.awaitility.Awaitility.await;
  * Tests annotated jobs that only run manually, that set thread-locals, or that outnumber
  * the default limits.
  */
+@Tag("full-length")
 class AnnotatedJobsTests {
 
 	private static final String MANUAL = "delay=36500d";

@@ -32,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests the ticks of cron expressions around the changes of the clocks in all time zones
  * of the JDK. The times are random, with the seed of the system property {@code seed}.
  */
+@Tag("full-length")
 class DaylightSavingTimeTests {
 
 	private static final long SEED = Long.getLong("seed", 2027);

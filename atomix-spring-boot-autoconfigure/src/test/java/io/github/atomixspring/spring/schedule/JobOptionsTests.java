@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.session.Session;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ import static org.mockito.Mockito.withSettings;
  * Tests retries, dates and arguments in an application.
  */
 @ExtendWith({ SingleMember.class, OutputCaptureExtension.class })
+@Tag("full-length")
 class JobOptionsTests {
 
 	private static final JobSchedule DAILY = JobSchedule.fixedRate(Duration.ofDays(1));

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,6 +32,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests that the jobs and the stored schedules of earlier releases go on with this one.
  */
+@Tag("full-length")
 class ReleasedJobsTests {
 
 	@ParameterizedTest

@@ -18,6 +18,7 @@ package io.github.atomixspring.boot.test;
 
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.jdbc.test.autoconfigure.AutoConfigureTestDatabase;
@@ -38,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link AutoConfigureAtomix} in an application with fencing.
  */
+@Tag("full-length")
 class AutoConfigureAtomixFencingTests {
 
 	@Test

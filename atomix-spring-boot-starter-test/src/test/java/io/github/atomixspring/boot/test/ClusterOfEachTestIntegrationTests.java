@@ -17,6 +17,7 @@
 package io.github.atomixspring.boot.test;
 
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Integration tests for an {@link AtomixTestCluster} in an instance field.
  */
+@Tag("full-length")
 class ClusterOfEachTestIntegrationTests {
 
 	@RegisterExtension

@@ -45,6 +45,7 @@ import io.github.atomixspring.spring.schedule.JobRun;
 import io.github.atomixspring.spring.schedule.JobSchedule;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +72,7 @@ import static org.awaitility.Awaitility.await;
 		"atomix.task-queues.small.type=java.lang.String" })
 @AutoConfigureAtomix
 @Import(TestWorkTests.Workers.class)
+@Tag("full-length")
 class TestWorkTests {
 
 	private static final Instant TICK = Instant.parse("2031-03-01T02:00:00Z");

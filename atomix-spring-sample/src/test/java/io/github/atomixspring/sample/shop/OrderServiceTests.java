@@ -26,6 +26,7 @@ import io.github.atomixspring.boot.test.TestWork;
 import io.github.atomixspring.sample.Limits;
 import io.github.atomixspring.sample.shop.Order.Status;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -57,6 +58,7 @@ import static org.mockito.BDDMockito.willAnswer;
 		DataSourceTransactionManagerAutoConfiguration.class, JdbcTemplateAutoConfiguration.class,
 		JdbcClientAutoConfiguration.class, TransactionAutoConfiguration.class })
 @AutoConfigureAtomix
+@Tag("full-length")
 class OrderServiceTests {
 
 	private static final String ANN = "ann@example.com";

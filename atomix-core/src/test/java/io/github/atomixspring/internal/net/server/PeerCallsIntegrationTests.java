@@ -60,6 +60,7 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -69,6 +70,7 @@ import static org.mockito.Mockito.mock;
  * Tests of the calls from a {@link NodeClient} to a {@link Port}, and to a gRPC server
  * that stands in for a member of an earlier release.
  */
+@Tag("full-length")
 class PeerCallsIntegrationTests {
 
 	private static final Duration TIMEOUT = TestCluster.TIMEOUT;

@@ -41,6 +41,7 @@ import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,7 @@ import static org.mockito.Mockito.times;
 /**
  * Tests of {@link FreshSslContext} with the sockets of the JDK at the other end.
  */
+@Tag("full-length")
 class FreshSslContextTests {
 
 	private final TestAuthority authority = new TestAuthority("authority");

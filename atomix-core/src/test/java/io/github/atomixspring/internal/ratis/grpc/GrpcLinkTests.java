@@ -56,6 +56,7 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -65,6 +66,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for links over gRPC on loopback: {@link GrpcLinkService} and
  * {@link ClientConnector}.
  */
+@Tag("full-length")
 class GrpcLinkTests {
 
 	private final List<Server> servers = new ArrayList<>();

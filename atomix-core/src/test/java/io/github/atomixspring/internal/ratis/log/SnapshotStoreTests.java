@@ -251,6 +251,7 @@ class SnapshotStoreTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void snapshotThatRunsOutOfRoomLeavesNothing() throws Exception {
 		ReplicatedState state = TestStates.state(60_000);
 		AtomicInteger calls = new AtomicInteger();

@@ -45,6 +45,7 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.ArgumentCaptor;
 
@@ -61,6 +62,7 @@ import static org.mockito.Mockito.times;
 /**
  * Tests for {@link FollowerService} and {@link FollowerGuard}.
  */
+@Tag("full-length")
 class FollowerServiceTests {
 
 	private static final long TERM = 7;

@@ -32,6 +32,7 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,6 +44,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for {@link RatisTransport}, with calls to a member that was stopped.
  */
+@Tag("full-length")
 class RatisTransportIntegrationTests {
 
 	private final TestCluster cluster = TestCluster.of(3);

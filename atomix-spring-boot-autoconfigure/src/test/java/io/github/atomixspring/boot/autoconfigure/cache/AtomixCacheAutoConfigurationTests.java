@@ -78,6 +78,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for {@link AtomixCacheAutoConfiguration}.
  */
+@Tag("full-length")
 class AtomixCacheAutoConfigurationTests {
 
 	private static OneMember cluster;

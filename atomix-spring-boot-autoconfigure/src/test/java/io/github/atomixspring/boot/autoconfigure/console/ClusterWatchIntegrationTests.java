@@ -48,6 +48,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for what the console shows on members, clients and nodes with a registry.
  */
+@Tag("full-length")
 class ClusterWatchIntegrationTests {
 
 	private final List<Atomix> nodes = new ArrayList<>();

@@ -30,6 +30,7 @@ import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
 import io.github.atomixspring.spring.integration.AtomixLockRegistry;
 import io.github.atomixspring.spring.integration.AtomixMetadataStore;
 import io.github.atomixspring.spring.integration.LeaderEventBridge;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,6 +64,7 @@ import static org.mockito.BDDMockito.then;
 /**
  * Tests for {@link AtomixIntegrationAutoConfiguration}.
  */
+@Tag("full-length")
 class AtomixIntegrationAutoConfigurationTests {
 
 	private final TestAtomix atomix = TestAtomix.create();

@@ -29,6 +29,7 @@ import io.github.atomixspring.spring.actuate.TasksEndpoint.QueuesDescriptor;
 import io.github.atomixspring.spring.actuate.TasksEndpoint.TaskDescriptor;
 import io.github.atomixspring.spring.actuate.TasksEndpoint.TasksDescriptor;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.Answers;
 import tools.jackson.databind.json.JsonMapper;
@@ -41,6 +42,7 @@ import static org.mockito.Mockito.mock;
  * Tests that {@link TasksEndpointWebExtension} works with an application's own classes
  * that know neither statuses nor details.
  */
+@Tag("full-length")
 class TasksEndpointWebExtensionTests {
 
 	private static final TaskQueueSummary QUEUE = new TaskQueueSummary("mails", 0, 0, 0, 1, 0, 0);

@@ -30,6 +30,7 @@ import io.github.atomixspring.spring.limit.PermitNotAcquiredException;
 import io.github.atomixspring.spring.lock.LockNotAcquiredException;
 import io.github.atomixspring.spring.web.AtomixHandlerExceptionResolver;
 import io.github.atomixspring.spring.web.AtomixWebExceptionHandler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -70,6 +71,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for {@link AtomixWebErrorsAutoConfiguration}.
  */
+@Tag("full-length")
 class AtomixWebErrorsAutoConfigurationTests {
 
 	private static final Map<String, RuntimeException> FAILURES = Map.of("rate",

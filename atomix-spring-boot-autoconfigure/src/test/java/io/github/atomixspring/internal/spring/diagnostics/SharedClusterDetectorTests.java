@@ -25,6 +25,7 @@ import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -41,6 +42,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that applications notice each other in a cluster.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class SharedClusterDetectorTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

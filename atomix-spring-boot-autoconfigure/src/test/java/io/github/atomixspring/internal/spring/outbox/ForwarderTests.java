@@ -35,6 +35,7 @@ import io.github.atomixspring.transaction.TransactionResult.Status;
 import io.github.atomixspring.transaction.TransactionService;
 import io.github.atomixspring.transaction.TransactionalMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,6 +51,7 @@ import static org.mockito.Mockito.withSettings;
 /**
  * Tests how much of the time of the {@link Forwarder} a backlog takes.
  */
+@Tag("full-length")
 class ForwarderTests {
 
 	private static final String BACKLOG = "parcels";

@@ -24,6 +24,7 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.registry.RegistryException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ import static org.mockito.Mockito.times;
  * Tests that the outbox and the registry treat a driver alike, also that of a database
  * which is not installed.
  */
+@Tag("full-length")
 class SharedDialectTests {
 
 	private final Connection connection = mock(Connection.class, Answers.RETURNS_DEEP_STUBS);
