@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
 # Runs what a release needs beyond CI, and ends with a table of all checks. It leaves out those that
 # have passed on this commit, so calling it again resumes it.
-# Usage: scripts/release-checks.sh [--any-commit] [--minutes N] [STEP|CHECK ...]
+# Usage: scripts/release-checks.sh [--any-commit] [--list] [--minutes N] [STEP|CHECK ...]
 #   STEP          long, mutants, seeds, mysql, faults or upgrades. The default is all of them.
 #   CHECK         A name in the table, such as faults/kill-leader, or its start up to a slash.
 #   --any-commit  Also accepts checks that have passed on another commit.
+#   --list        Prints the names of the chosen checks instead of running them.
 #   --minutes N   Begins no check after N minutes. With 0, it only prints the table.
 # The results and logs go to $RELEASE_CHECKS_DIR, or else to .release-checks.
 # The exit code is 0 only if all chosen checks have passed.
@@ -140,11 +141,13 @@ print_table() {
 }
 
 any_commit=false
+list=false
 minutes=
 names=()
 while [ $# -gt 0 ]; do
 	case $1 in
 		--any-commit) any_commit=true ;;
+		--list) list=true minutes=0 ;;
 		--minutes) [[ ${2:-} =~ ^(0|[1-9][0-9]*)$ ]] || fail "--minutes needs a number."; minutes=$2; shift ;;
 		-*) fail "$(sed -n '2,/^set/s/^# //p' scripts/release-checks.sh)" ;;
 		*) names+=("$1") ;;
@@ -157,8 +160,8 @@ mkdir -p "$directory/logs" "$directory/releases"
 touch "$results"
 commit=$(current_commit)
 if [[ $minutes != 0 || ! -f $suite ]]; then
-	echo "Building $commit"
-	mvn -B -q -Pquick -DskipTests -pl atomix-spring-sample,verification/atomix-faults -am package
+	echo "Building $commit" >&2
+	mvn -B -q -Pquick -DskipTests -pl atomix-spring-sample,verification/atomix-faults -am package >&2
 fi
 checks=($(list_checks))
 chosen=()
@@ -167,8 +170,12 @@ for name in "${names[@]}"; do
 	for check in "${checks[@]}"; do
 		[[ $check/ != "$name"/* ]] || chosen+=("$check")
 	done
-	[ ${#chosen[@]} -gt "$before" ] || fail "There is no step or check '$name'. The option --minutes 0 lists them."
+	[ ${#chosen[@]} -gt "$before" ] || fail "There is no step or check '$name'. The option --list prints them."
 done
+if $list; then
+	printf '%s\n' "${chosen[@]}"
+	exit
+fi
 
 status=0
 for check in "${chosen[@]}"; do
