@@ -188,6 +188,9 @@ final class LeaderConnection {
 		if (hadConnectedBy(now) || !this.connector.isWaitingForMembers()) {
 			this.problem.log(now);
 		}
+		else {
+			this.problem.postponeLog(now);
+		}
 	}
 
 	/**

@@ -102,6 +102,16 @@ final class LinkProblem {
 	}
 
 	/**
+	 * Keeps the next line at least one interval away.
+	 * @param now the monotonic time
+	 */
+	void postponeLog(long now) {
+		if (now - this.loggedAt > 0) {
+			this.loggedAt = now;
+		}
+	}
+
+	/**
 	 * Returns whether a problem has been logged since the start.
 	 */
 	boolean wasLogged() {

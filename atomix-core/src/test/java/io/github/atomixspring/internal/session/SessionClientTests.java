@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.internal.gateway.TestLink;
 import io.github.atomixspring.internal.gateway.VirtualMember;
+import io.github.atomixspring.internal.net.session.Connector;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.problem.StartupDelay;
 import io.github.atomixspring.internal.protocol.ClientFrame;
@@ -58,6 +59,7 @@ import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.testing.LogWatch;
 import io.github.atomixspring.testing.SessionConfigs;
 import io.github.atomixspring.testing.VirtualEventLoop;
 import io.github.atomixspring.testing.VirtualProcess;
@@ -68,9 +70,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.AdditionalAnswers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.BDDMockito.willReturn;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link SessionClient} with the real gateway and state, in virtual time.
@@ -241,6 +246,25 @@ class SessionClientTests {
 		CompletableFuture<Result> later = add(1);
 		pass(Duration.ofSeconds(16));
 		assertThat(StartupDelay.explains(failure(later))).isFalse();
+	}
+
+	@Test
+	void missingConnectionIsLoggedOnlyIfItOutlastsTheWaitForMembers() {
+		this.network.setDown(true);
+		Connector connector = mock(Connector.class, AdditionalAnswers.delegatesTo(this.network));
+		willReturn(true).given(connector).isWaitingForMembers();
+		this.session = new SessionClient(
+				SessionConfigs.withCloseTimeout(SessionConfig.of("test", "early", this.process), Duration.ZERO),
+				connector, null);
+		try (LogWatch watch = new LogWatch()) {
+			this.session.start();
+			pass(Duration.ofSeconds(70));
+			willReturn(false).given(connector).isWaitingForMembers();
+			pass(Duration.ofSeconds(5));
+			assertThat(watch.warnings()).noneMatch((line) -> line.contains("'early'"));
+			pass(Duration.ofSeconds(10));
+			assertThat(watch.warnings()).anyMatch((line) -> line.contains("'early' has had no connection"));
+		}
 	}
 
 	@Test
