@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.github.atomixspring.cluster.NodeState;
+import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.registry.RegistryOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,12 +148,14 @@ class ScenarioTests extends AbstractScenarioTests {
 		this.world.network.partition(first::equals, TIMEOUT);
 		ServerInstance second = this.cluster.startServer();
 		this.world.time.runFor(Duration.ofSeconds(14));
-		assertThat(second.status.problem()).doesNotContain("The cluster is alive");
+		assertThat(second.status.kind()).isNull();
 		this.world.time.runFor(Duration.ofSeconds(11));
 		assertThat(this.world.trace.lines())
 			.anyMatch((line) -> line.contains("The cluster is alive") && line.contains("cannot reach"));
+		assertThat(second.status.kind()).isEqualTo(ProblemKind.ISOLATION);
 		first.kill(false);
 		awaitProblem(second, "The lease ends in");
+		assertThat(second.status.kind()).isNull();
 	}
 
 	@Test

@@ -128,8 +128,8 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 		this.earlyElection = new EarlyElection(config, this.node::checkPeers);
 		then(this.node.start(), () -> {
 			this.supervisor.start();
-			startSession(new ReplicaConnector(this.engine, () -> Optional.of(this.node.finder()), dialer()),
-					this.engine.localReader());
+			startSession(new ReplicaConnector(this.engine, () -> Optional.of(this.node.finder()), dialer(),
+					() -> this.status.kind()), this.engine.localReader());
 		});
 	}
 
@@ -206,7 +206,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 
 	@Override
 	public void report(NodeState state, String problem) {
-		this.status = new RegistryNodeStatus(state, problem, false, null, false);
+		this.status = new RegistryNodeStatus(state, problem, null, false, null, false);
 	}
 
 	@Override

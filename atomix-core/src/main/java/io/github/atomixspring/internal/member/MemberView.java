@@ -69,7 +69,7 @@ final class MemberView {
 
 	private volatile @Nullable String stall;
 
-	private volatile Condition condition = new Condition(NodeState.STOPPED, null, null, false, false);
+	private volatile Condition condition = new Condition(NodeState.STOPPED, null, null, null, false, false);
 
 	private volatile @Nullable Consensus server;
 
@@ -86,7 +86,7 @@ final class MemberView {
 	}
 
 	void set(NodeState state, @Nullable String problem) {
-		this.condition = new Condition(state, problem, null, false, false);
+		this.condition = new Condition(state, problem, null, null, false, false);
 	}
 
 	/**
@@ -94,8 +94,8 @@ final class MemberView {
 	 */
 	void set(RegistryNodeStatus status) {
 		this.condition = new Condition(
-				status.state(), status.problem(), (status.voter()) ? null : new PartitionStatus(0, Role.NONE,
-						status.leader(), 0, NO_INDEX, NO_INDEX, NO_INDEX, NO_INDEX, null),
+				status.state(), status.problem(), status.kind(), (status.voter()) ? null : new PartitionStatus(0,
+						Role.NONE, status.leader(), 0, NO_INDEX, NO_INDEX, NO_INDEX, NO_INDEX, null),
 				status.awaitsLeader(), status.provisional());
 	}
 
@@ -162,9 +162,7 @@ final class MemberView {
 	NodeStatus status() {
 		Condition current = this.condition;
 		NodeMetadata metadata = this.storage.metadata();
-		// The state changes at the very end of the start, so that readiness does not
-		// flap.
-		boolean awaitsVote = current.provisional() && !Objects.requireNonNull(this.config.registry()).isStarting();
+		boolean awaitsVote = awaitsVote(current);
 		NodeState state = (awaitsVote) ? NodeState.JOINING : current.state();
 		Problems problems = new Problems().add((awaitsVote) ? ProblemKind.PENDING_VOTE.label() : null)
 			.add(current.problem())
@@ -185,6 +183,17 @@ final class MemberView {
 		return new NodeStatus(this.config.cluster(), metadata.clusterId(), this.config.self().id(), state,
 				problems.text(), this.memberList.members(), partitions, this.headroom.storage(),
 				this.headroom.memory());
+	}
+
+	@Nullable ProblemKind ownProblem() {
+		Condition current = this.condition;
+		return awaitsVote(current) ? ProblemKind.PENDING_VOTE : current.kind();
+	}
+
+	private boolean awaitsVote(Condition current) {
+		// The state changes at the very end of the start, so that readiness does not
+		// flap.
+		return current.provisional() && !Objects.requireNonNull(this.config.registry()).isStarting();
 	}
 
 	HeapBudget heapBudget() {
@@ -241,8 +250,8 @@ final class MemberView {
 	 * @param awaitsLeader whether no leader serves, even if Raft still names one
 	 * @param provisional see {@link RegistryNodeStatus#provisional()}
 	 */
-	private record Condition(NodeState state, @Nullable String problem, @Nullable PartitionStatus withoutVote,
-			boolean awaitsLeader, boolean provisional) {
+	private record Condition(NodeState state, @Nullable String problem, @Nullable ProblemKind kind,
+			@Nullable PartitionStatus withoutVote, boolean awaitsLeader, boolean provisional) {
 
 	}
 

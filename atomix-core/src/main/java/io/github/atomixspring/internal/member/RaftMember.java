@@ -40,6 +40,7 @@ import io.github.atomixspring.internal.consensus.EngineContext;
 import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.session.Connector;
 import io.github.atomixspring.internal.net.session.LocalReader;
+import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
@@ -311,7 +312,12 @@ public final class RaftMember implements AutoCloseable {
 	 */
 	public Connector connector(int partition) {
 		return new ReplicaConnector(engine(partition), () -> membership().flatMap(Membership::leaderFinder),
-				Transports.links(this.config.self().id(), partition, this.config.tls()));
+				Transports.links(this.config.self().id(), partition, this.config.tls()), this::ownProblem);
+	}
+
+	private @Nullable ProblemKind ownProblem() {
+		RunningMember current = this.running;
+		return (current != null) ? current.view().ownProblem() : null;
 	}
 
 	/**

@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.net.session.Dialer;
 import io.github.atomixspring.internal.net.session.KnownClusterId;
 import io.github.atomixspring.internal.net.session.Link;
 import io.github.atomixspring.internal.net.session.LinkHandler;
+import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.protocol.TermReport;
@@ -44,14 +45,18 @@ public class ReplicaConnector implements Connector {
 
 	private final Dialer links;
 
+	private final ProblemKind.Provider member;
+
 	private volatile @Nullable String hint;
 
 	private volatile boolean waitingForMembers;
 
-	public ReplicaConnector(ServingEngine engine, Supplier<Optional<LeaderFinder>> finder, Dialer links) {
+	public ReplicaConnector(ServingEngine engine, Supplier<Optional<LeaderFinder>> finder, Dialer links,
+			ProblemKind.Provider member) {
 		this.engine = engine;
 		this.finder = finder;
 		this.links = links;
+		this.member = member;
 	}
 
 	@Override
@@ -106,6 +111,11 @@ public class ReplicaConnector implements Connector {
 	@Override
 	public boolean isWaitingForMembers() {
 		return this.waitingForMembers;
+	}
+
+	@Override
+	public @Nullable ProblemKind ownProblem() {
+		return this.member.ownProblem();
 	}
 
 	@Override

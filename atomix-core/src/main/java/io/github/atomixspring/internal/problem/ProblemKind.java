@@ -19,10 +19,11 @@ package io.github.atomixspring.internal.problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kinds of problems that readiness and the console act on. A status has only a text,
- * in the API and on the wire, so a problem carries its kind as a label. Released members
- * write and read the same labels, which must therefore never change. The rest of a
- * problem can be worded freely.
+ * The kinds of problems that readiness and the console act on. Readiness gets the kind of
+ * its own member from a {@link Provider}. The console reads statuses, which have only a
+ * text in the API and on the wire, so there the kind is a label in that text. Released
+ * members write and read the same labels of outages, which must therefore never change.
+ * Everything else can be worded freely.
  */
 public enum ProblemKind {
 
@@ -72,6 +73,20 @@ public enum ProblemKind {
 	 */
 	public boolean isIn(@Nullable String problems) {
 		return problems != null && problems.contains(this.label);
+	}
+
+	/**
+	 * Implemented by the session of a node, since its public status cannot gain a
+	 * component.
+	 */
+	public interface Provider {
+
+		/**
+		 * Returns the kind of the problem that keeps this node apart from a working
+		 * cluster, or null if it has none.
+		 */
+		@Nullable ProblemKind ownProblem();
+
 	}
 
 }

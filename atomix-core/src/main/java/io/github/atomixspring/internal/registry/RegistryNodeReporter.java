@@ -205,6 +205,7 @@ final class RegistryNodeReporter {
 		String problem = (running) ? null : "Looking for cluster '" + self.cluster() + "'";
 		RegistryClaim claim = self.claim();
 		boolean unreachable = isAliveButUnreachable(self);
+		ProblemKind kind = null;
 		String countdown = "";
 		// Whether the node only does what each start does.
 		boolean starting = !running;
@@ -221,7 +222,8 @@ final class RegistryNodeReporter {
 		}
 		else if (record != null && unreachable) {
 			starting = false;
-			problem = ProblemKind.ISOLATION.label() + ": its lease is being renewed" + missing(record, self)
+			kind = ProblemKind.ISOLATION;
+			problem = kind.label() + ": its lease is being renewed" + missing(record, self)
 					+ ". Instances must reach each other directly, so check firewalls, network policies, service meshes and the"
 					+ " addresses (atomix.registry.host, atomix.registry.port). On Cloud Run, App Runner, Azure Container Apps and"
 					+ " Heroku's Common Runtime they cannot. " + IsolatingPlatforms.REMEDY;
@@ -243,7 +245,8 @@ final class RegistryNodeReporter {
 			countdown = (decision == TakeoverPolicy.Decision.AWAIT_LEASE) ? leaseCountdown() : "";
 		}
 		return report((running) ? NodeState.RUNNING : NodeState.FORMING, problem, countdown, isVoter(record, self),
-				null, starting);
+				null, starting)
+			.withKind(kind);
 	}
 
 	private boolean isAliveButUnreachable(Gossip self) {
@@ -326,7 +329,7 @@ final class RegistryNodeReporter {
 				logger.info("Instance '{}' has stopped waiting: instance '{}' leads the cluster", this.context.node(),
 						leader);
 			}
-			return new RegistryNodeStatus(state, null, voter, leader, this.provisional != null);
+			return new RegistryNodeStatus(state, null, null, voter, leader, this.provisional != null);
 		}
 		String registry = this.context.calls().problem();
 		String text = problem + countdown
@@ -337,7 +340,7 @@ final class RegistryNodeReporter {
 			this.warned = true;
 			logger.warn("Instance '{}': {}", this.context.node(), text);
 		}
-		return new RegistryNodeStatus(state, text, voter, leader, this.provisional != null);
+		return new RegistryNodeStatus(state, text, null, voter, leader, this.provisional != null);
 	}
 
 	/**

@@ -17,19 +17,25 @@
 package io.github.atomixspring.internal.registry;
 
 import io.github.atomixspring.cluster.NodeState;
+import io.github.atomixspring.internal.problem.ProblemKind;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The status of a node with a registry.
  *
  * @param problem what it waits for, if anything
+ * @param kind the kind of that problem if it concerns only this node, or else null
  * @param voter whether it has a vote
  * @param leader the node that leads, if one is known
  * @param provisional whether it has only been accepted as a spare for the time in which
  * its application starts
  */
-public record RegistryNodeStatus(NodeState state, @Nullable String problem, boolean voter, @Nullable String leader,
-		boolean provisional) {
+public record RegistryNodeStatus(NodeState state, @Nullable String problem, @Nullable ProblemKind kind, boolean voter,
+		@Nullable String leader, boolean provisional) {
+
+	RegistryNodeStatus withKind(@Nullable ProblemKind newKind) {
+		return new RegistryNodeStatus(this.state, this.problem, newKind, this.voter, this.leader, this.provisional);
+	}
 
 	/**
 	 * Returns whether the node waits for a leader that serves. Ratis may still name one

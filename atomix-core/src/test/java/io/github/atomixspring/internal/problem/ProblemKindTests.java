@@ -28,8 +28,6 @@ class ProblemKindTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			ISOLATION       | The cluster is alive, but this instance cannot reach it
-			PENDING_VOTE    | This instance is waiting to become a voter
 			DATABASE_OUTAGE | The database cannot be used
 			REGISTRY_OUTAGE | The registry cannot be used
 			ARCHIVE_OUTAGE  | The archive cannot be used

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.net.session;
 
 import java.util.List;
 
+import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.protocol.TermReport;
@@ -75,6 +76,14 @@ public interface Connector extends AutoCloseable {
 	 */
 	default boolean isWaitingForMembers() {
 		return false;
+	}
+
+	/**
+	 * Returns the {@linkplain ProblemKind.Provider#ownProblem() problem} of the member to
+	 * which the session belongs, or null.
+	 */
+	default @Nullable ProblemKind ownProblem() {
+		return null;
 	}
 
 	/**

@@ -19,7 +19,6 @@ package io.github.atomixspring.boot.autoconfigure.health;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeState;
-import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.session.SessionState;
 
@@ -72,13 +71,12 @@ final class OutageTolerance {
 		if (!(this.node instanceof AtomixReplica replica)) {
 			return this.hasConnected;
 		}
-		NodeStatus status = replica.status();
-		if (this.hasConnected && status.state() == NodeState.RUNNING) {
+		if (this.hasConnected && replica.status().state() == NodeState.RUNNING) {
 			this.hasJoined = true;
 		}
 		// The other instances can serve the requests of one that is cut off.
-		return this.hasJoined && !ProblemKind.ISOLATION.isIn(status.problem())
-				&& !ProblemKind.PENDING_VOTE.isIn(status.problem());
+		return this.hasJoined
+				&& !(replica.session() instanceof ProblemKind.Provider member && member.ownProblem() != null);
 	}
 
 }

@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.registry.RegistryStatus;
+import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.withSettings;
 
 /**
  * Tests for {@link OutageTolerance}, as part of the health of a node with a registry.
@@ -53,6 +55,9 @@ class OutageToleranceTests {
 
 	private final AtomixReplica node = mock(AtomixReplica.class, RETURNS_DEEP_STUBS);
 
+	private final Session session = mock(Session.class,
+			withSettings().defaultAnswer(RETURNS_DEEP_STUBS).extraInterfaces(ProblemKind.Provider.class));
+
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(AtomixHealthContributorAutoConfiguration.class))
 		.withBean(Atomix.class, () -> this.node);
@@ -60,6 +65,8 @@ class OutageToleranceTests {
 	@BeforeEach
 	void connect() {
 		given(this.node.isRunning()).willReturn(true);
+		given(this.node.session()).willReturn(this.session);
+		ownProblemIs(null);
 		given(this.node.session().node()).willReturn("a");
 		given(this.node.session().state()).willReturn(SessionState.CONNECTED);
 		given(this.node.lastAutomaticBackup()).willReturn(Optional.empty());
@@ -96,10 +103,13 @@ class OutageToleranceTests {
 	@Test
 	void nodeThatIsCutOffOrHasFailedIsNotUp() {
 		afterJoining((health) -> {
-			nodeIs(NodeState.RUNNING, ProblemKind.ISOLATION.label() + ": its lease is being renewed");
+			nodeIs(NodeState.RUNNING, "Any words");
+			ownProblemIs(ProblemKind.ISOLATION);
 			assertThat(statuses(health)).contains(Status.OUT_OF_SERVICE);
-			nodeIs(NodeState.JOINING, "The disk is nearly full. Also: " + ProblemKind.PENDING_VOTE.label());
+			nodeIs(NodeState.JOINING, "Any words");
+			ownProblemIs(ProblemKind.PENDING_VOTE);
 			assertThat(statuses(health)).contains(Status.OUT_OF_SERVICE);
+			ownProblemIs(null);
 			nodeIs(NodeState.FAILED, "The disk is broken");
 			assertThat(statuses(health)).contains(Status.DOWN);
 		});
@@ -123,6 +133,10 @@ class OutageToleranceTests {
 	private void nodeIs(NodeState state, @Nullable String problem) {
 		given(this.node.status()).willReturn(new NodeStatus("shop", "1", "a", state, problem, Role.FOLLOWER,
 				(problem != null) ? null : "b", 1, 9, 9, 9, -1, null, List.of()));
+	}
+
+	private void ownProblemIs(@Nullable ProblemKind kind) {
+		given(((ProblemKind.Provider) this.session).ownProblem()).willReturn(kind);
 	}
 
 	private void registryHas(@Nullable String problem) {
