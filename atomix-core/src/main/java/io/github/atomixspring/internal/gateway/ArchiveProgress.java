@@ -51,8 +51,8 @@ public final class ArchiveProgress {
 	private long applied = -1;
 
 	/**
-	 * The last entry before the tenure. The leader does not know for how long the archive
-	 * has lacked such entries, so even asynchronous writes wait for them.
+	 * The last entry before the serving period. The leader does not know for how long the
+	 * archive has lacked such entries, so even asynchronous writes wait for them.
 	 */
 	private long baseline;
 
@@ -83,7 +83,7 @@ public final class ArchiveProgress {
 	}
 
 	/**
-	 * Records that a tenure begins.
+	 * Records that a serving period begins.
 	 * @param index the applied index
 	 */
 	synchronized void begin(long index) {
@@ -158,7 +158,7 @@ public final class ArchiveProgress {
 	}
 
 	/**
-	 * Returns whether the archive has what was applied before this tenure.
+	 * Returns whether the archive has what was applied before this serving period.
 	 */
 	public synchronized boolean hasBaseline() {
 		return this.stored >= this.baseline;

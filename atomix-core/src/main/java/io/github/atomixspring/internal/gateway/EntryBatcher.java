@@ -82,12 +82,12 @@ final class EntryBatcher {
 
 	private final GatewayCounts counts;
 
-	private final Consumer<LeaderTenure> endTenure;
+	private final Consumer<ServingPeriod> endServingPeriod;
 
 	/**
 	 * Written under the lock.
 	 */
-	private volatile @Nullable LeaderTenure tenure;
+	private volatile @Nullable ServingPeriod servingPeriod;
 
 	/**
 	 * Whether a thread is appending. One at a time keeps the order of each session. Set
@@ -111,35 +111,35 @@ final class EntryBatcher {
 	private long timerDueAt;
 
 	/**
-	 * Creates a batcher that takes nothing until a tenure starts.
-	 * @param endTenure called without the lock when an entry could not be appended
+	 * Creates a batcher that takes nothing until a serving period starts.
+	 * @param endServingPeriod called without the lock when an entry could not be appended
 	 */
 	EntryBatcher(GatewayInfo info, EventLoop loop, LongSupplier nanoClock, GatewayCounts counts,
-			Consumer<LeaderTenure> endTenure) {
+			Consumer<ServingPeriod> endServingPeriod) {
 		this.info = info;
 		this.loop = loop;
 		this.nanoClock = nanoClock;
 		this.counts = counts;
-		this.endTenure = endTenure;
+		this.endServingPeriod = endServingPeriod;
 		loop.repeat(CHECK_INTERVAL, this.step);
 	}
 
-	@Nullable LeaderTenure tenure() {
-		return this.tenure;
+	@Nullable ServingPeriod servingPeriod() {
+		return this.servingPeriod;
 	}
 
-	void start(LeaderTenure started) {
-		update(() -> this.tenure = started);
+	void start(ServingPeriod started) {
+		update(() -> this.servingPeriod = started);
 	}
 
 	/**
-	 * Ends the current tenure.
+	 * Ends the current serving period.
 	 * @return the submissions that were still queued
 	 */
 	List<Submission> stop() {
 		this.lock.lock();
 		try {
-			this.tenure = null;
+			this.servingPeriod = null;
 			return this.queue.clear();
 		}
 		finally {
@@ -155,7 +155,7 @@ final class EntryBatcher {
 		boolean stepNow;
 		this.lock.lock();
 		try {
-			if (this.tenure == null) {
+			if (this.servingPeriod == null) {
 				return false;
 			}
 			if (!this.queue.add(submission, this.nanoClock.getAsLong())) {
@@ -179,10 +179,10 @@ final class EntryBatcher {
 	boolean defer(CommandFlowControl link) {
 		this.lock.lock();
 		try {
-			if (this.tenure != null) {
+			if (this.servingPeriod != null) {
 				this.queue.defer(link);
 			}
-			return this.tenure != null;
+			return this.servingPeriod != null;
 		}
 		finally {
 			this.lock.unlock();
@@ -207,7 +207,7 @@ final class EntryBatcher {
 	GatewayStatistics statistics() {
 		this.lock.lock();
 		try {
-			LeaderTenure current = this.tenure;
+			ServingPeriod current = this.servingPeriod;
 			return this.counts.statistics(current != null, this.queue.size(), this.queue.bytes(),
 					(current != null) ? current.entriesInFlight() : 0);
 		}
@@ -249,7 +249,7 @@ final class EntryBatcher {
 	 * @return whether that is now, so that the caller has to queue the step
 	 */
 	private boolean planStep() {
-		LeaderTenure current = this.tenure;
+		ServingPeriod current = this.servingPeriod;
 		if (current == null || this.stepping) {
 			return false;
 		}
@@ -303,7 +303,7 @@ final class EntryBatcher {
 	 * Returns how long it is until the next entry, or until the next check.
 	 * @return the nanoseconds, at most zero if an entry is due
 	 */
-	private long nanosUntilDue(LeaderTenure current) {
+	private long nanosUntilDue(ServingPeriod current) {
 		if (this.appending) {
 			return CHECK_INTERVAL;
 		}
@@ -333,7 +333,7 @@ final class EntryBatcher {
 			return;
 		}
 		try {
-			appendOrEndTenure(batch);
+			appendOrEndServingPeriod(batch);
 			batch.deferredLinks().forEach(CommandFlowControl::requestResend);
 		}
 		finally {
@@ -345,7 +345,7 @@ final class EntryBatcher {
 	private @Nullable Batch takeDueBatch() {
 		this.lock.lock();
 		try {
-			LeaderTenure current = this.tenure;
+			ServingPeriod current = this.servingPeriod;
 			if (current == null || nanosUntilDue(current) > 0) {
 				return null;
 			}
@@ -362,7 +362,7 @@ final class EntryBatcher {
 		}
 	}
 
-	private void appendOrEndTenure(Batch batch) {
+	private void appendOrEndServingPeriod(Batch batch) {
 		try {
 			// Without a lease nothing is appended, so the replicated time stands still
 			// and sessions outlive the pause.
@@ -375,7 +375,7 @@ final class EntryBatcher {
 			logger.error("The gateway failed", ex);
 		}
 		batch.submissions().forEach(Submission::abandon);
-		this.endTenure.accept(batch.tenure());
+		this.endServingPeriod.accept(batch.servingPeriod());
 	}
 
 	/**
@@ -383,17 +383,17 @@ final class EntryBatcher {
 	 * each member.
 	 */
 	private void append(Batch batch) {
-		LeaderTenure current = batch.tenure();
+		ServingPeriod current = batch.servingPeriod();
 		byte[] bytes = batch.encode(current.clock().stamp());
 		this.counts.appended(batch.submissions().size(), bytes.length);
 		long callId = current.addPending(new PendingEntry(batch.submissions()));
 		current.log().append(callId, bytes).whenComplete((index, failure) -> appended(current, callId, index, failure));
 	}
 
-	private void appended(LeaderTenure current, long callId, @Nullable Long index, @Nullable Throwable failure) {
+	private void appended(ServingPeriod current, long callId, @Nullable Long index, @Nullable Throwable failure) {
 		if (failure != null) {
 			logger.debug("The entry with the call id {} was not committed here", callId, failure);
-			this.endTenure.accept(current);
+			this.endServingPeriod.accept(current);
 		}
 		PendingEntry entry = current.removePending(callId);
 		if (entry != null) {
@@ -413,7 +413,7 @@ final class EntryBatcher {
 	 *
 	 * @param deferredLinks the links for whose commands that has made room
 	 */
-	private record Batch(LeaderTenure tenure, @Nullable LongFunction<LogEntry.Item> bootstrapItem,
+	private record Batch(ServingPeriod servingPeriod, @Nullable LongFunction<LogEntry.Item> bootstrapItem,
 			List<Submission> submissions, List<CommandFlowControl> deferredLinks) {
 
 		byte[] encode(long stamp) {

@@ -25,7 +25,7 @@ import io.github.atomixspring.metrics.ReplicaStatistics.GatewayStatistics;
  */
 final class GatewayCounts {
 
-	private final LongAdder tenures = new LongAdder();
+	private final LongAdder servingPeriods = new LongAdder();
 
 	private final LongAdder entries = new LongAdder();
 
@@ -41,8 +41,8 @@ final class GatewayCounts {
 
 	private volatile int sessions;
 
-	void tenureStarted() {
-		this.tenures.increment();
+	void servingPeriodStarted() {
+		this.servingPeriods.increment();
 	}
 
 	void appended(int entrySubmissions, int entryBytes) {
@@ -81,7 +81,7 @@ final class GatewayCounts {
 	}
 
 	GatewayStatistics statistics(boolean serving, int queued, long queuedBytes, int inFlight) {
-		return new GatewayStatistics(serving ? 1 : 0, this.tenures.sum(), queued, queuedBytes, inFlight,
+		return new GatewayStatistics(serving ? 1 : 0, this.servingPeriods.sum(), queued, queuedBytes, inFlight,
 				this.entries.sum(), this.submissions.sum(), this.bytes.sum(), this.refusals.sum(), this.expired.sum(),
 				this.refusedCommands.sum());
 	}

@@ -61,7 +61,7 @@ final class ServingRetry {
 	}
 
 	/**
-	 * Adds an early attempt to the regular ones, after a tenure has ended.
+	 * Adds an early attempt to the regular ones, after a serving period has ended.
 	 */
 	void retrySoon() {
 		this.notBefore = this.nanoClock.getAsLong() + FIRST_DELAY;

@@ -109,8 +109,9 @@ class DivisionLog implements RaftLogAccess {
 	}
 
 	// Delays the rejection of a write during a leadership transfer. A failed write ends
-	// the gateway's tenure, and the next one would begin at once while this member is
-	// still the leader. All sessions would reconnect in a loop, and then back off.
+	// the gateway's serving period, and the next one would begin at once while this
+	// member is still the leader. All sessions would reconnect in a loop, and then back
+	// off.
 	private CompletableFuture<RaftClientReply> delayIfSteppingDown(RaftClientReply reply) {
 		return (reply.getException() instanceof LeaderSteppingDownException)
 				? this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(STEP_DOWN_DELAY_MILLIS))

@@ -309,7 +309,7 @@ class ArchiveGateTests {
 	}
 
 	@Test
-	void asynchronousWriteOfAnEarlierTenureWaitsHoweverRecentItIs() {
+	void asynchronousWriteOfAnEarlierServingPeriodWaitsHoweverRecentItIs() {
 		this.gate.notLeading();
 		this.writer.submit(add(ASYNC));
 		this.gate.leading(new Log(), HISTORY);
@@ -319,7 +319,7 @@ class ArchiveGateTests {
 	}
 
 	@Test
-	void nextTenureWithTheSameLogKeepsWhatTheArchiveIsKnownToHave() {
+	void nextServingPeriodWithTheSameLogKeepsWhatTheArchiveIsKnownToHave() {
 		ArchiveProgress progress = this.gate.progress();
 		this.gate.leading(progress.log(), HISTORY);
 		assertThat(this.gate.progress()).isSameAs(progress);
@@ -333,7 +333,7 @@ class ArchiveGateTests {
 	}
 
 	@Test
-	void archiverIsWokenByATenureAndByTheFirstChange() {
+	void archiverIsWokenByAServingPeriodAndByTheFirstChange() {
 		assertThat(this.wakeUps).isOne();
 		this.writer.submit(ACQUIRE);
 		assertThat(this.wakeUps).isOne();

@@ -29,7 +29,7 @@ import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link ArchiveProgress}, with an archive that has the ten entries before the
- * tenure.
+ * serving period.
  */
 class ArchiveProgressTests {
 
@@ -48,7 +48,7 @@ class ArchiveProgressTests {
 	}
 
 	@Test
-	void entriesBeforeTheTenureAreWrittenAtOnce() {
+	void entriesBeforeTheServingPeriodAreWrittenAtOnce() {
 		ArchiveProgress fresh = new ArchiveProgress(7, this.log, () -> this.now);
 		fresh.begin(0);
 		fresh.stored(-1);

@@ -75,7 +75,7 @@ class GatewayElectionTests {
 	}
 
 	@Test
-	void linkOfAnEarlierTenureIsNotServedInTheNext() {
+	void linkOfAnEarlierServingPeriodIsNotServedInTheNext() {
 		this.member.lead();
 		TestLink old = TestLink.open(this.member, "t");
 		this.member.stepDown();

@@ -46,7 +46,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that commands take effect exactly once while entries and tenures fail at random.
+ * Tests that commands take effect exactly once while entries and serving periods fail at
+ * random.
  */
 @Tag("full-length")
 class GatewayFaultTests {
@@ -112,13 +113,13 @@ class GatewayFaultTests {
 
 	// On real threads, since it is about races between them.
 	@Test
-	void sessionGoesOnThroughManyTenures() {
+	void sessionGoesOnThroughManyServingPeriods() {
 		Scheduler scheduler = Scheduler.system("n1");
 		try (MemoryMember member = new MemoryMember(scheduler, Duration.ZERO)) {
 			member.lead();
 			CompletableFuture<List<Long>> client = new Client(scheduler, member.gateway(), "t", 20 * COMMANDS).done
 				.orTimeout(2, TimeUnit.MINUTES);
-			int tenures = 0;
+			int servingPeriods = 0;
 			while (!client.isDone()) {
 				long before = member.entries().size();
 				while (!client.isDone() && member.entries().size() < before + 3) {
@@ -126,13 +127,13 @@ class GatewayFaultTests {
 				}
 				member.stepDown();
 				member.lead();
-				tenures++;
+				servingPeriods++;
 			}
 			assertThat(client.join()).hasSize(20 * COMMANDS)
 				.isSorted()
 				.doesNotHaveDuplicates()
 				.endsWith(20L * COMMANDS);
-			assertThat(tenures).isGreaterThan(3);
+			assertThat(servingPeriods).isGreaterThan(3);
 		}
 	}
 

@@ -287,7 +287,7 @@ class GatewayTests {
 	}
 
 	@Test
-	void linksAreRedirectedAtTheEndOfTheTenureAndNewOnesWhileNobodyLeads() {
+	void linksAreRedirectedAtTheEndOfTheServingPeriodAndNewOnesWhileNobodyLeads() {
 		TestLink early = new TestLink(this.member);
 		early.hello("test", null);
 		assertThat(early.next(ServerFrame.Redirect.class).leader()).isEqualTo("leader:1");
@@ -307,7 +307,7 @@ class GatewayTests {
 	}
 
 	@Test
-	void nextTenureBeginsAfterAnEntryWasLost() {
+	void nextServingPeriodBeginsAfterAnEntryWasLost() {
 		this.member.lead();
 		TestLink link = TestLink.open(this.member, "t");
 		AtomicInteger lost = new AtomicInteger(1);
@@ -516,7 +516,7 @@ class GatewayTests {
 	}
 
 	@Test
-	void deadlinesOfTheLastTenureFallDueInTheNext() {
+	void deadlinesOfTheLastServingPeriodFallDueInTheNext() {
 		this.member.lead();
 		TestLink link = TestLink.welcomed(this.member);
 		long session = link.open("t", 200);

@@ -31,8 +31,8 @@ import io.github.atomixspring.faults.host.Host;
 import io.github.atomixspring.faults.node.RunOrder;
 import io.github.atomixspring.faults.workload.Journals;
 import io.github.atomixspring.faults.workload.Judgment;
+import io.github.atomixspring.faults.workload.LockHoldLoad;
 import io.github.atomixspring.faults.workload.Loss;
-import io.github.atomixspring.faults.workload.Tenure;
 import io.github.atomixspring.faults.workload.Workload;
 import io.github.atomixspring.faults.workload.Writes;
 import tools.jackson.databind.JsonNode;
@@ -182,7 +182,7 @@ final class Play implements AutoCloseable {
 	private static List<String> failures(Journals journals) {
 		List<String> failures = new ArrayList<>(journals.problems());
 		failures.addAll(new Writes(journals).mistakes());
-		failures.addAll(Tenure.mistakes(journals));
+		failures.addAll(LockHoldLoad.mistakes(journals));
 		return failures;
 	}
 

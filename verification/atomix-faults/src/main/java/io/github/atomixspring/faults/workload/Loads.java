@@ -59,7 +59,7 @@ public final class Loads {
 
 	private final Pulse pulse;
 
-	private final @Nullable Tenure tenure;
+	private final @Nullable LockHoldLoad lockHold;
 
 	private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
@@ -77,8 +77,8 @@ public final class Loads {
 		this.process = config.id() + "-" + config.incarnation();
 		this.journals = new Journals(Path.of(config.journals()));
 		this.pulse = new Pulse(atomix, this.journals.file(Pulse.NAME, this.process));
-		this.tenure = (config.registry() != null && config.data() != null)
-				? new Tenure(atomix, this.journals.file(Tenure.NAME, this.process)) : null;
+		this.lockHold = (config.registry() != null && config.data() != null)
+				? new LockHoldLoad(atomix, this.journals.file(LockHoldLoad.NAME, this.process)) : null;
 	}
 
 	/**
@@ -97,8 +97,8 @@ public final class Loads {
 			}
 		}
 		start(this.pulse, Pulse.NAME, 0, order.seed(), Pulse.PACE_MILLIS);
-		if (this.tenure != null) {
-			start(this.tenure, Tenure.NAME, 0, order.seed(), Tenure.PACE_MILLIS);
+		if (this.lockHold != null) {
+			start(this.lockHold, LockHoldLoad.NAME, 0, order.seed(), LockHoldLoad.PACE_MILLIS);
 		}
 		return null;
 	}
@@ -205,7 +205,7 @@ public final class Loads {
 	 * @return the token, or 0 if this process does not hold it
 	 */
 	public long token() {
-		return (this.tenure != null) ? this.tenure.token() : 0;
+		return (this.lockHold != null) ? this.lockHold.token() : 0;
 	}
 
 	/**

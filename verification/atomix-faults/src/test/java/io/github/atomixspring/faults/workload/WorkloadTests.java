@@ -253,13 +253,13 @@ class WorkloadTests {
 
 	@Test
 	void twoWhoBelieveToHoldALockAreNoticed() {
-		note(Tenure.NAME, "n1-1", "10 5 n1", "20 5 n1");
-		note(Tenure.NAME, "n2-1", "21 6 n2");
-		assertThat(Tenure.mistakes(this.journals)).isEmpty();
-		note(Tenure.NAME, "n2-1", "19 6 n2");
-		assertThat(Tenure.mistakes(this.journals)).hasSize(1);
-		note(Tenure.NAME, "n2-1", "21 5 n2");
-		assertThat(Tenure.mistakes(this.journals)).hasSize(1);
+		note(LockHoldLoad.NAME, "n1-1", "10 5 n1", "20 5 n1");
+		note(LockHoldLoad.NAME, "n2-1", "21 6 n2");
+		assertThat(LockHoldLoad.mistakes(this.journals)).isEmpty();
+		note(LockHoldLoad.NAME, "n2-1", "19 6 n2");
+		assertThat(LockHoldLoad.mistakes(this.journals)).hasSize(1);
+		note(LockHoldLoad.NAME, "n2-1", "21 5 n2");
+		assertThat(LockHoldLoad.mistakes(this.journals)).hasSize(1);
 	}
 
 	@Test

@@ -25,15 +25,16 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LeaderTenure}.
+ * Tests for {@link ServingPeriod}.
  */
-class LeaderTenureTests {
+class ServingPeriodTests {
 
 	private final AtomicLong seconds = new AtomicLong(7);
 
 	private final VirtualMember log = new VirtualMember();
 
-	private final LeaderTenure tenure = new LeaderTenure(this.log, new ReplicatedClock(new ReplicatedState(), () -> 0),
+	private final ServingPeriod servingPeriod = new ServingPeriod(this.log,
+			new ReplicatedClock(new ReplicatedState(), () -> 0),
 			new BootstrapGate(this.log, new ReplicatedState(), () -> {
 			}), new ReadRounds(this.log, (read) -> {
 			}), () -> TimeUnit.SECONDS.toNanos(this.seconds.get()));
@@ -43,14 +44,14 @@ class LeaderTenureTests {
 		assertThat(secondsUntilStalled()).isEqualTo(3);
 		assertThat(secondsUntilStalled()).isEqualTo(12);
 		assertThat(secondsUntilStalled()).isEqualTo(48);
-		this.tenure.appendFinished();
+		this.servingPeriod.appendFinished();
 		assertThat(secondsUntilStalled()).isEqualTo(3);
 	}
 
 	private long secondsUntilStalled() {
-		this.tenure.appendStarted(1);
+		this.servingPeriod.appendStarted(1);
 		long begun = this.seconds.get();
-		while (!this.tenure.isStalled()) {
+		while (!this.servingPeriod.isStalled()) {
 			this.seconds.incrementAndGet();
 		}
 		return this.seconds.get() - begun;

@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A period in which this member leads and serves sessions, and the entries that it has in
- * flight. One Raft term may have several, since a failed append ends the tenure.
+ * flight. One Raft term may have several, since a failed append ends the serving period.
  */
-final class LeaderTenure {
+final class ServingPeriod {
 
 	/**
-	 * Call ids are unique over all tenures of this process: Ratis would answer a repeated
-	 * one from its retry cache.
+	 * Call ids are unique over all serving periods of this process: Ratis would answer a
+	 * repeated one from its retry cache.
 	 */
 	private static final AtomicLong callIds = new AtomicLong();
 
@@ -77,7 +77,7 @@ final class LeaderTenure {
 	 */
 	private volatile long appliedIndex;
 
-	LeaderTenure(RaftLogAccess log, ReplicatedClock clock, BootstrapGate bootstrap, ReadRounds reads,
+	ServingPeriod(RaftLogAccess log, ReplicatedClock clock, BootstrapGate bootstrap, ReadRounds reads,
 			LongSupplier nanoClock) {
 		this.log = log;
 		this.clock = clock;

@@ -34,9 +34,9 @@ import io.github.atomixspring.primitive.AtomixException;
  * told that it still holds it. The model of a lock lets a session end at any time. This
  * shows whether the holder knew before the next one began.
  */
-public final class Tenure implements Load {
+public final class LockHoldLoad implements Load {
 
-	static final String NAME = "tenure";
+	static final String NAME = "lockhold";
 
 	static final long PACE_MILLIS = 50;
 
@@ -50,7 +50,7 @@ public final class Tenure implements Load {
 
 	private volatile long token;
 
-	Tenure(Atomix atomix, Path file) {
+	LockHoldLoad(Atomix atomix, Path file) {
 		this.lock = atomix.lock(NAME).async();
 		this.notes = new Notes(file);
 	}
