@@ -34,13 +34,13 @@ import io.github.atomixspring.internal.spring.fencing.ExactlyOnce.Unfinished;
  * <p>
  * A record is only deleted when it is older than the retention, and the cluster has no
  * work left at or before its position. An older backup can bring such work back. So a
- * further row holds the <em>horizon</em>, the position below which a missing record
+ * further row holds the <em>low watermark</em>, the position below which a missing record
  * proves nothing. It is raised well before records are deleted, so that it can be cached.
  * <p>
  * Clusters with the same name share these rows, and a younger one has greater IDs. Each
- * cleanup therefore leaves a <em>reservation</em> for the oldest work of its cluster,
- * which no cleanup passes. A cluster that finds the horizon beyond all its IDs anyway
- * uses a further horizon.
+ * cleanup therefore leaves a <em>retention hold</em> for the oldest work of its cluster,
+ * which no cleanup passes. A cluster that finds the low watermark beyond all its IDs
+ * anyway uses a further low watermark.
  */
 final class CompletionTable {
 
@@ -49,10 +49,10 @@ final class CompletionTable {
 	 */
 	static final long BEGUN = Long.MAX_VALUE;
 
-	private static final long MAX_RESERVATION_SECONDS = Duration.ofDays(1).toSeconds();
+	private static final long MAX_HOLD_SECONDS = Duration.ofDays(1).toSeconds();
 
-	/** Much longer than any instance caches the horizon. */
-	private static final int HORIZON_NOTICE_SECONDS = 600;
+	/** Much longer than any instance caches the low watermark. */
+	private static final int LOW_WATERMARK_NOTICE_SECONDS = 600;
 
 	private final CompletionPipeline pipeline = new CompletionPipeline();
 
@@ -60,16 +60,16 @@ final class CompletionTable {
 
 	private final String prefix;
 
-	private final String horizon;
+	private final String lowWatermark;
 
-	private final String reservations;
+	private final String holdPrefix;
 
 	CompletionTable(FenceDatabase database, String kind, String name) {
 		String source = kind + ":" + database.digest(kind + ":" + name);
 		this.database = database;
 		this.prefix = "done:" + source + ":";
-		this.horizon = "horizon:" + source;
-		this.reservations = "oldest:" + source + ":";
+		this.lowWatermark = "horizon:" + source;
+		this.holdPrefix = "oldest:" + source + ":";
 	}
 
 	/**
@@ -105,31 +105,33 @@ final class CompletionTable {
 		return query(connection, "TOKEN", "NAME = ?" + this.database.dialect().readLatest(), this.prefix + id) == BEGUN;
 	}
 
-	Horizons horizons(Connection connection) throws SQLException {
+	LowWatermarks lowWatermarks(Connection connection) throws SQLException {
 		List<Long> positions = new ArrayList<>();
 		do {
-			positions.add(query(connection, "TOKEN", "NAME = ?", horizonRow(positions.size())));
+			positions.add(query(connection, "TOKEN", "NAME = ?", lowWatermarkRow(positions.size())));
 		}
 		while (!positions.contains(0L));
-		return new Horizons(positions);
+		return new LowWatermarks(positions);
 	}
 
-	private String horizonRow(int index) {
-		return (index > 0) ? this.horizon + ":" + index : this.horizon;
+	private String lowWatermarkRow(int index) {
+		return (index > 0) ? this.lowWatermark + ":" + index : this.lowWatermark;
 	}
 
 	/**
-	 * Deletes the records that an earlier call has put behind the horizon, and raises it.
+	 * Deletes the records that an earlier call has put behind the low watermark, and
+	 * raises it.
 	 * @return the position of the work that keeps expired records, if there are any
 	 */
 	OptionalLong cleanUp(Connection connection, Unfinished work, Duration retention) throws SQLException {
 		long now = this.database.readEpochSeconds(connection);
-		long lifetime = Math.min(2 * retention.toSeconds(), MAX_RESERVATION_SECONDS);
-		long oldest = reserve(connection, work, writtenBefore(now - lifetime));
-		Horizons horizons = horizons(connection);
-		long current = horizons.of(work.latest());
-		String row = horizonRow(horizons.positions().indexOf(current));
-		if (current != query(connection, "TOKEN", "NAME = ? AND " + writtenBefore(now - HORIZON_NOTICE_SECONDS), row)) {
+		long lifetime = Math.min(2 * retention.toSeconds(), MAX_HOLD_SECONDS);
+		long oldest = placeHold(connection, work, writtenBefore(now - lifetime));
+		LowWatermarks lowWatermarks = lowWatermarks(connection);
+		long current = lowWatermarks.of(work.latest());
+		String row = lowWatermarkRow(lowWatermarks.positions().indexOf(current));
+		if (current != query(connection, "TOKEN", "NAME = ? AND " + writtenBefore(now - LOW_WATERMARK_NOTICE_SECONDS),
+				row)) {
 			// Another instance has just cleaned up.
 			return OptionalLong.empty();
 		}
@@ -141,15 +143,15 @@ final class CompletionTable {
 		long[] newest = FenceRange.ofNumbered(this.database, this.prefix)
 			.scan(connection, obsolete, finished, heldBack)
 			.maxTokens();
-		// The cluster of the first horizon may have deleted any record of this one.
-		raise(connection, row, current, (current == 0 && !row.equals(this.horizon)) ? oldest - 1 : newest[0]);
+		// The cluster of the first low watermark may have deleted any record of this one.
+		raise(connection, row, current, (current == 0 && !row.equals(this.lowWatermark)) ? oldest - 1 : newest[0]);
 		return (newest[1] > 0) ? OptionalLong.of(oldest) : OptionalLong.empty();
 	}
 
-	private long reserve(Connection connection, Unfinished work, String expired) throws SQLException {
-		FenceRange all = FenceRange.ofNumbered(this.database, this.reservations);
+	private long placeHold(Connection connection, Unfinished work, String expired) throws SQLException {
+		FenceRange all = FenceRange.ofNumbered(this.database, this.holdPrefix);
 		all.delete(connection, expired);
-		this.database.insert(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, this.reservations + work.latest(),
+		this.database.insert(connection, FenceDatabase.HOUSEKEEPING_TIMEOUT_SECONDS, this.holdPrefix + work.latest(),
 				work.oldest());
 		FenceDatabase.commit(connection);
 		return Math.min(work.oldest(), all.minToken(connection));
@@ -186,12 +188,12 @@ final class CompletionTable {
 	}
 
 	/**
-	 * The horizons of all clusters, with that of the youngest first and zero last.
+	 * The low watermarks of all clusters, with that of the youngest first and zero last.
 	 */
-	record Horizons(List<Long> positions) {
+	record LowWatermarks(List<Long> positions) {
 
 		/**
-		 * Returns the horizon of the cluster that has come to a position.
+		 * Returns the low watermark of the cluster that has come to a position.
 		 */
 		long of(long latest) {
 			return this.positions.stream().filter((position) -> position <= latest).findFirst().orElse(0L);

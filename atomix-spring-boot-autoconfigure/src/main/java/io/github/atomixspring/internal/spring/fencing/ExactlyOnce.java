@@ -34,7 +34,7 @@ import io.github.atomixspring.internal.problem.StartupDelay;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.fencing.CompletionTable.Completion;
-import io.github.atomixspring.internal.spring.fencing.CompletionTable.Horizons;
+import io.github.atomixspring.internal.spring.fencing.CompletionTable.LowWatermarks;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
 import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.Invoker;
@@ -56,7 +56,7 @@ public final class ExactlyOnce {
 
 	private static final Log logger = LogFactory.getLog(ExactlyOnce.class);
 
-	private static final long HORIZON_CACHE_NANOS = TimeUnit.MINUTES.toNanos(1);
+	private static final long LOW_WATERMARK_CACHE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
 	private static final long WARNING_INTERVAL_NANOS = TimeUnit.DAYS.toNanos(1);
 
@@ -122,7 +122,7 @@ public final class ExactlyOnce {
 		}
 	}
 
-	private record Reading(Horizons horizons, long readAt) {
+	private record Reading(LowWatermarks lowWatermarks, long readAt) {
 	}
 
 	/**
@@ -165,15 +165,15 @@ public final class ExactlyOnce {
 			return new Row(this, tick.toString(), tick.toEpochMilli(), Long.MAX_VALUE);
 		}
 
-		private Horizons horizons() {
+		private LowWatermarks lowWatermarks() {
 			long now = ExactlyOnce.this.scheduler.nanoTime();
 			Reading known = this.reading;
-			if (known == null || now - known.readAt() > HORIZON_CACHE_NANOS) {
-				known = new Reading(onOwnConnection("Reading the horizon of '" + this.name + "'", this.table::horizons),
-						now);
+			if (known == null || now - known.readAt() > LOW_WATERMARK_CACHE_NANOS) {
+				known = new Reading(
+						onOwnConnection("Reading the horizon of '" + this.name + "'", this.table::lowWatermarks), now);
 				this.reading = known;
 			}
-			return known.horizons();
+			return known.lowWatermarks();
 		}
 
 		private void cleanUp(Supplier<Unfinished> unfinished) {
@@ -218,7 +218,7 @@ public final class ExactlyOnce {
 
 		private final long latest;
 
-		private volatile @Nullable Long horizon;
+		private volatile @Nullable Long lowWatermark;
 
 		Row(Source source, String id, long position, long latest) {
 			this.source = source;
@@ -229,8 +229,8 @@ public final class ExactlyOnce {
 
 		@Override
 		public void prepare() {
-			if (this.horizon == null) {
-				this.horizon = this.source.horizons().of(this.latest);
+			if (this.lowWatermark == null) {
+				this.lowWatermark = this.source.lowWatermarks().of(this.latest);
 			}
 		}
 
@@ -257,7 +257,7 @@ public final class ExactlyOnce {
 				return false;
 			}
 			ExactlyOnce.this.transactions.endWith(() -> complete(completion.get()));
-			if (this.position < Objects.requireNonNull(this.horizon)) {
+			if (this.position < Objects.requireNonNull(this.lowWatermark)) {
 				throw new WorkInDoubtException(this, "it may have been done already. "
 						+ "Completion records of its age have been deleted after atomix.fencing.retention");
 			}

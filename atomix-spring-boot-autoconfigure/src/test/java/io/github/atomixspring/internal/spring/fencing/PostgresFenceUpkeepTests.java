@@ -96,9 +96,9 @@ class PostgresFenceUpkeepTests {
 							+ database.dialect().epochSeconds() + " END FROM generate_series(1, ?) N",
 					"done:task:" + database.digest("task:" + queue) + ":", 2 * EXPIRED, RECORDS);
 		}
-		String horizon = "horizon:task:" + database.digest("task:orders");
+		String lowWatermark = "horizon:task:" + database.digest("task:orders");
 		this.jdbc.update("INSERT INTO fence VALUES (?, ?, 0), ('lock:~z', 1, 0), ('lock: 0', 1, 0), ('locks', 1, 0)",
-				horizon, EXPIRED + 1);
+				lowWatermark, EXPIRED + 1);
 		if (analyzed) {
 			this.jdbc.execute("ANALYZE fence");
 		}
@@ -111,7 +111,7 @@ class PostgresFenceUpkeepTests {
 		assertThat(rowsRead() - before).isBetween((long) RECORDS, RECORDS + 2 * EXPIRED + 100L);
 		assertThat(this.jdbc.queryForObject("SELECT COUNT(*) FROM fence WHERE NAME LIKE 'done:%'", Integer.class))
 			.isEqualTo(3 * RECORDS - EXPIRED);
-		assertThat(this.jdbc.queryForObject("SELECT TOKEN FROM fence WHERE NAME = ?", Integer.class, horizon))
+		assertThat(this.jdbc.queryForObject("SELECT TOKEN FROM fence WHERE NAME = ?", Integer.class, lowWatermark))
 			.isEqualTo(2 * EXPIRED + 1);
 	}
 

@@ -237,7 +237,7 @@ class ExactlyOnceTests {
 	}
 
 	@Test
-	void taskBehindTheHorizonIsDeadInsteadOfRepeated() {
+	void taskBehindTheLowWatermarkIsDeadInsteadOfRepeated() {
 		firstCall((task) -> {
 		});
 		TaskQueueAdmin admin = admin();
@@ -289,7 +289,7 @@ class ExactlyOnceTests {
 	}
 
 	@Test
-	void recordsAreDeletedOnlyBehindAnAnnouncedHorizonAndTheOldestWork() throws Throwable {
+	void recordsAreDeletedOnlyBehindAnAnnouncedLowWatermarkAndTheOldestWork() throws Throwable {
 		for (long id = 1; id <= 5; id++) {
 			commit(id);
 		}
@@ -316,7 +316,7 @@ class ExactlyOnceTests {
 	}
 
 	@Test
-	void youngerClusterKeepsItsHorizonBehindTheTasksOfAnother() throws Throwable {
+	void youngerClusterKeepsItsLowWatermarkBehindTheTasksOfAnother() throws Throwable {
 		commit(18);
 		commit(9000);
 		age(86400, "1 = 1");
@@ -329,7 +329,7 @@ class ExactlyOnceTests {
 	}
 
 	@Test
-	void clusterBehindTheHorizonOfAnotherRunsItsTasksAndGetsItsOwn() throws Throwable {
+	void clusterBehindTheLowWatermarkOfAnotherRunsItsTasksAndGetsItsOwn() throws Throwable {
 		commit(16);
 		commit(9000);
 		for (int pass = 0; pass < 2; pass++) {
@@ -407,7 +407,7 @@ class ExactlyOnceTests {
 	}
 
 	@Test
-	void tickThatIsRepeatedByHandCommitsOnceAndIsNotRetriedBehindTheHorizon() {
+	void tickThatIsRepeatedByHandCommitsOnceAndIsNotRetriedBehindTheLowWatermark() {
 		firstCall((none) -> {
 		});
 		String digest = new FenceDatabase(this.application.jdbc().getDataSource(), "ATOMIX_FENCE", "atomix",

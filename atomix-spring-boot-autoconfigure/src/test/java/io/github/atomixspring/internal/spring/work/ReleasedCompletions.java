@@ -44,10 +44,10 @@ import static org.awaitility.Awaitility.await;
 /**
  * An application with {@code exactlyOnce} whose completion records are kept for tests, as
  * a script of H2, with a backup from before any work was done. Of three tasks and of
- * three ticks, the first is behind the horizon and has lost its record, the second has a
- * record, and the third has never run. It runs with the libraries of an earlier release
- * as well. Do not change what it writes, because data with it is kept: write something
- * new under another name.
+ * three ticks, the first is behind the low watermark and has lost its record, the second
+ * has a record, and the third has never run. It runs with the libraries of an earlier
+ * release as well. Do not change what it writes, because data with it is kept: write
+ * something new under another name.
  */
 public final class ReleasedCompletions {
 
@@ -79,7 +79,8 @@ public final class ReleasedCompletions {
 			backUpWith(application, TASKS, directory);
 			runOnly(application, 0);
 		}
-		// Each new instance cleans up once: one adds horizons, and one deletes records.
+		// Each new instance cleans up once: one adds low watermarks, and one deletes
+		// records.
 		for (int rows : List.of(6, 4)) {
 			try (WorkApplication application = new WorkApplication(url, false)) {
 				JdbcTemplate jdbc = application.jdbc();

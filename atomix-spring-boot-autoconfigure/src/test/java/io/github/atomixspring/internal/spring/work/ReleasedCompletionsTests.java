@@ -50,7 +50,7 @@ class ReleasedCompletionsTests {
 
 	@ParameterizedTest
 	@MethodSource("releases")
-	void recordedWorkIsSkippedAndWorkBehindTheHorizonIsRefused(Path release) throws IOException {
+	void recordedWorkIsSkippedAndWorkBehindTheLowWatermarkIsRefused(Path release) throws IOException {
 		try (WorkApplication application = new WorkApplication(WorkApplication.h2(), false)) {
 			start(application, release);
 			runTasks(application);
