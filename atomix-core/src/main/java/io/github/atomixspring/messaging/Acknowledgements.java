@@ -53,12 +53,13 @@ final class Acknowledgements {
 	private boolean sending;
 
 	/**
-	 * Grows when nothing is owed any more: what was on its way then does not matter.
+	 * Grows when nothing is left to acknowledge: what was on its way then does not
+	 * matter.
 	 */
 	private long generation;
 
 	/**
-	 * Whether messages may have been missed that this node still owes.
+	 * Whether messages may have been missed that this node must still acknowledge.
 	 */
 	private boolean missed;
 
@@ -80,8 +81,8 @@ final class Acknowledgements {
 	}
 
 	/**
-	 * Takes note that messages were missed. What the cluster says then to be owed has
-	 * arrived before its answer, or never will.
+	 * Takes note that messages were missed. What the cluster then reports as
+	 * unacknowledged has arrived before its answer, or never will.
 	 */
 	void resync() {
 		this.missed = true;
@@ -89,7 +90,7 @@ final class Acknowledgements {
 	}
 
 	/**
-	 * Takes note that nothing is owed any more.
+	 * Takes note that nothing is left to acknowledge.
 	 */
 	void reset() {
 		this.generation++;
@@ -120,8 +121,8 @@ final class Acknowledgements {
 		if (ex == null) {
 			this.sending = false;
 			this.acknowledged = Math.max(this.acknowledged, number);
-			if (asked && result instanceof Result.Number owed) {
-				this.received = Math.max(this.received, owed.value());
+			if (asked && result instanceof Result.Number lastUnacknowledged) {
+				this.received = Math.max(this.received, lastUnacknowledged.value());
 			}
 			send();
 			return;

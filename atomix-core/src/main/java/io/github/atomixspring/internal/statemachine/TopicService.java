@@ -57,7 +57,7 @@ final class TopicService extends Service {
 	/**
 	 * The numbers of the messages that sessions have not acknowledged, in order.
 	 */
-	private final TreeMap<Long, ArrayDeque<Long>> debts = new TreeMap<>();
+	private final TreeMap<Long, ArrayDeque<Long>> unacknowledged = new TreeMap<>();
 
 	TopicService(PrimitiveId id) {
 		super(id);
@@ -70,8 +70,8 @@ final class TopicService extends Service {
 		}
 		if (command instanceof TopicMessages.Received received) {
 			settle(session, received.number(), context);
-			ArrayDeque<Long> debt = this.debts.get(session);
-			return new Result.Number((debt != null) ? debt.getLast() : 0);
+			ArrayDeque<Long> numbers = this.unacknowledged.get(session);
+			return new Result.Number((numbers != null) ? numbers.getLast() : 0);
 		}
 		// A destroyed topic has no subscribers who could have missed anything.
 		Result result = this.receipts.apply(command, session, Long.MIN_VALUE);
@@ -96,21 +96,21 @@ final class TopicService extends Service {
 		this.receipts.await(request, number);
 		this.publications.put(number, new Publication(request, listeners().size()));
 		for (long listener : listeners()) {
-			this.debts.computeIfAbsent(listener, (key) -> new ArrayDeque<>()).add(number);
+			this.unacknowledged.computeIfAbsent(listener, (key) -> new ArrayDeque<>()).add(number);
 		}
 		return new Receipt(number, Receipt.AWAITED);
 	}
 
 	private void settle(long session, long upTo, Context context) {
-		ArrayDeque<Long> debt = this.debts.get(session);
-		if (debt == null) {
+		ArrayDeque<Long> numbers = this.unacknowledged.get(session);
+		if (numbers == null) {
 			return;
 		}
-		while (!debt.isEmpty() && debt.element() <= upTo) {
-			received(debt.remove(), context);
+		while (!numbers.isEmpty() && numbers.element() <= upTo) {
+			received(numbers.remove(), context);
 		}
-		if (debt.isEmpty()) {
-			this.debts.remove(session);
+		if (numbers.isEmpty()) {
+			this.unacknowledged.remove(session);
 		}
 	}
 
@@ -152,13 +152,13 @@ final class TopicService extends Service {
 	@Override
 	Collection<Long> holders() {
 		TreeSet<Long> sessions = new TreeSet<>(this.receipts.sessions());
-		sessions.addAll(this.debts.keySet());
+		sessions.addAll(this.unacknowledged.keySet());
 		return sessions;
 	}
 
 	@Override
 	boolean isHolder(long session) {
-		return this.debts.containsKey(session) || this.receipts.hasSession(session);
+		return this.unacknowledged.containsKey(session) || this.receipts.hasSession(session);
 	}
 
 	@Override
@@ -171,9 +171,10 @@ final class TopicService extends Service {
 				publication) -> awaited.add(new Awaited(number,
 						this.receipts.isAwaited(publication.request, number) ? publication.request : null,
 						publication.missing)));
-		List<Debt> owed = new ArrayList<>(this.debts.size());
-		this.debts.forEach((session, numbers) -> owed.add(new Debt(session, List.copyOf(numbers))));
-		return List.<SnapshotPart>of(new Part(awaited, owed)).iterator();
+		List<Unacknowledged> bySession = new ArrayList<>(this.unacknowledged.size());
+		this.unacknowledged
+			.forEach((session, numbers) -> bySession.add(new Unacknowledged(session, List.copyOf(numbers))));
+		return List.<SnapshotPart>of(new Part(awaited, bySession)).iterator();
 	}
 
 	@Override
@@ -185,7 +186,8 @@ final class TopicService extends Service {
 				this.receipts.await(awaited.request(), awaited.number());
 			}
 		}
-		topic.debts().forEach((debt) -> this.debts.put(debt.session(), new ArrayDeque<>(debt.numbers())));
+		topic.unacknowledged()
+			.forEach((entry) -> this.unacknowledged.put(entry.session(), new ArrayDeque<>(entry.numbers())));
 	}
 
 	/**
@@ -208,10 +210,10 @@ final class TopicService extends Service {
 	 * The awaited messages of a topic and who has not received them.
 	 *
 	 * @param awaited the messages, by number
-	 * @param debts the debts, by session
+	 * @param unacknowledged the numbers of the unacknowledged messages, by session
 	 */
 	@Kind(70)
-	record Part(List<Awaited> awaited, List<Debt> debts) implements SnapshotPart {
+	record Part(List<Awaited> awaited, List<Unacknowledged> unacknowledged) implements SnapshotPart {
 
 	}
 
@@ -230,7 +232,7 @@ final class TopicService extends Service {
 	 *
 	 * @param numbers the numbers of messages, in order
 	 */
-	record Debt(long session, List<Long> numbers) {
+	record Unacknowledged(long session, List<Long> numbers) {
 
 	}
 

@@ -123,7 +123,7 @@ final class TopicLoad extends Load {
 			order.add(recorder.toString(), told);
 		}
 		List<String> problems = Stream
-			.of(order.mistakes(), order.lost(this.published.stream().filter(this::isOwed).toList()),
+			.of(order.mistakes(), order.lost(this.published.stream().filter(this::mustArrive).toList()),
 					order.invented(this.attempted))
 			.flatMap(List::stream)
 			.toList();
@@ -138,7 +138,7 @@ final class TopicLoad extends Load {
 	 * published, lives, and was never told of a gap. When the machine stands still, all
 	 * sessions may end at the same time.
 	 */
-	private boolean isOwed(long message) {
+	private boolean mustArrive(long message) {
 		return nodes().all()
 			.stream()
 			.map((node) -> this.members.get(nodes().session(node)).recorder)

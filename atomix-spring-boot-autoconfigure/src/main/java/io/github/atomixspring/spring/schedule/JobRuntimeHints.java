@@ -41,7 +41,7 @@ class JobRuntimeHints implements RuntimeHintsRegistrar {
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		// The state has no getters by which the types of its fields would be found.
 		new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), JobState.class,
-				JobState.Mode.class, JobState.OwedRun.class, Schedule.class, ClaimedRun.class,
+				JobState.Mode.class, JobState.PendingRun.class, Schedule.class, ClaimedRun.class,
 				ClusterClock.Reading.class, StoredSchedule.class, StackTraces.class);
 		hints.reflection().registerType(JobHandler.class, MemberCategory.INVOKE_PUBLIC_METHODS);
 		hints.reflection().registerType(Consumer.class, MemberCategory.INVOKE_PUBLIC_METHODS);

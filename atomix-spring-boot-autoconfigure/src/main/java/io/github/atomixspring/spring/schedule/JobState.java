@@ -50,7 +50,7 @@ final class JobState {
 	 */
 	private static final int MAX_TRIMMED = 100;
 
-	private static final int MAX_OWED = 100;
+	private static final int MAX_PENDING_RUNS = 100;
 
 	/**
 	 * A rolling update can interrupt a run once for each instance. More often than this,
@@ -85,7 +85,8 @@ final class JobState {
 	 */
 	private boolean beforeFirstTick;
 
-	private List<OwedRun> owed = new ArrayList<>();
+	/** The pending runs, under the name that is stored. */
+	private List<PendingRun> owed = new ArrayList<>();
 
 	private boolean requested;
 
@@ -182,7 +183,7 @@ final class JobState {
 	}
 
 	/**
-	 * Changes the schedule. The last tick that is due by the former one stays owed.
+	 * Changes the schedule. The last tick that is due by the former one stays pending.
 	 */
 	private void change(Schedule declared, Step step) {
 		if (this.mode == Mode.PAUSED) {
@@ -260,13 +261,13 @@ final class JobState {
 			end(lost, lost.execution().end(step.now(), JobOutcome.ABANDONED, "Its node died or lost its claim"),
 					Overrun.WAIT, step);
 		}
-		// No other node would take what a stored schedule owed when it was turned off.
+		// No other node would take the pending runs of a disabled stored schedule.
 		boolean manualOnly = job.manualOnly() && handler() == null;
 		Instant due = nextClaim(step.now(), manualOnly);
 		if (due == null || due.isAfter(step.now())) {
 			return null;
 		}
-		OwedRun run = (manualOnly) ? nextManualRun(step) : nextRun(job.settings(), step);
+		PendingRun run = (manualOnly) ? nextManualRun(step) : nextRun(job.settings(), step);
 		if (run == null) {
 			return null;
 		}
@@ -285,7 +286,7 @@ final class JobState {
 	/**
 	 * Treats the ticks during a backoff like those during the run.
 	 */
-	private void endBackoff(OwedRun run, Overrun overrun, Step step) {
+	private void endBackoff(PendingRun run, Overrun overrun, Step step) {
 		this.requested = false;
 		if (this.schedule.kind() == Schedule.Kind.FIXED_DELAY && !run.manual() && !this.beforeFirstTick) {
 			this.next = null;
@@ -302,9 +303,9 @@ final class JobState {
 		}
 	}
 
-	private @Nullable OwedRun nextRun(JobSettings job, Step step) {
+	private @Nullable PendingRun nextRun(JobSettings job, Step step) {
 		while (!this.owed.isEmpty()) {
-			OwedRun run = this.owed.remove(0);
+			PendingRun run = this.owed.remove(0);
 			if (run.manual() || run.attempt() > 1 || !job.isTooLate(run.planned(), step.now())) {
 				return run;
 			}
@@ -324,7 +325,7 @@ final class JobState {
 		return take(tick);
 	}
 
-	private @Nullable OwedRun nextManualRun(Step step) {
+	private @Nullable PendingRun nextManualRun(Step step) {
 		for (int i = 0; i < this.owed.size(); i++) {
 			if (this.owed.get(i).manual()) {
 				return this.owed.remove(i);
@@ -333,9 +334,9 @@ final class JobState {
 		return (this.requested) ? takeRequest(step) : null;
 	}
 
-	private OwedRun takeRequest(Step step) {
+	private PendingRun takeRequest(Step step) {
 		this.requested = false;
-		return new OwedRun(++this.runs, 1, true, step.now(), null);
+		return new PendingRun(++this.runs, 1, true, step.now(), null);
 	}
 
 	private static String tooLate(JobSettings job) {
@@ -362,11 +363,11 @@ final class JobState {
 				: null;
 	}
 
-	private OwedRun take(Instant tick) {
+	private PendingRun take(Instant tick) {
 		this.beforeFirstTick = false;
 		this.previous = tick;
 		this.next = (this.schedule.kind() != Schedule.Kind.FIXED_DELAY) ? this.schedule.after(tick) : null;
-		return new OwedRun(++this.runs, 1, false, tick, null);
+		return new PendingRun(++this.runs, 1, false, tick, null);
 	}
 
 	/**
@@ -398,7 +399,7 @@ final class JobState {
 		}
 		Instant retryAt = claim.retryAt(result);
 		if ((abandoned && claim.rerun()) || (current && retryAt != null)) {
-			owe(result, result.attempt() + 1, retryAt);
+			requeue(result, result.attempt() + 1, retryAt);
 		}
 		if (!current && retryAt == null) {
 			this.owed.removeIf((rerun) -> rerun.number() == result.number());
@@ -416,7 +417,7 @@ final class JobState {
 	void withdraw(ClaimedRun claim, Step step) {
 		if (release(claim, step) || (!claim.rerun() && foundAbandoned(claim, step))) {
 			step.history().remove(claim.entry());
-			owe(claim.execution(), claim.execution().attempt(), null);
+			requeue(claim.execution(), claim.execution().attempt(), null);
 		}
 	}
 
@@ -437,10 +438,10 @@ final class JobState {
 		return recorded != null && claim.isOf(recorded) && recorded.outcome() == JobOutcome.ABANDONED;
 	}
 
-	private void owe(JobExecution run, int attempt, @Nullable Instant retryAt) {
+	private void requeue(JobExecution run, int attempt, @Nullable Instant retryAt) {
 		// A backoff does not hold up the runs that were asked for meanwhile.
-		int index = (retryAt != null) ? (int) this.owed.stream().takeWhile(OwedRun::isRequest).count() : 0;
-		this.owed.add(index, new OwedRun(run.number(), attempt, run.manual(), run.planned(), retryAt));
+		int index = (retryAt != null) ? (int) this.owed.stream().takeWhile(PendingRun::isRequest).count() : 0;
+		this.owed.add(index, new PendingRun(run.number(), attempt, run.manual(), run.planned(), retryAt));
 	}
 
 	private @Nullable Instant missAllButLast(Step step) {
@@ -489,7 +490,7 @@ final class JobState {
 	 * Returns the earliest time for which a run can still begin.
 	 */
 	Instant oldestUnfinished(Instant now) {
-		Stream<Instant> runs = Stream.concat(this.owed.stream().map(OwedRun::planned),
+		Stream<Instant> runs = Stream.concat(this.owed.stream().map(PendingRun::planned),
 				Stream.ofNullable(this.running).map((run) -> run.execution().planned()));
 		return Stream.concat(runs, Stream.ofNullable(this.next))
 			.reduce(now, BinaryOperator.minBy(Comparator.naturalOrder()));
@@ -535,21 +536,22 @@ final class JobState {
 	}
 
 	/**
-	 * Asks for a run for a given tick. It is owed like a rerun, which all releases know.
+	 * Asks for a run for a given tick. It is queued like a rerun, which all releases
+	 * know.
 	 * @return the number of the run
 	 */
 	long request(Instant tick, Instant now) {
 		Assert.state(this.running == null || !this.running.execution().planned().equals(tick),
 				() -> "The run for " + tick + " is in progress: wait for its end");
-		OwedRun same = this.owed.stream().filter((run) -> run.planned().equals(tick)).findFirst().orElse(null);
+		PendingRun same = this.owed.stream().filter((run) -> run.planned().equals(tick)).findFirst().orElse(null);
 		if (same != null && same.isRequest()) {
 			return same.number();
 		}
-		Assert.state(this.owed.remove(same) || this.owed.size() < MAX_OWED,
-				() -> MAX_OWED + " runs of the job have not started yet: wait for them");
-		OwedRun run = (same != null)
-				? new OwedRun(same.number(), same.attempt(), true, tick, (same.retryAt() != null) ? now : null)
-				: new OwedRun(++this.runs, 1, true, tick, null);
+		Assert.state(this.owed.remove(same) || this.owed.size() < MAX_PENDING_RUNS,
+				() -> MAX_PENDING_RUNS + " runs of the job have not started yet: wait for them");
+		PendingRun run = (same != null)
+				? new PendingRun(same.number(), same.attempt(), true, tick, (same.retryAt() != null) ? now : null)
+				: new PendingRun(++this.runs, 1, true, tick, null);
 		this.owed.add((int) this.owed.stream().takeWhile((other) -> other.retryAt() == null).count(), run);
 		return run.number();
 	}
@@ -567,7 +569,7 @@ final class JobState {
 		if (this.requested) {
 			return now;
 		}
-		for (OwedRun run : this.owed) {
+		for (PendingRun run : this.owed) {
 			if (run.manual() || !manualOnly) {
 				return Objects.requireNonNullElse(run.retryAt(), now);
 			}
@@ -578,7 +580,7 @@ final class JobState {
 	/**
 	 * Returns the attempt that waits for its backoff, or null.
 	 */
-	@Nullable OwedRun retry() {
+	@Nullable PendingRun retry() {
 		return (!this.owed.isEmpty() && this.owed.get(0).retryAt() != null) ? this.owed.get(0) : null;
 	}
 
@@ -586,7 +588,7 @@ final class JobState {
 		if (this.mode != Mode.ACTIVE) {
 			return null;
 		}
-		OwedRun retry = retry();
+		PendingRun retry = retry();
 		return (retry != null) ? retry.retryAt() : nextTick();
 	}
 
@@ -694,7 +696,7 @@ final class JobState {
 	JobInfo describe(String name) {
 		String text = this.dates.describe(this.schedule) + ((hasEnded()) ? ", ended" : "");
 		return new JobInfo(name, text, this.mode == Mode.PAUSED,
-				this.requested || this.owed.stream().anyMatch(OwedRun::isRequest), nextStart(),
+				this.requested || this.owed.stream().anyMatch(PendingRun::isRequest), nextStart(),
 				(this.running != null) ? this.running.execution() : null, this.last, this.lastSuccess);
 	}
 
@@ -720,7 +722,7 @@ final class JobState {
 	 * @param planned its tick
 	 * @param retryAt when its backoff ends, or null if it has none
 	 */
-	record OwedRun(long number, int attempt, boolean manual, Instant planned, @Nullable Instant retryAt) {
+	record PendingRun(long number, int attempt, boolean manual, Instant planned, @Nullable Instant retryAt) {
 
 		boolean isRequest() {
 			return this.manual && this.attempt == 1;

@@ -66,7 +66,7 @@ public record JobStatus(String name, String schedule, boolean paused, boolean re
 		}
 		else if (problem == null && last != null && last.outcome() != JobOutcome.SUCCEEDED
 				&& (state.isFailing() || !state.hasEnded())) {
-			JobState.OwedRun retry = state.retry();
+			JobState.PendingRun retry = state.retry();
 			// The console recognizes a retry by the beginning of this text.
 			String pending = (retry != null) ? "Attempt " + retry.attempt() + " is pending. " : "";
 			problem = pending + "Run " + last.number() + " on instance '" + last.node() + "' ended as "

@@ -292,7 +292,7 @@ class JobStateTests {
 	}
 
 	@Test
-	void lateEndLeavesOtherOwedRunsAlone() {
+	void lateEndLeavesOtherPendingRunsAlone() {
 		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, 1);
 		ClaimedRun cutOff = claim(0);
 		this.state.declare(with(cron("@daily", "UTC"), Duration.ZERO), "new", at(10));

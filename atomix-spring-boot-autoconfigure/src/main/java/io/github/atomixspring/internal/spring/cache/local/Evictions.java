@@ -82,7 +82,7 @@ public final class Evictions {
 	/**
 	 * The caches of which an eviction has failed, until the next attempt to clear them.
 	 */
-	private final Set<String> owed = ConcurrentHashMap.newKeySet();
+	private final Set<String> cachesToClear = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * The caches of which an eviction has failed, until they have been cleared.
@@ -124,15 +124,15 @@ public final class Evictions {
 	}
 
 	public void start() {
-		RetryingRegistration<Registration> standing = RetryingRegistration.ofListener(this.scheduler,
+		RetryingRegistration<Registration> retrying = RetryingRegistration.ofListener(this.scheduler,
 				"Listener of the evictions in '" + this.topic.name() + "'",
 				() -> this.topic.async().subscribeLeased(new Receiver()).thenApply(Registration.class::cast));
-		this.registration = standing;
-		standing.open();
+		this.registration = retrying;
+		retrying.open();
 		this.sessionListener = this.session.addListener((id, state) -> warnIfBypassed(state));
-		List.copyOf(this.owed).forEach(this::clearEverywhere);
+		List.copyOf(this.cachesToClear).forEach(this::clearEverywhere);
 		// So that the first calls are cached, unless the cluster is not there yet.
-		CompletableFuture<Void> subscribed = standing.registered()
+		CompletableFuture<Void> subscribed = retrying.registered()
 			.thenAccept((leased) -> this.subscription = (LeasedSubscription) leased);
 		Waits.join(this.scheduler.orTimeout(subscribed.copy(), START_TIMEOUT.toNanos()).exceptionally((late) -> {
 			logger.info("Local caches are bypassed until this instance is connected to its cluster");
@@ -152,10 +152,10 @@ public final class Evictions {
 		if (listener != null) {
 			listener.close();
 		}
-		RetryingRegistration<Registration> standing = this.registration;
+		RetryingRegistration<Registration> retrying = this.registration;
 		this.registration = null;
-		if (standing != null) {
-			standing.close();
+		if (retrying != null) {
+			retrying.close();
 		}
 	}
 
@@ -260,7 +260,7 @@ public final class Evictions {
 			logger.warn("An eviction from cache '" + cache + "' has failed: the other instances may return the "
 					+ "old value until this one reaches them and clears the cache");
 		}
-		owe(cache);
+		clearLater(cache);
 	}
 
 	public long failures() {
@@ -279,17 +279,17 @@ public final class Evictions {
 		return this.errorHandler;
 	}
 
-	private void owe(String cache) {
-		if (this.owed.add(cache)) {
+	private void clearLater(String cache) {
+		if (this.cachesToClear.add(cache)) {
 			DelayedTasks.schedule(this.scheduler, RETRY_DELAY, () -> clearEverywhere(cache));
 		}
 	}
 
 	private void clearEverywhere(String cache) {
-		if (isRunning() && this.owed.remove(cache)) {
+		if (isRunning() && this.cachesToClear.remove(cache)) {
 			this.topic.async().publish(Eviction.of(this.sender, cache, null)).whenComplete((done, failure) -> {
 				if (failure != null) {
-					owe(cache);
+					clearLater(cache);
 				}
 				else {
 					this.failing.remove(cache);

@@ -80,7 +80,7 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 
 	private final CacheOutage outage;
 
-	private final OwedEvictions owed;
+	private final FailedEvictions failedEvictions;
 
 	private final boolean allowNullValues;
 
@@ -107,7 +107,7 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		this.keys = new CacheKeys(atomix, name, options.keyCodec());
 		this.values = new CacheValues(atomix, name, options.valueCodec());
 		this.usage = budget.add(name, this.map);
-		this.owed = new OwedEvictions(Schedulers.of(atomix), this.map, this.usage::cleared);
+		this.failedEvictions = new FailedEvictions(Schedulers.of(atomix), this.map, this.usage::cleared);
 		this.claims = new CacheClaims(atomix, name, this.map, this.values, this.usage, this.counters, options);
 	}
 
@@ -263,10 +263,10 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		catch (UnavailableException | UnknownOutcomeException ex) {
 			bypass(ex);
 			if (affected != null) {
-				affected.forEach(this::owe);
+				affected.forEach(this::evictLater);
 			}
 			else {
-				owe(null);
+				evictLater(null);
 			}
 		}
 	}
@@ -281,7 +281,7 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		}
 		catch (UnavailableException | UnknownOutcomeException ex) {
 			report(ex);
-			owe(key);
+			evictLater(key);
 			if (caller.strict() || this.failFast) {
 				throw ex;
 			}
@@ -294,9 +294,9 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	 * Has an eviction repeated until it succeeds.
 	 * @param key the key, or null for all
 	 */
-	private void owe(@Nullable Key key) {
+	private void evictLater(@Nullable Key key) {
 		// Only a clear reaches the forms of earlier releases without revealing them.
-		this.owed.add((key != null && this.keys.findEarlier(key.source()) == null) ? key.bytes() : null);
+		this.failedEvictions.add((key != null && this.keys.findEarlier(key.source()) == null) ? key.bytes() : null);
 	}
 
 	/**
@@ -389,7 +389,7 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	 */
 	public @Nullable ValueWrapper putIfAbsent(byte[] encodedKey, Object newValue, Consumer<byte[]> onStored) {
 		byte[] encodedValue = this.values.encodeUnlessHidden(newValue);
-		requireNothingOwed(encodedKey);
+		requireNoFailedEviction(encodedKey);
 		if (encodedValue == null || !this.usage.admit(encodedKey, encodedValue)) {
 			// Null would tell the caller that its value is the one that counts.
 			ValueWrapper found = this.values.decode(ask(() -> this.map.get(encodedKey, ReadConsistency.LINEARIZABLE)));
@@ -470,11 +470,11 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 			this.outage.probe(() -> this.map.async().get(key));
 			throw unavailable("the cluster does not answer");
 		}
-		requireNothingOwed(key);
+		requireNoFailedEviction(key);
 	}
 
-	private void requireNothingOwed(byte[] key) {
-		if (this.owed.covers(key)) {
+	private void requireNoFailedEviction(byte[] key) {
+		if (this.failedEvictions.covers(key)) {
 			throw unavailable("an eviction of the key has failed, and is being repeated");
 		}
 	}
@@ -506,9 +506,9 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		this.counters.loaded();
 	}
 
-	// While evictions are owed, the outage is known, and may already be over.
+	// While evictions are being retried, the outage is known, and may already be over.
 	private void report(Throwable failure) {
-		if (!this.failFast && this.owed.isEmpty()) {
+		if (!this.failFast && this.failedEvictions.isEmpty()) {
 			this.outage.failed(failure);
 		}
 	}

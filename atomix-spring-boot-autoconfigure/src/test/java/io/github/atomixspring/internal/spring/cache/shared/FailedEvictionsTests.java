@@ -42,9 +42,9 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 
 /**
- * Tests for {@link OwedEvictions}, and for how {@link AtomixCache} uses them.
+ * Tests for {@link FailedEvictions}, and for how {@link AtomixCache} uses them.
  */
-class OwedEvictionsTests {
+class FailedEvictionsTests {
 
 	private static final byte[] STALE = { 1 };
 
@@ -54,7 +54,7 @@ class OwedEvictionsTests {
 
 	private final BlockingQueue<CompletableFuture<byte[]>> attempts = new LinkedBlockingQueue<>();
 
-	OwedEvictionsTests() {
+	FailedEvictionsTests() {
 		given(this.map.name()).willReturn("cache:prices");
 		given(this.map.async()).willReturn(this.async);
 		given(this.async.remove(any())).will((call) -> {

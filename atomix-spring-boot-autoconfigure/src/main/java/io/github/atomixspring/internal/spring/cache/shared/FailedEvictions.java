@@ -25,19 +25,19 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
-import io.github.atomixspring.internal.spring.cache.CacheLogs;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The evictions from one shared cache that have failed. They are repeated until the
  * cluster has them, and until then this node does not trust the entries.
  */
-final class OwedEvictions {
+final class FailedEvictions {
 
 	/**
 	 * With more bytes of keys than this, the whole cache is cleared.
@@ -54,7 +54,8 @@ final class OwedEvictions {
 	 */
 	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
-	private static final Log logger = CacheLogs.of(OwedEvictions.class);
+	// Users may have set a level for the name that earlier releases gave this logger.
+	private static final Log logger = LogFactory.getLog("io.github.atomixspring.spring.cache.OwedEvictions");
 
 	private final Scheduler scheduler;
 
@@ -77,7 +78,7 @@ final class OwedEvictions {
 
 	private volatile boolean empty = true;
 
-	OwedEvictions(Scheduler scheduler, DistributedMap<byte[], byte[]> map, Runnable onCleared) {
+	FailedEvictions(Scheduler scheduler, DistributedMap<byte[], byte[]> map, Runnable onCleared) {
 		this.scheduler = scheduler;
 		this.map = map;
 		this.onCleared = onCleared;
@@ -123,14 +124,14 @@ final class OwedEvictions {
 	private void repeat() {
 		long last;
 		boolean all;
-		List<ByteBuffer> owed;
+		List<ByteBuffer> failedKeys;
 		synchronized (this) {
 			last = this.failures;
 			all = this.clear != 0;
-			owed = List.copyOf(this.keys.keySet());
+			failedKeys = List.copyOf(this.keys.keySet());
 		}
 		CompletableFuture.completedFuture(this.map.async())
-			.thenCompose((async) -> (all) ? async.clear().thenRun(this.onCleared) : remove(async, owed))
+			.thenCompose((async) -> (all) ? async.clear().thenRun(this.onCleared) : remove(async, failedKeys))
 			.whenComplete((done, failure) -> {
 				if (failure == null) {
 					settle(last);
