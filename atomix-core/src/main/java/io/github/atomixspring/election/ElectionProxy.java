@@ -240,10 +240,10 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 					readIfNeeded();
 				}
 			}
-			case SUSPENDED -> doubt();
+			case SUSPENDED -> markStale();
 			case EXPIRED, CLOSED -> {
 				this.candidacies.sessionLost();
-				doubt();
+				markStale();
 				this.feed.onState(state);
 			}
 			default -> throw new IllegalStateException("Unknown state " + state);
@@ -253,13 +253,13 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	/**
 	 * Ends this node's own leadership in its own eyes.
 	 */
-	private void doubt() {
+	private void markStale() {
 		this.stale = true;
 		this.events++;
 		this.known = null;
 		ElectionMessages.Leadership old = this.last;
 		for (ListenerSet.Entry<ObserverState> entry : this.feed.listeners().entries()) {
-			if (entry.listener().doubt() && old != null) {
+			if (entry.listener().markStale() && old != null) {
 				tell(entry, LeadershipEvent.Type.SUSPENDED, isOwn(old) ? Leaderships.leaderless(old) : present(old));
 			}
 		}
@@ -268,7 +268,7 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	private void resync() {
 		this.stale = true;
 		this.events++;
-		this.feed.listeners().entries().forEach((entry) -> entry.listener().doubt());
+		this.feed.listeners().entries().forEach((entry) -> entry.listener().markStale());
 		readIfNeeded();
 	}
 

@@ -55,7 +55,7 @@ final class ObserverState {
 	 * Takes note that what the observer knows is not certain any more.
 	 * @return whether it must be told so
 	 */
-	boolean doubt() {
+	boolean markStale() {
 		boolean mustBeTold = this.current;
 		this.current = false;
 		return mustBeTold;

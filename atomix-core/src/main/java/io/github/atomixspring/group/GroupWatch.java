@@ -90,7 +90,7 @@ final class GroupWatch {
 
 	private long readings;
 
-	private long doubts;
+	private long disconnects;
 
 	/**
 	 * Creates a watch that has not begun.
@@ -189,24 +189,24 @@ final class GroupWatch {
 	}
 
 	private void confirm() {
-		long doubt = this.doubts;
+		long disconnectsBefore = this.disconnects;
 		read((state) -> {
 			this.observer.viewRead(state);
 			this.observer.leadershipChanged();
 		}, () -> {
-			if (this.doubts == doubt && this.confirmed == NEVER) {
+			if (this.disconnects == disconnectsBefore && this.confirmed == NEVER) {
 				confirm();
 			}
 		});
 	}
 
 	private void read(Consumer<GroupMessages.State> answered, Runnable again) {
-		long doubt = this.doubts;
+		long disconnectsBefore = this.disconnects;
 		this.session.query(new GroupMessages.Info(this.id, null), ReadConsistency.LINEARIZABLE)
 			.whenComplete((result, ex) -> this.mailbox.execute(() -> {
 				if (ex == null) {
 					GroupMessages.State state = (GroupMessages.State) result;
-					if (this.doubts == doubt) {
+					if (this.disconnects == disconnectsBefore) {
 						this.confirmed = state.version();
 					}
 					answered.accept(state);
@@ -329,7 +329,7 @@ final class GroupWatch {
 	void onState(SessionState state) {
 		this.feed.onState(state);
 		if (state != SessionState.CONNECTED) {
-			this.doubts++;
+			this.disconnects++;
 			this.confirmed = NEVER;
 			this.observer.leadershipChanged();
 		}

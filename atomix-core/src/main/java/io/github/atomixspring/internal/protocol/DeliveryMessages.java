@@ -176,11 +176,11 @@ public final class DeliveryMessages {
 	/**
 	 * That the session of a consumer has ended while it had a task.
 	 *
-	 * @param excused whether that has happened only once, and there is another
+	 * @param explained whether that has happened only once, and there is another
 	 * explanation: the session had further tasks, or was silent before it got this one
 	 * @param announced whether the consumer had sent a {@link TaskMessages.Begin}
 	 */
-	public record Suspicion(boolean excused, boolean announced) {
+	public record Suspicion(boolean explained, boolean announced) {
 	}
 
 }

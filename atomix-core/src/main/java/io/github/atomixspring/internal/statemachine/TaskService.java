@@ -574,11 +574,12 @@ final class TaskService extends Service {
 		QueuedTask task = assigned.task();
 		// A first delivery always counts, so that a count of 1 proves that the task has
 		// not run before.
-		if (assigned.doubtful() && task.deliveries() > 1) {
+		if (assigned.sessionWasSilent() && task.deliveries() > 1) {
 			return task.undelivered();
 		}
-		return (context.level() >= FeatureLevel.SUSPECT_TASKS) ? task.withSuspicion(
-				new Suspicion(task.suspicion() == null && (several || assigned.doubtful()), assigned.announced()))
+		return (context.level() >= FeatureLevel.SUSPECT_TASKS)
+				? task.withSuspicion(new Suspicion(task.suspicion() == null && (several || assigned.sessionWasSilent()),
+						assigned.announced()))
 				: task;
 	}
 
@@ -637,8 +638,8 @@ final class TaskService extends Service {
 	private void deliver(QueuedTask task, Request request, Consumer consumer, Context context) {
 		long token = context.nextNumber();
 		int level = (task.deliveries() > 1) ? FeatureLevel.FAIR_DELIVERY_COUNTS : FeatureLevel.SUSPECT_TASKS;
-		boolean doubtful = context.level() >= level && context.isSilent(request.session());
-		start(token, new Running(task, request, doubtful, false), consumer, false);
+		boolean sessionWasSilent = context.level() >= level && context.isSilent(request.session());
+		start(token, new Running(task, request, sessionWasSilent, false), consumer, false);
 		this.backlog.exports().update(task);
 		updateTurn(request, consumer);
 		context.send(request.session(), new DeliveryMessages.Assigned(id(), request.number(),
@@ -825,7 +826,8 @@ final class TaskService extends Service {
 			boolean withdrawn) {
 		Request request = task.request();
 		Details details = new Details(task.key(), task.delay(), task.failure(), task.dead(), withdrawn,
-				assigned != null && assigned.doubtful(), Attempt.of(task, assigned != null && assigned.announced()));
+				assigned != null && assigned.sessionWasSilent(),
+				Attempt.of(task, assigned != null && assigned.announced()));
 		return new TaskEntry(task.id(), task.position(), task.deliveries(), awaited ? request : null, task.content(),
 				token, (assigned != null) ? assigned.consumer() : null, details.equals(Details.NONE) ? null : details);
 	}
@@ -854,7 +856,8 @@ final class TaskService extends Service {
 			Consumer consumer = (owner != null) ? this.consumers.get(owner) : null;
 			if (owner != null && consumer != null) {
 				this.backlog.lines().admit(task);
-				start(entry.token(), new Running(task, owner, details.doubtful(), details.attemptOrNone().announced()),
+				start(entry.token(),
+						new Running(task, owner, details.sessionWasSilent(), details.attemptOrNone().announced()),
 						consumer, details.withdrawn());
 			}
 			else {
@@ -866,11 +869,11 @@ final class TaskService extends Service {
 	/**
 	 * A task that is assigned.
 	 *
-	 * @param doubtful whether the consumer's session was already silent, so that the task
-	 * is not to blame if the session ends
+	 * @param sessionWasSilent whether the consumer's session was already silent, so that
+	 * the task is not to blame if the session ends
 	 * @param announced whether the consumer has said that it begins the task
 	 */
-	private record Running(QueuedTask task, Request consumer, boolean doubtful, boolean announced) {
+	private record Running(QueuedTask task, Request consumer, boolean sessionWasSilent, boolean announced) {
 
 	}
 

@@ -113,7 +113,7 @@ final class TaskSnapshot {
 	 * What a task can have from {@link FeatureLevel#DELAYED_TASKS} on.
 	 */
 	record Details(@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
-			boolean withdrawn, boolean doubtful, @OmitIfNull @Nullable Attempt attempt) {
+			boolean withdrawn, boolean sessionWasSilent, @OmitIfNull @Nullable Attempt attempt) {
 
 		static final Details NONE = new Details(null, null, null, false, false, false, null);
 

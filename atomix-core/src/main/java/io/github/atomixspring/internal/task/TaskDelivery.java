@@ -94,7 +94,7 @@ public interface TaskDelivery {
 	 * Returns whether the last attempt has ended with a crash for which there is another
 	 * explanation than this task.
 	 */
-	boolean isExcused();
+	boolean isCrashExplained();
 
 	/**
 	 * Asks the cluster before the method is called, if this is the last attempt or if a

@@ -154,14 +154,14 @@ class UntouchedTaskServiceTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0,false", "6000,true" })
-	void onlyTaskOfASessionIsExcusedIfThatWasSilentBefore(long silence, boolean excused) {
+	void crashWithOneTaskIsExplainedIfTheSessionWasSilentBefore(long silence, boolean explained) {
 		start(FeatureLevel.SUSPECT_TASKS);
 		consumer(1);
 		this.log.tick(silence);
 		submit(0, 0);
 		this.log.tick(TIMEOUT);
 		assertThat(assigned(consumer(1))).extracting(Assignment::suspicion)
-			.containsExactly(new Suspicion(excused, false));
+			.containsExactly(new Suspicion(explained, false));
 	}
 
 	@Test

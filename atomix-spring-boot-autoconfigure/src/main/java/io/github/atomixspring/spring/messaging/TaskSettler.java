@@ -152,7 +152,7 @@ final class TaskSettler<T> {
 	// method.
 	boolean hasNoAttemptLeft(ListenerTask<T> task) {
 		int excess = task.attempt() - this.maxAttempts;
-		return this.maxAttempts > 0 && excess > 0 && !task.delivery().isExcused()
+		return this.maxAttempts > 0 && excess > 0 && !task.delivery().isCrashExplained()
 				&& !(task.delivery().crashedUnannounced() && excess <= MAX_UNANNOUNCED_CRASHES);
 	}
 

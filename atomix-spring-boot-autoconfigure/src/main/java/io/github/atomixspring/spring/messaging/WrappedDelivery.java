@@ -80,7 +80,7 @@ record WrappedDelivery(Task<?> task) implements TaskDelivery {
 	}
 
 	@Override
-	public boolean isExcused() {
+	public boolean isCrashExplained() {
 		return false;
 	}
 

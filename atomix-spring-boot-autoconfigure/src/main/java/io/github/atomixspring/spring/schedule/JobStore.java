@@ -204,7 +204,7 @@ final class JobStore {
 
 	private void update(String job, @Nullable LockHandle guard, Supplier<Instant> clock, Change change,
 			boolean mayGrow) {
-		Map<Long, JobExecution> doubtful = this.unconfirmed.getOrDefault(job, Map.of());
+		Map<Long, JobExecution> unconfirmedEntries = this.unconfirmed.getOrDefault(job, Map.of());
 		Map<Long, JobExecution> written = new TreeMap<>();
 		JobState changed;
 		try {
@@ -215,13 +215,13 @@ final class JobStore {
 				}
 				JobState state = require(job, transaction.map(states()).get(job));
 				History history = new History(job, transaction.map(executions()), written, mayGrow);
-				history.confirm(doubtful);
+				history.confirm(unconfirmedEntries);
 				apply(job, state, change, clock.get(), transaction, history);
 				return state;
 			});
 		}
 		catch (UnknownOutcomeException ex) {
-			doubtful.forEach(written::putIfAbsent);
+			unconfirmedEntries.forEach(written::putIfAbsent);
 			this.unconfirmed.put(job, written);
 			throw ex;
 		}
@@ -377,8 +377,8 @@ final class JobStore {
 		/**
 		 * Counts those entries as written that have reached the history.
 		 */
-		void confirm(Map<Long, JobExecution> doubtful) {
-			doubtful.forEach((entry, execution) -> {
+		void confirm(Map<Long, JobExecution> unconfirmedEntries) {
+			unconfirmedEntries.forEach((entry, execution) -> {
 				JobExecution stored = get(entry);
 				// The end of a run replaces its start, so that can only have been
 				// trimmed.

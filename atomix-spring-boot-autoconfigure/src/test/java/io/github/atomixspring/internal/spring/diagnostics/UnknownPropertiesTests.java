@@ -45,7 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that a misspelled property fails the start if its feature is on. Otherwise it is
- * warned of, as is a doubtful value.
+ * warned of, as is a questionable value.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class UnknownPropertiesTests {
@@ -118,7 +118,7 @@ class UnknownPropertiesTests {
 					"cache.time-to-live, 60, '60s' for seconds", "cache.caches.prices.time-to-live, 60, '60ms'",
 					"storage.min-free-space, 64, '64MB'", "cluster.name, shop-${unset}, placeholder",
 					"storage.directory, data/${unset}, placeholder" })
-	void doubtfulValueStartsWithAWarning(String property, String value, String advice, CapturedOutput output) {
+	void questionableValueStartsWithAWarning(String property, String value, String advice, CapturedOutput output) {
 		this.contextRunner.withPropertyValues("atomix." + property + "=" + value)
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).contains("Property 'atomix." + property + "' is '" + value + "'", advice);
