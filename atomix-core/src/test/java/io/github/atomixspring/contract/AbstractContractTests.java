@@ -79,7 +79,7 @@ abstract class AbstractContractTests {
 	}
 
 	/**
-	 * Begins to wait with the patience that a busy machine needs.
+	 * Begins to wait with the timeout that a busy machine needs.
 	 */
 	protected static ConditionFactory await() {
 		return Awaitility.await().atMost(Clusters.TIMEOUT);

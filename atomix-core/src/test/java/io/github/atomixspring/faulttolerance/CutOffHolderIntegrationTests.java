@@ -52,7 +52,7 @@ class CutOffHolderIntegrationTests {
 	 * Who is not cut off keeps what it has, also if the machine stands still for a while.
 	 * It would leave a silent leader later if it lived longer.
 	 */
-	private static final Duration PATIENT = Duration.ofSeconds(10);
+	private static final Duration LONG_TIMEOUT = Duration.ofSeconds(10);
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
@@ -63,7 +63,7 @@ class CutOffHolderIntegrationTests {
 				String leader = nodes.cluster().awaitLeader();
 				String holder = (onLeader) ? leader : nodes.others(leader).get(0);
 				String other = nodes.others(holder).get(1);
-				try (SessionClient rival = nodes.newSession(other, PATIENT, TestCluster.TIMEOUT)) {
+				try (SessionClient rival = nodes.newSession(other, LONG_TIMEOUT, TestCluster.TIMEOUT)) {
 					cutOff(nodes, holder, other, rival, tokens);
 				}
 			}
@@ -72,11 +72,11 @@ class CutOffHolderIntegrationTests {
 		}
 	}
 
-	private static void cutOff(Nodes nodes, String holder, String other, SessionClient patient, List<Long> tokens)
+	private static void cutOff(Nodes nodes, String holder, String other, SessionClient longSession, List<Long> tokens)
 			throws Exception {
 		DistributedLock lock = Locks.create(nodes.session(holder), LOCK, () -> {
 		});
-		DistributedLock rival = Locks.create(patient, LOCK, () -> {
+		DistributedLock rival = Locks.create(longSession, LOCK, () -> {
 		});
 		AtomicInteger losses = new AtomicInteger();
 		lock.addLostListener((lost, token) -> losses.incrementAndGet());

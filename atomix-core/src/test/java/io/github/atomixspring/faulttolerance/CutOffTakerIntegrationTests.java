@@ -51,9 +51,9 @@ class CutOffTakerIntegrationTests {
 			String leader = nodes.cluster().awaitLeader();
 			String taker = nodes.others(leader).get(0);
 			try (SessionClient session = nodes.newSession(taker, SESSION_TIMEOUT);
-					SessionClient patient = nodes.newSession(leader, TestCluster.TIMEOUT)) {
+					SessionClient longSession = nodes.newSession(leader, TestCluster.TIMEOUT)) {
 				DistributedQueue<String> queue = queue(session);
-				DistributedQueue<String> other = queue(patient);
+				DistributedQueue<String> other = queue(longSession);
 				CompletableFuture<String> poll = queue.async().poll(Duration.ofSeconds(2));
 				CompletableFuture<String> take = queue.async().take();
 				assertThat(queue.async().size().get(60, TimeUnit.SECONDS)).as("both wait in line").isZero();

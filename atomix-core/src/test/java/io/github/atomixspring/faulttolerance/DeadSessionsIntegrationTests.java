@@ -88,7 +88,7 @@ class DeadSessionsIntegrationTests {
 	 * @return whether their links were there until the end
 	 */
 	private static boolean letWaitersDie() throws Exception {
-		try (Nodes nodes = Nodes.startPatient(TestMembers::withEngine)) {
+		try (Nodes nodes = Nodes.startWithLongTimeouts(TestMembers::withEngine)) {
 			String leader = nodes.cluster().awaitLeader();
 			LinkAcceptor gateway = EngineSeams.gateway(nodes.cluster().member(leader));
 			SessionClient holder = nodes.session(Nodes.CLIENT);
@@ -135,7 +135,8 @@ class DeadSessionsIntegrationTests {
 	private static Verdict.Status waitAndDie(UnaryOperator<LinkAcceptor> bug) throws Exception {
 		FaultyLinks links = new FaultyLinks();
 		String name = Nodes.CLIENT + "-waiter";
-		try (Nodes nodes = Nodes.startPatient(EngineSeams.withLinks((gateway) -> links.apply(bug.apply(gateway))));
+		try (Nodes nodes = Nodes
+			.startWithLongTimeouts(EngineSeams.withLinks((gateway) -> links.apply(bug.apply(gateway))));
 				SessionClient waiter = nodes.newSession(name, LIFE)) {
 			List<Operation<Input, Output>> history = new ArrayList<>();
 			SessionClient holder = nodes.session("n1");

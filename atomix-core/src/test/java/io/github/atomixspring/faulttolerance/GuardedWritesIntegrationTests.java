@@ -64,7 +64,7 @@ class GuardedWritesIntegrationTests {
 	 * Who is not cut off keeps what it has, also if the machine stands still for a while.
 	 * It would leave a silent leader later if it lived longer.
 	 */
-	private static final Duration PATIENT = Duration.ofSeconds(10);
+	private static final Duration LONG_TIMEOUT = Duration.ofSeconds(10);
 
 	/**
 	 * Who is cut off must have written before, and lose what it has.
@@ -75,7 +75,8 @@ class GuardedWritesIntegrationTests {
 	void holderThatWasCutOffWritesNothingAfterTheNextOneDid() throws Exception {
 		ExecutorService pool = Executors.newCachedThreadPool();
 		try (Nodes nodes = Nodes.start();
-				SessionClient observing = nodes.newSession(Nodes.CLIENT + "-observer", PATIENT, TestCluster.TIMEOUT)) {
+				SessionClient observing = nodes.newSession(Nodes.CLIENT + "-observer", LONG_TIMEOUT,
+						TestCluster.TIMEOUT)) {
 			List<Long> seen = new CopyOnWriteArrayList<>();
 			Writer observer = new Writer(observing);
 			observer.value.addListener((event) -> {
@@ -89,7 +90,7 @@ class GuardedWritesIntegrationTests {
 				String holder = (cycle % 2 == 0) ? leader : nodes.others(leader).get(0);
 				String other = nodes.others(holder).get(1);
 				try (SessionClient first = nodes.newSession(holder, LIFE);
-						SessionClient second = nodes.newSession(other, PATIENT, TestCluster.TIMEOUT)) {
+						SessionClient second = nodes.newSession(other, LONG_TIMEOUT, TestCluster.TIMEOUT)) {
 					stale += cutOff(nodes, holder, new Writer(first), new Writer(second), seen, pool);
 				}
 			}

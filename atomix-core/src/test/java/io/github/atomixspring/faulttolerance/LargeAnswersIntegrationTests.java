@@ -58,7 +58,7 @@ class LargeAnswersIntegrationTests {
 
 	@BeforeAll
 	static void start() {
-		nodes = Nodes.startPatient(TestMembers::withEngine);
+		nodes = Nodes.startWithLongTimeouts(TestMembers::withEngine);
 	}
 
 	@AfterAll

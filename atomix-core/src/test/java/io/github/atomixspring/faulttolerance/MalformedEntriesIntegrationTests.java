@@ -55,7 +55,7 @@ class MalformedEntriesIntegrationTests {
 
 	@Test
 	void harmNoMemberNeitherAtOnceNorAfterARestart() throws Exception {
-		try (Nodes nodes = Nodes.startPatient(TestMembers::withEngine)) {
+		try (Nodes nodes = Nodes.startWithLongTimeouts(TestMembers::withEngine)) {
 			SessionClient session = nodes.session(Nodes.CLIENT);
 			assertThat(Operations.addAndGet(session, COUNTER, 5).get(60, TimeUnit.SECONDS)).isEqualTo(5);
 			String leader = nodes.cluster().awaitLeader();

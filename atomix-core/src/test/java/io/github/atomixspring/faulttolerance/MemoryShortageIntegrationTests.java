@@ -75,7 +75,8 @@ class MemoryShortageIntegrationTests {
 
 	@Test
 	void whenTooFewHaveMemoryOnlyRemovalsAreTaken() throws Exception {
-		try (Nodes nodes = Nodes.startPatient(TestMembers.withHeap((id) -> this.used.getOrDefault(id, LITTLE)))) {
+		try (Nodes nodes = Nodes
+			.startWithLongTimeouts(TestMembers.withHeap((id) -> this.used.getOrDefault(id, LITTLE)))) {
 			String leader = nodes.cluster().awaitLeader();
 			PrimitiveSession client = nodes.session(Nodes.CLIENT);
 			String one = nodes.others(leader).get(0);
@@ -119,7 +120,8 @@ class MemoryShortageIntegrationTests {
 
 	@Test
 	void backlogHasToFitIntoTheFullestHeap() throws Exception {
-		try (Nodes nodes = Nodes.startPatient(TestMembers.withHeap((id) -> this.used.getOrDefault(id, LITTLE)))) {
+		try (Nodes nodes = Nodes
+			.startWithLongTimeouts(TestMembers.withHeap((id) -> this.used.getOrDefault(id, LITTLE)))) {
 			String leader = nodes.cluster().awaitLeader();
 			String follower = nodes.others(leader).get(0);
 			this.used.put(follower, MUCH);
@@ -143,7 +145,8 @@ class MemoryShortageIntegrationTests {
 
 	@Test
 	void aLeaderWithoutMemoryHandsOver() throws Exception {
-		try (Nodes nodes = Nodes.startPatient(TestMembers.withHeap((id) -> this.used.getOrDefault(id, LITTLE)))) {
+		try (Nodes nodes = Nodes
+			.startWithLongTimeouts(TestMembers.withHeap((id) -> this.used.getOrDefault(id, LITTLE)))) {
 			String leader = nodes.cluster().awaitLeader();
 			this.used.put(leader, MUCH);
 			Awaitility.await()

@@ -56,9 +56,9 @@ public final class Nodes implements AutoCloseable {
 
 	private static final Duration OPERATION_TIMEOUT = Duration.ofSeconds(8);
 
-	private static final Duration PATIENT_SESSION_TIMEOUT = Duration.ofSeconds(60);
+	private static final Duration LONG_SESSION_TIMEOUT = Duration.ofSeconds(60);
 
-	private static final Duration PATIENT_OPERATION_TIMEOUT = Duration.ofSeconds(30);
+	private static final Duration LONG_OPERATION_TIMEOUT = Duration.ofSeconds(30);
 
 	private final TestCluster cluster;
 
@@ -101,8 +101,8 @@ public final class Nodes implements AutoCloseable {
 	 * @param factory makes the members
 	 * @return the nodes, with a leader and sessions
 	 */
-	public static Nodes startPatient(TestCluster.Factory factory) {
-		return start(factory, Nodes::withCalmLeader, PATIENT_SESSION_TIMEOUT, PATIENT_OPERATION_TIMEOUT);
+	public static Nodes startWithLongTimeouts(TestCluster.Factory factory) {
+		return start(factory, Nodes::withCalmLeader, LONG_SESSION_TIMEOUT, LONG_OPERATION_TIMEOUT);
 	}
 
 	/**

@@ -57,7 +57,7 @@ final class OldLeader implements AutoCloseable {
 	/**
 	 * So that readers stay with a leader that does not answer their keep-alives.
 	 */
-	private static final Duration PATIENT = Duration.ofSeconds(40);
+	private static final Duration LONG_TIMEOUT = Duration.ofSeconds(40);
 
 	private final Nodes nodes;
 
@@ -135,7 +135,7 @@ final class OldLeader implements AutoCloseable {
 		SessionClient writer = this.nodes.session(this.nodes.others(leader).get(0));
 		write(writer, OLD);
 		for (String node : this.nodes.all()) {
-			SessionClient session = this.nodes.newSession(node, PATIENT);
+			SessionClient session = this.nodes.newSession(node, LONG_TIMEOUT);
 			this.readers.put(node, session);
 			this.newReads.put(node, new AtomicInteger());
 			this.oldReads.put(node, new AtomicInteger());

@@ -63,8 +63,8 @@ class StorageShortageIntegrationTests {
 		return Nodes.start(TestMembers.withSpace((id) -> this.free.getOrDefault(id, MUCH)), Nodes::withCalmLeader);
 	}
 
-	private Nodes startPatient() {
-		return Nodes.startPatient(TestMembers.withSpace((id) -> this.free.getOrDefault(id, MUCH)));
+	private Nodes startWithLongTimeouts() {
+		return Nodes.startWithLongTimeouts(TestMembers.withSpace((id) -> this.free.getOrDefault(id, MUCH)));
 	}
 
 	private static long add(PrimitiveSession session) throws Exception {
@@ -99,7 +99,7 @@ class StorageShortageIntegrationTests {
 
 	@Test
 	void aMemberWithoutRoomSaysSoAndDoesNotLeadButTheClusterGoesOn() throws Exception {
-		try (Nodes nodes = startPatient()) {
+		try (Nodes nodes = startWithLongTimeouts()) {
 			String leader = nodes.cluster().awaitLeader();
 			String follower = nodes.others(leader).get(0);
 			this.free.put(follower, LITTLE);
@@ -138,7 +138,7 @@ class StorageShortageIntegrationTests {
 
 	@Test
 	void withoutAMajorityWithRoomWritesAreRefusedUntilThereIsSome() throws Exception {
-		try (Nodes nodes = startPatient()) {
+		try (Nodes nodes = startWithLongTimeouts()) {
 			String leader = nodes.cluster().awaitLeader();
 			PrimitiveSession client = nodes.session(Nodes.CLIENT);
 			PrimitiveSession other = nodes.session(leader);

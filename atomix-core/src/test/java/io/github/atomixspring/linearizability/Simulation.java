@@ -95,7 +95,7 @@ final class Simulation<I, O> {
 		}
 	}
 
-	private void takeEffect(int process, long invoked, I input, int patience) {
+	private void takeEffect(int process, long invoked, I input, int retriesLeft) {
 		O output = this.workload.apply(input);
 		if (output != null) {
 			after(8, () -> {
@@ -103,8 +103,8 @@ final class Simulation<I, O> {
 				after(5, () -> invoke(process));
 			});
 		}
-		else if (patience > 0) {
-			after(8, () -> takeEffect(process, invoked, input, patience - 1));
+		else if (retriesLeft > 0) {
+			after(8, () -> takeEffect(process, invoked, input, retriesLeft - 1));
 		}
 		else {
 			invoke(process);

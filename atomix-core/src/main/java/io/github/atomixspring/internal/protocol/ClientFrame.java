@@ -94,12 +94,12 @@ public sealed interface ClientFrame {
 	 * @param acknowledged the sequence number up to which the session has all answers
 	 * @param eventsSeen the number up to which the session has all events
 	 * @param commands the commands, with consecutive numbers
-	 * @param patient the numbers of the commands that are applied even in an outage of
-	 * the archive, or null for none
+	 * @param applyInOutage the numbers of the commands that are applied even in an outage
+	 * of the archive, or null for none
 	 */
 	@Kind(4)
 	record Submit(long session, long acknowledged, long eventsSeen, List<Sequenced> commands,
-			@OmitIfNull @Nullable List<Long> patient) implements ClientFrame {
+			@OmitIfNull @Nullable List<Long> applyInOutage) implements ClientFrame {
 
 		public Submit(long session, long acknowledged, long eventsSeen, List<Sequenced> commands) {
 			this(session, acknowledged, eventsSeen, commands, null);
@@ -107,7 +107,7 @@ public sealed interface ClientFrame {
 
 		public Submit {
 			commands = List.copyOf(commands);
-			patient = (patient != null) ? List.copyOf(patient) : null;
+			applyInOutage = (applyInOutage != null) ? List.copyOf(applyInOutage) : null;
 		}
 
 	}

@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * In an outage, the leader refuses the commands that need the archive. One whose caller
  * blocks is then <em>parked</em> here and sent again afterward, so it has had no effect
- * if its time runs out. Any other command must keep its order. It is therefore sent as
- * <em>patient</em>, which means that it is applied, and that its answer is held.
+ * if its time runs out. Any other command must keep its order. It is therefore sent with
+ * {@code applyInOutage}, and its answer is held.
  * <p>
  * An outage takes time to notice. Until then, a blocking command that finds no free place
  * is parked too, so that it can still be refused.
@@ -144,7 +144,7 @@ final class ArchiveWaits {
 		if (content instanceof MapMessages.MarkAsCache || content instanceof Command.MarkAsBestEffort) {
 			setIndependent(command.primitive, true);
 		}
-		command.patient = !command.awaited && waitsInOutage() && this.held.bytes() < this.maxHeldBytes
+		command.applyInOutage = !command.awaited && waitsInOutage() && this.held.bytes() < this.maxHeldBytes
 				&& (!command.counted || this.threads.tryAdd(command.future));
 		if (command.awaited && !isOutage() && needsPlace(command)
 				&& (hasParked() || !this.threads.tryAdd(command.future))) {

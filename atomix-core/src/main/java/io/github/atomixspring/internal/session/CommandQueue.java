@@ -91,11 +91,12 @@ final class CommandQueue {
 
 	/**
 	 * Returns the next batch to send on the current link.
-	 * @param patient takes the numbers of its patient commands
+	 * @param applyInOutage takes the numbers of its commands that are applied even in an
+	 * outage of the archive
 	 * @param held the answers that wait for the archive, or null during its outage
 	 * @return the commands, with consecutive numbers, or null if nothing may leave now
 	 */
-	@Nullable List<Sequenced> nextBatch(LongConsumer patient, @Nullable HeldAnswers held) {
+	@Nullable List<Sequenced> nextBatch(LongConsumer applyInOutage, @Nullable HeldAnswers held) {
 		if (this.batches.size() >= this.maxBatches) {
 			return null;
 		}
@@ -122,8 +123,8 @@ final class CommandQueue {
 				this.sent.add(command);
 			}
 			batch.add(new Sequenced(command.sequence, command.bytes, command.migrated));
-			if (command.patient) {
-				patient.accept(command.sequence);
+			if (command.applyInOutage) {
+				applyInOutage.accept(command.sequence);
 			}
 		}
 		this.batches.add(batch.get(batch.size() - 1).sequence());

@@ -83,7 +83,7 @@ final class PendingCommand {
 	/**
 	 * Whether the leader is to apply it even in an outage of the archive.
 	 */
-	boolean patient;
+	boolean applyInOutage;
 
 	/**
 	 * Whether it repeats a command that was refused in an outage of the archive.

@@ -142,7 +142,7 @@ final class QueueLoad extends Load {
 			}
 		}
 
-		void take(int patience) throws Exception {
+		void take(int maxWait) throws Exception {
 			Registration registration = this.session.subscribe(this.id, this);
 			try {
 				Result result = submit(new QueueMessages.Take(this.id, this.number, false), Input.poll(this.queue));
@@ -152,7 +152,7 @@ final class QueueLoad extends Load {
 				else if (result instanceof Reply) {
 					// It was queued because there was nothing.
 					add(this.invoked, Input.poll(this.queue), ValueResult.of((String) null));
-					await(patience);
+					await(maxWait);
 				}
 			}
 			finally {
@@ -160,9 +160,9 @@ final class QueueLoad extends Load {
 			}
 		}
 
-		private void await(int patience) throws Exception {
+		private void await(int maxWait) throws Exception {
 			try {
-				taken(this.granted.get(patience, TimeUnit.MILLISECONDS));
+				taken(this.granted.get(maxWait, TimeUnit.MILLISECONDS));
 				QueueLoad.this.handedOver.incrementAndGet();
 			}
 			catch (ExecutionException ex) {

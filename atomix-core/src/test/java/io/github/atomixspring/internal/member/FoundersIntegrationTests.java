@@ -44,12 +44,12 @@ class FoundersIntegrationTests {
 		List<Member> members = List.of(new Member("n1", "127.0.0.1", ports.get(0)),
 				new Member("n2", "127.0.0.1", ports.get(1)));
 		// The older member never stands for election, so the newer one begins the log.
-		ServerConfig patient = TestConfig.of("aging", "n2", members, directory.resolve("n2"))
+		ServerConfig slowElection = TestConfig.of("aging", "n2", members, directory.resolve("n2"))
 			.withRaftProperties(Map.of("raft.server.rpc.first-election.timeout.min", "60s",
 					"raft.server.rpc.first-election.timeout.max", "120s"))
 			.build();
 		try (RaftMember newer = create(TestConfig.of("aging", "n1", members, directory.resolve("n1")).build(),
-				FeatureLevel.LATEST); RaftMember older = create(patient, FeatureLevel.KEY_MIGRATION)) {
+				FeatureLevel.LATEST); RaftMember older = create(slowElection, FeatureLevel.KEY_MIGRATION)) {
 			TestMembers.start(newer);
 			TestMembers.start(older);
 			Awaitility.await().until(() -> newer.engine(0).lastNumber() > 0);

@@ -274,7 +274,7 @@ public final class RateLimiter {
 	private void endWait(Stock stock, Waiter waiter) {
 		RateDecision decision;
 		synchronized (this.stocks) {
-			waiter.patient = false;
+			waiter.keepsWaiting = false;
 			if (!isKnownEmpty(stock) || !stock.waiters.remove(waiter)) {
 				return;
 			}
@@ -363,9 +363,9 @@ public final class RateLimiter {
 			if (block.permits() == 0) {
 				RateReservation rejection = new RateReservation(block.decision(), null);
 				stock.waiters.stream()
-					.filter((waiter) -> !waiter.patient)
+					.filter((waiter) -> !waiter.keepsWaiting)
 					.forEach((waiter) -> answered.put(waiter, rejection));
-				stock.waiters.removeIf((waiter) -> !waiter.patient);
+				stock.waiters.removeIf((waiter) -> !waiter.keepsWaiting);
 			}
 			// Nobody needs the block if its callers are gone, or have got returned
 			// permits.
@@ -459,10 +459,10 @@ public final class RateLimiter {
 		private final CompletableFuture<RateReservation> answer = new CompletableFuture<>();
 
 		/** Whether it goes on waiting when the cluster has no permit. */
-		private boolean patient;
+		private boolean keepsWaiting;
 
-		Waiter(boolean patient) {
-			this.patient = patient;
+		Waiter(boolean keepsWaiting) {
+			this.keepsWaiting = keepsWaiting;
 		}
 
 	}

@@ -167,13 +167,13 @@ final class ListenerMethod {
 
 	/**
 	 * Follows a call through the advice of the method.
-	 * @param patience as for
+	 * @param maxLockWait as for
 	 * {@link AdvisedMethod#call(Object, Duration, WorkScope, Invoker)}
 	 * @param invoker calls {@link #invoke}
 	 */
-	CompletableFuture<CallOutcome> follow(@Nullable Function<String, Duration> patience, @Nullable WorkScope scope,
+	CompletableFuture<CallOutcome> follow(@Nullable Function<String, Duration> maxLockWait, @Nullable WorkScope scope,
 			Invoker invoker) {
-		return this.advised.call(this.bean, patience, scope, invoker);
+		return this.advised.call(this.bean, maxLockWait, scope, invoker);
 	}
 
 	/**

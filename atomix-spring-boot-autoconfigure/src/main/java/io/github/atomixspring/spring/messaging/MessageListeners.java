@@ -197,7 +197,7 @@ public class MessageListeners implements SmartLifecycle, BeanFactoryAware, Appli
 		Assert.notNull(handler, "'handler' must not be null");
 		AdvisedMethod method = new AdvisedMethod("handle");
 		return addTaskListener(id, queue, options, retries, TaskLimits.NONE,
-				(task, patience, scope) -> method.call(handler, patience, scope, () -> {
+				(task, maxLockWait, scope) -> method.call(handler, maxLockWait, scope, () -> {
 					handler.handle(task);
 					return null;
 				}), true);

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class Postponements {
 
 	/** A lock that is held only briefly does not change the order of the tasks. */
-	private static final Duration PATIENCE = Duration.ofMillis(500);
+	private static final Duration MAX_LOCK_WAIT = Duration.ofMillis(500);
 
 	private static final TaskRetries TASK_PAUSES = new TaskRetries(0, Duration.ofMillis(100), Duration.ofSeconds(10));
 
@@ -83,11 +83,11 @@ final class Postponements {
 	/**
 	 * Returns how long a task may wait for a lock of its own.
 	 */
-	Duration patience(long task, String lockName) {
+	Duration maxLockWait(long task, String lockName) {
 		return this.lock.get(() -> {
 			Long busyAt = this.obstacles.get(lockName);
 			boolean busy = busyAt != null && this.scheduler.nanoTime() - busyAt < BUSY_NANOS;
-			return (busy || this.lastWasPostponed || this.counts.containsKey(task)) ? Duration.ZERO : PATIENCE;
+			return (busy || this.lastWasPostponed || this.counts.containsKey(task)) ? Duration.ZERO : MAX_LOCK_WAIT;
 		});
 	}
 

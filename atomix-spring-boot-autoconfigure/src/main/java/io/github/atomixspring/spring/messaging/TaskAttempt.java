@@ -119,7 +119,7 @@ final class TaskAttempt<T> {
 		observe(this::recordStart);
 		CompletableFuture<Void> ended = new CompletableFuture<>();
 		startTimeout(ended);
-		method.handle(this.task, this::patience, this.scope).thenAccept((outcome) -> {
+		method.handle(this.task, this::maxLockWait, this.scope).thenAccept((outcome) -> {
 			ended.complete(null);
 			Conclusion conclusion = conclude(outcome);
 			this.setup.rowProbe().learnFrom(this.scope, conclusion);
@@ -132,9 +132,9 @@ final class TaskAttempt<T> {
 	}
 
 	// If advice settles tasks, a shorter wait for a lock could drop the task.
-	private Duration patience(String lock) {
+	private Duration maxLockWait(String lock) {
 		return this.setup.context().adviceSettles() ? ChronoUnit.FOREVER.getDuration()
-				: this.settler.patience(this.task, lock);
+				: this.settler.maxLockWait(this.task, lock);
 	}
 
 	// Unlike the run of a job, a method that goes on is never left behind, since the next

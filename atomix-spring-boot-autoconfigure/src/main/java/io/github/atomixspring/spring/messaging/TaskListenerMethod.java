@@ -227,13 +227,13 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 	}
 
 	@Override
-	public CompletableFuture<CallOutcome> handle(Task<Object> task, Function<String, Duration> patience,
+	public CompletableFuture<CallOutcome> handle(Task<Object> task, Function<String, Duration> maxLockWait,
 			WorkScope scope) {
 		Object[] arguments = new Object[this.method.parameterCount()];
 		for (int i = 0; i < arguments.length; i++) {
 			arguments[i] = (i == this.taskParameter) ? task : task.value();
 		}
-		return this.method.follow(patience, scope, () -> this.method.invoke(arguments));
+		return this.method.follow(maxLockWait, scope, () -> this.method.invoke(arguments));
 	}
 
 	@Override

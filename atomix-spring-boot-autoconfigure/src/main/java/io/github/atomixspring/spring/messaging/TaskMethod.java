@@ -36,11 +36,11 @@ interface TaskMethod<T> {
 
 	/**
 	 * Does a task.
-	 * @param patience tells by its name how long to wait by default for a lock that not
-	 * all tasks need
+	 * @param maxLockWait tells by its name how long to wait by default for a lock that
+	 * not all tasks need
 	 * @return completes when the work has ended, and never fails
 	 */
-	CompletableFuture<CallOutcome> handle(Task<T> task, Function<String, Duration> patience, WorkScope scope);
+	CompletableFuture<CallOutcome> handle(Task<T> task, Function<String, Duration> maxLockWait, WorkScope scope);
 
 	/**
 	 * Returns the guards that let the method run only on a leader.

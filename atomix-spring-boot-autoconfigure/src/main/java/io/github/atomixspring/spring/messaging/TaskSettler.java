@@ -119,8 +119,8 @@ final class TaskSettler<T> {
 		return new ListenerTask<>(this.failureLog, task, this.retries);
 	}
 
-	Duration patience(ListenerTask<T> task, String lock) {
-		return this.postponements.patience(task.id(), lock);
+	Duration maxLockWait(ListenerTask<T> task, String lock) {
+		return this.postponements.maxLockWait(task.id(), lock);
 	}
 
 	void postpone(ListenerTask<T> task) {

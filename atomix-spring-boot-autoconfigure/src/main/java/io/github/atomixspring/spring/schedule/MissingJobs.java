@@ -181,9 +181,10 @@ final class MissingJobs extends AbstractLoop {
 				continue;
 			}
 			String id = idOf(job, state);
-			Duration patience = (anyMayHave(roles, job, state)) ? RESTART_TIME : REGISTRATION_TIME;
+			Duration gracePeriod = (anyMayHave(roles, job, state)) ? RESTART_TIME : REGISTRATION_TIME;
 			Absence known = before.get(id);
-			Absence absence = (known != null && known.patience().equals(patience)) ? known : new Absence(now, patience);
+			Absence absence = (known != null && known.gracePeriod().equals(gracePeriod)) ? known
+					: new Absence(now, gracePeriod);
 			this.absences.put(id, absence);
 			// The time counts while this node waits for others, which may be long dead.
 			if (absence.isTooLong(now) && this.clock.isKnown() && this.confirmed.add(id)) {
@@ -211,10 +212,10 @@ final class MissingJobs extends AbstractLoop {
 		}
 	}
 
-	private record Absence(Instant since, Duration patience) {
+	private record Absence(Instant since, Duration gracePeriod) {
 
 		boolean isTooLong(Instant now) {
-			return !now.isBefore(this.since.plus(this.patience));
+			return !now.isBefore(this.since.plus(this.gracePeriod));
 		}
 
 	}

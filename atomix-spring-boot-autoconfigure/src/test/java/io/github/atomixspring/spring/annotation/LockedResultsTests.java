@@ -129,7 +129,7 @@ class LockedResultsTests {
 		LockHandle other = hold();
 		run((work) -> {
 			CompletableFuture<CompletableFuture<String>> returned = new CompletableFuture<>();
-			Thread waiter = new Thread(() -> returned.complete(work.patientFuture()), "waiter");
+			Thread waiter = new Thread(() -> returned.complete(work.waitingFuture()), "waiter");
 			waiter.start();
 			await().until(() -> this.atomix.lock("result").queueLength() == 1);
 			waiter.interrupt();
@@ -301,7 +301,7 @@ class LockedResultsTests {
 		}
 
 		@Locked(lock = "result", maxWait = "1m")
-		CompletableFuture<String> patientFuture() {
+		CompletableFuture<String> waitingFuture() {
 			return CompletableFuture.completedFuture("done");
 		}
 

@@ -73,20 +73,20 @@ class PostponementsTests {
 	void noTaskWaitsForALockThatWasJustBusy() {
 		this.postponements.setAside(mock(), "order", null);
 		this.postponements.forget(1);
-		assertThat(this.postponements.patience(2, "order")).isZero();
-		assertThat(this.postponements.patience(2, "other")).isPositive();
+		assertThat(this.postponements.maxLockWait(2, "order")).isZero();
+		assertThat(this.postponements.maxLockWait(2, "other")).isPositive();
 		given(this.scheduler.nanoTime()).willReturn(Duration.ofMinutes(1).toNanos());
-		assertThat(this.postponements.patience(2, "order")).isPositive();
+		assertThat(this.postponements.maxLockWait(2, "order")).isPositive();
 	}
 
 	@Test
 	void taskWaitsForItsLockOnlyOnceAndNotRightAfterARejection() {
-		assertThat(this.postponements.patience(1, "order")).isPositive();
+		assertThat(this.postponements.maxLockWait(1, "order")).isPositive();
 		this.postponements.next(1, false, null);
-		assertThat(this.postponements.patience(2, "order")).isZero();
+		assertThat(this.postponements.maxLockWait(2, "order")).isZero();
 		this.postponements.forget(2);
-		assertThat(this.postponements.patience(1, "order")).isZero();
-		assertThat(this.postponements.patience(3, "order")).isPositive();
+		assertThat(this.postponements.maxLockWait(1, "order")).isZero();
+		assertThat(this.postponements.maxLockWait(3, "order")).isPositive();
 	}
 
 }

@@ -217,8 +217,8 @@ class TaskAttemptTests {
 			ProblemRegister problems = ProblemRegister.of(context.getBean(Atomix.class));
 			ListenerContainer listener = context.getBean(MessageListeners.class)
 				.addTaskListener("waiting", old, TaskListenerOptions.of(ConsumerOptions.parallel(1)), null,
-						new TaskLimits(3, 0, Duration.ZERO, null), (task, patience, scope) -> new CompletableFuture<>(),
-						true);
+						new TaskLimits(3, 0, Duration.ZERO, null),
+						(task, maxLockWait, scope) -> new CompletableFuture<>(), true);
 			assertThat(problems.text(ProblemRegister.Topic.WARNINGS)).contains("waiting", "level 5");
 			this.gate.complete(null);
 			await().until(() -> listener.isRegistered() && problems.list(ProblemRegister.Topic.WARNINGS).isEmpty());

@@ -86,7 +86,7 @@ class AtomixTestClusterIntegrationTests {
 		cluster.member("n1").lock("work").lock();
 		long killed = System.nanoTime();
 		cluster.kill("n1");
-		patiently().untilAsserted(() -> assertThat(lock.tryLock()).isTrue());
+		awaitLong().untilAsserted(() -> assertThat(lock.tryLock()).isTrue());
 		// The session timeout less the interval of keep-alives, one of which may be late.
 		assertThat(Duration.ofNanos(System.nanoTime() - killed)).isGreaterThan(Duration.ofSeconds(3));
 		lock.unlock();
@@ -94,7 +94,7 @@ class AtomixTestClusterIntegrationTests {
 		cluster.awaitLeader();
 		cluster.member("n1").lock("work").lock();
 		cluster.stop("n1");
-		patiently().until(() -> !lock.isLocked());
+		awaitLong().until(() -> !lock.isLocked());
 	}
 
 	@Test
@@ -105,12 +105,12 @@ class AtomixTestClusterIntegrationTests {
 		isolated.lock("work").lock();
 		cluster.isolate(leader);
 		assertThat(cluster.awaitLeader()).isNotEqualTo(leader);
-		patiently().until(() -> isolated.session().state() == SessionState.SUSPENDED);
+		awaitLong().until(() -> isolated.session().state() == SessionState.SUSPENDED);
 		assertThat(isolated.lock("work").isHeldByCurrentThread()).isFalse();
-		patiently().untilAsserted(() -> assertThat(cluster.client().lock("work").tryLock()).isTrue());
+		awaitLong().untilAsserted(() -> assertThat(cluster.client().lock("work").tryLock()).isTrue());
 		cluster.client().atomicLong("seen").set(7);
 		cluster.heal(leader);
-		patiently().until(() -> isolated.session().state() == SessionState.CONNECTED);
+		awaitLong().until(() -> isolated.session().state() == SessionState.CONNECTED);
 		assertThat(isolated.atomicLong("seen").get()).isEqualTo(7);
 		cluster.client().lock("work").unlock();
 	}
@@ -120,7 +120,7 @@ class AtomixTestClusterIntegrationTests {
 	void minorityDoesNotWrite() {
 		Atomix client = cluster.newClient("cut-off");
 		// It is also suspended before it has a session.
-		patiently().until(() -> client.session().state() == SessionState.CONNECTED);
+		awaitLong().until(() -> client.session().state() == SessionState.CONNECTED);
 		String leader = cluster.awaitLeader();
 		List<String> others = cluster.ids().stream().filter((id) -> !id.equals(leader)).toList();
 		cluster.disconnect(leader, others.get(0));
@@ -128,7 +128,7 @@ class AtomixTestClusterIntegrationTests {
 		cluster.disconnect("cut-off", others.get(0));
 		cluster.disconnect("cut-off", others.get(1));
 		client.atomicLong("minority").async().set(1);
-		patiently().until(() -> client.session().state() == SessionState.SUSPENDED);
+		awaitLong().until(() -> client.session().state() == SessionState.SUSPENDED);
 		assertThat(cluster.member(others.get(0)).atomicLong("minority").get()).isZero();
 		cluster.heal();
 		cluster.awaitLeader();
@@ -140,8 +140,8 @@ class AtomixTestClusterIntegrationTests {
 		Atomix client = cluster.newClient("lonely");
 		client.lock("lonely").lock();
 		cluster.isolate("lonely");
-		patiently().until(() -> client.session().state() == SessionState.SUSPENDED);
-		patiently().untilAsserted(() -> assertThat(cluster.client().lock("lonely").tryLock()).isTrue());
+		awaitLong().until(() -> client.session().state() == SessionState.SUSPENDED);
+		awaitLong().untilAsserted(() -> assertThat(cluster.client().lock("lonely").tryLock()).isTrue());
 		cluster.client().lock("lonely").unlock();
 	}
 
@@ -152,7 +152,7 @@ class AtomixTestClusterIntegrationTests {
 		cluster.ids().forEach(cluster::restart);
 		cluster.awaitLeader();
 		assertThat(cluster.member("n2").atomicLong("kept").get()).isEqualTo(3);
-		patiently().until(() -> cluster.member("n2").status().state() == NodeState.RUNNING);
+		awaitLong().until(() -> cluster.member("n2").status().state() == NodeState.RUNNING);
 	}
 
 	@Test
@@ -166,7 +166,7 @@ class AtomixTestClusterIntegrationTests {
 		assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(Duration.ofMillis(200));
 	}
 
-	private static ConditionFactory patiently() {
+	private static ConditionFactory awaitLong() {
 		// Locks belong to threads.
 		return Awaitility.await().pollInSameThread().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(50));
 	}

@@ -85,7 +85,7 @@ final class Browser implements AutoCloseable {
 	}
 
 	WebElement find(String selector) {
-		return patiently(selector)
+		return awaitLong(selector)
 			.until(() -> this.driver.findElements(By.cssSelector(selector)), (found) -> !found.isEmpty())
 			.get(0);
 	}
@@ -94,7 +94,7 @@ final class Browser implements AutoCloseable {
 	 * Presses a button or follows a link with the keyboard, which works while rows move.
 	 */
 	void press(String selector) {
-		patiently(selector).ignoreException(StaleElementReferenceException.class)
+		awaitLong(selector).ignoreException(StaleElementReferenceException.class)
 			.untilAsserted(() -> find(selector).sendKeys(Keys.ENTER));
 	}
 
@@ -118,11 +118,11 @@ final class Browser implements AutoCloseable {
 	}
 
 	void awaitText(String selector, String part) {
-		patiently(selector).untilAsserted(() -> assertThat(text(selector)).contains(part));
+		awaitLong(selector).untilAsserted(() -> assertThat(text(selector)).contains(part));
 	}
 
 	void awaitNoText(String selector, String part) {
-		patiently(selector).untilAsserted(() -> assertThat(text(selector)).doesNotContain(part));
+		awaitLong(selector).untilAsserted(() -> assertThat(text(selector)).doesNotContain(part));
 	}
 
 	/**
@@ -132,7 +132,7 @@ final class Browser implements AutoCloseable {
 	long measureRefreshes(String load) {
 		String requests = "performance.getEntriesByType('resource').filter((each) => each.name.includes('/state'))";
 		evaluate("performance.clearResourceTimings()");
-		patiently("refreshes").pollInterval(Duration.ofSeconds(1))
+		awaitLong("refreshes").pollInterval(Duration.ofSeconds(1))
 			.until(() -> (Long) evaluate(requests + ".length") > 40);
 		Number median = (Number) evaluate(
 				requests + ".slice(-21).map((each) => each.duration).sort((a, b) => a - b)[10]");
@@ -142,7 +142,7 @@ final class Browser implements AutoCloseable {
 	}
 
 	void awaitExactText(String selector, String expected) {
-		patiently(selector).untilAsserted(() -> assertThat(text(selector)).isEqualTo(expected));
+		awaitLong(selector).untilAsserted(() -> assertThat(text(selector)).isEqualTo(expected));
 	}
 
 	Object evaluate(String expression, Object... arguments) {
@@ -170,7 +170,7 @@ final class Browser implements AutoCloseable {
 		Files.write(file, this.driver.getScreenshotAs(OutputType.BYTES));
 	}
 
-	private static ConditionFactory patiently(String what) {
+	private static ConditionFactory awaitLong(String what) {
 		return await(what).atMost(Limits.TIMEOUT).pollDelay(Duration.ZERO);
 	}
 

@@ -29,7 +29,7 @@ import java.util.List;
 final class TaskLoad {
 
 	/** If no task starts for this long, the rest count as lost. */
-	private static final Duration PATIENCE = Duration.ofSeconds(30);
+	private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
 	private static final Duration INTERVAL = Duration.ofMillis(200);
 
@@ -96,7 +96,7 @@ final class TaskLoad {
 		}
 		TaskLedger ledger = new TaskLedger(step, submissions);
 		long progress = System.nanoTime();
-		while (!ledger.isComplete() && System.nanoTime() - progress < PATIENCE.toNanos()) {
+		while (!ledger.isComplete() && System.nanoTime() - progress < MAX_WAIT.toNanos()) {
 			// Collecting the starts must not make the last delayed tasks late.
 			Polling.sleep((step == Step.TASKS_DELAYED) ? TaskNode.DELAY : INTERVAL);
 			for (TaskEvent start : askAll("started")) {

@@ -183,13 +183,13 @@ class PeerCallsIntegrationTests {
 		CompletableFuture<byte[]> late = new CompletableFuture<>();
 		this.handler = (method, request) -> (method == PeerMethod.JOIN) ? late
 				: CompletableFuture.failedFuture(new IllegalStateException("broken"));
-		CompletableFuture<byte[]> patient = call(PeerMethod.JOIN);
+		CompletableFuture<byte[]> longCall = call(PeerMethod.JOIN);
 		assertThat(failureOf(call(PeerMethod.JOIN, Duration.ofMillis(50)))).isInstanceOf(TimeoutException.class);
 		assertThat(failureOf(call(PeerMethod.CHANGE))).isInstanceOf(CallFailedException.class)
 			.hasMessageContaining("broken");
 		this.client.retain(List.of());
 		late.complete(REQUEST);
-		assertThat(patient).succeedsWithin(TIMEOUT).isEqualTo(REQUEST);
+		assertThat(longCall).succeedsWithin(TIMEOUT).isEqualTo(REQUEST);
 	}
 
 	@Test

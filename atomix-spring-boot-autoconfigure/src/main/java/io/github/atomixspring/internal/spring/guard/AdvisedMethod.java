@@ -81,13 +81,13 @@ public final class AdvisedMethod {
 
 	/**
 	 * Calls the method for a caller that can come back later, and has other work.
-	 * @param patience gives the longest default wait for a lock whose name depends on the
-	 * arguments, or null to leave it as it is
+	 * @param maxLockWait gives the longest default wait for a lock whose name depends on
+	 * the arguments, or null to leave it as it is
 	 * @param scope follows the call to each thread that it is known to use, or null
 	 */
-	public CompletableFuture<CallOutcome> call(Object bean, @Nullable Function<String, Duration> patience,
+	public CompletableFuture<CallOutcome> call(Object bean, @Nullable Function<String, Duration> maxLockWait,
 			@Nullable WorkScope scope, Invoker invoker) {
-		AdvisedCall call = new AdvisedCall(patience, scope);
+		AdvisedCall call = new AdvisedCall(maxLockWait, scope);
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
 		CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
 		result.whenComplete((value, failure) -> {

@@ -66,12 +66,12 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 */
 	public LockedMethod forCall(MethodInvocation invocation, String lock) {
 		AdvisedCall call = AdvisedCall.of(invocation);
-		Duration patience = (call != null) ? call.patience(lock) : null;
-		if (patience == null || patience.compareTo(this.maxWait) >= 0 || this.name.isConstant()
+		Duration maxLockWait = (call != null) ? call.maxLockWait(lock) : null;
+		if (maxLockWait == null || maxLockWait.compareTo(this.maxWait) >= 0 || this.name.isConstant()
 				|| !this.guarded.annotation().maxWait().isEmpty()) {
 			return this;
 		}
-		return new LockedMethod(this.guarded, this.name, patience, this.lease, this.joinTransactions, this.entities,
+		return new LockedMethod(this.guarded, this.name, maxLockWait, this.lease, this.joinTransactions, this.entities,
 				this.instances, this.queue);
 	}
 

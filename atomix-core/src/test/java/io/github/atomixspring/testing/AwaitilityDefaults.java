@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.testing;
+package io.github.atomixspring.testing;
 
 import java.time.Duration;
 
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * how long: on a busy machine a node may take that to start. They also poll more often,
  * since most conditions hold long before its 100 ms are over. Found by JUnit itself.
  */
-public final class PatientAwaits implements BeforeAllCallback {
+public final class AwaitilityDefaults implements BeforeAllCallback {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
