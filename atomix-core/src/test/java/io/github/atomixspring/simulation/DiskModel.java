@@ -216,7 +216,7 @@ final class DiskModel implements LogStorage, Leftovers {
 		}
 
 		@Override
-		public @Nullable String doubt() {
+		public @Nullable String refusalReason() {
 			return (this.owner.vanished) ? "it was written before a reboot" : null;
 		}
 

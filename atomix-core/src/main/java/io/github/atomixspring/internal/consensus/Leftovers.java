@@ -51,7 +51,7 @@ public interface Leftovers {
 		/**
 		 * Returns when the record in the note was first seen, by the
 		 * {@link Scheduler#nanoTime()} of this process, or null if the note does not say.
-		 * The time means nothing if there is a {@link #doubt()}.
+		 * The time means nothing if there is a {@link #refusalReason()}.
 		 */
 		@Nullable Long recordSeenAt();
 
@@ -64,7 +64,7 @@ public interface Leftovers {
 		 * Returns why no process may inherit the log, or null if the directory is the
 		 * original one and its process is certainly dead.
 		 */
-		@Nullable String doubt();
+		@Nullable String refusalReason();
 
 		/**
 		 * Moves the log into the directory of this process, where an heir of this process

@@ -65,7 +65,7 @@ public interface ServingLease {
 	 * @param claim what the node says about its registry
 	 * @return why the node is not admitted, or null if it is
 	 */
-	default @Nullable String objection(String node, RegistryClaim claim) {
+	default @Nullable String refusalReason(String node, RegistryClaim claim) {
 		return null;
 	}
 

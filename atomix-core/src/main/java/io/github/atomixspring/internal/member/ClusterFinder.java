@@ -115,9 +115,9 @@ final class ClusterFinder {
 		if (this.config.members().size() > 1 || this.config.single()) {
 			return true;
 		}
-		String objection = this.splitDetector.objection();
-		if (objection != null) {
-			this.reporter.warn(NodeState.FORMING, objection);
+		String refusalReason = this.splitDetector.refusalReason();
+		if (refusalReason != null) {
+			this.reporter.warn(NodeState.FORMING, refusalReason);
 			return false;
 		}
 		if (this.config.scheduler().nanoTime() - this.created < LONE_MEMBER_DELAY && this.config.isReachable()) {

@@ -165,9 +165,9 @@ final class ConfigurationChanger {
 			return reply(ChangeReply.again("instance '" + member.id() + "' is still starting"
 					+ ((answer.problem() != null) ? ": " + answer.problem() : "")));
 		}
-		String objection = this.levels.objection(answer);
-		if (objection != null) {
-			return reply(ChangeReply.refused(objection));
+		String refusalReason = this.levels.refusalReason(answer);
+		if (refusalReason != null) {
+			return reply(ChangeReply.refused(refusalReason));
 		}
 		PeerInfo added = new PeerInfo(answer.peer(), member.address(), member.listener());
 		return admit(leader, 0, member, added);
@@ -336,9 +336,9 @@ final class ConfigurationChanger {
 			return reply(ChangeReply.refused("instance '" + request.node() + "' is the only member"
 					+ ((peers.size() > 1) ? " with a vote: promote another member first" : "")));
 		}
-		CompletableFuture<@Nullable String> objection = (request.forced()) ? CompletableFuture.completedFuture(null)
+		CompletableFuture<@Nullable String> refusalReason = (request.forced()) ? CompletableFuture.completedFuture(null)
 				: checkMajority(request, remaining);
-		return objection.thenCompose((text) -> {
+		return refusalReason.thenCompose((text) -> {
 			if (text != null) {
 				return reply(ChangeReply.refused(text + remedy));
 			}

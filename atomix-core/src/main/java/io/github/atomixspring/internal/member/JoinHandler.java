@@ -164,9 +164,9 @@ final class JoinHandler {
 			if (!answer.peer().equals(request.peer()) || !answer.isIn(NodeMetadata.Phase.JOINING)) {
 				return done(JoinReply.no("the process at " + member.address() + " is not the one that asked to join"));
 			}
-			String objection = this.levels.objection(answer);
-			if (objection != null) {
-				return done(JoinReply.no(objection));
+			String refusalReason = this.levels.refusalReason(answer);
+			if (refusalReason != null) {
+				return done(JoinReply.no(refusalReason));
 			}
 			return this.config.scheduler()
 				.completeOnTimeout(

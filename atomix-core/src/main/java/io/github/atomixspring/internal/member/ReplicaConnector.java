@@ -89,13 +89,13 @@ public class ReplicaConnector implements Connector {
 	}
 
 	@Override
-	public @Nullable String objection(ServerFrame.Welcome welcome) {
+	public @Nullable String refusalReason(ServerFrame.Welcome welcome) {
 		Optional<LeaderFinder> gossip = this.finder.get();
 		if (gossip.isPresent()) {
-			return gossip.get().objection(welcome);
+			return gossip.get().refusalReason(welcome);
 		}
 		String own = this.engine.clusterId();
-		return KnownClusterId.objection((own.isEmpty()) ? null : own, welcome.clusterId());
+		return KnownClusterId.refusalReason((own.isEmpty()) ? null : own, welcome.clusterId());
 	}
 
 	@Override

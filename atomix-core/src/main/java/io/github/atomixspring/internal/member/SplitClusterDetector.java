@@ -98,7 +98,7 @@ final class SplitClusterDetector {
 	 * Returns why this member must not form a cluster of its own.
 	 * @return the reason and the remedy, or null
 	 */
-	@Nullable String objection() {
+	@Nullable String refusalReason() {
 		String listedBy = describe(false);
 		return (listedBy != null && !this.config.single())
 				? listedBy + ", but this instance was configured without the others, so it does not create its own "

@@ -126,7 +126,7 @@ final class FastReturn {
 	// write.
 	private void backdate(Leftover leftover, @Nullable RecordText text) {
 		Long seenAt = leftover.recordSeenAt();
-		if (text != null && seenAt != null && leftover.doubt() == null && hasReached(text, leftover.note())
+		if (text != null && seenAt != null && leftover.refusalReason() == null && hasReached(text, leftover.note())
 				&& text.clock() == leftover.note().clock()) {
 			this.context.store().backdate(text, seenAt);
 		}
@@ -192,7 +192,7 @@ final class FastReturn {
 	private void examine(Leftover leftover, @Nullable RecordText text, boolean adopt) {
 		InheritanceNote note = leftover.note();
 		if (text == null || !hasOnlyVoterAmong(text.cluster(), note.peers())) {
-			if ((text != null && hasReached(text, note)) || leftover.doubt() != null
+			if ((text != null && hasReached(text, note)) || leftover.refusalReason() != null
 					|| leftover.age().compareTo(FOREIGN_RETENTION) > 0) {
 				leftover.delete();
 			}
@@ -203,8 +203,8 @@ final class FastReturn {
 			refuse(leftover, "its process has seen a later entry than this registry has, which may be a copy");
 			return;
 		}
-		String doubt = doubt(leftover, text);
-		if (doubt == null) {
+		String refusalReason = refusalReason(leftover, text);
+		if (refusalReason == null) {
 			Long archived = lastArchived(text);
 			if (archived == null || !adopt) {
 				return;
@@ -212,7 +212,7 @@ final class FastReturn {
 			adopt(leftover, text, archived);
 		}
 		else {
-			refuse(leftover, doubt);
+			refuse(leftover, refusalReason);
 		}
 		leftover.delete();
 	}
@@ -229,11 +229,11 @@ final class FastReturn {
 		return record.voters().size() == 1 && peers.contains(record.voters().get(0).peer());
 	}
 
-	private static @Nullable String doubt(Leftover leftover, RecordText text) {
+	private static @Nullable String refusalReason(Leftover leftover, RecordText text) {
 		ClusterRecord record = text.cluster();
 		InheritanceNote note = leftover.note();
-		if (leftover.doubt() != null) {
-			return leftover.doubt();
+		if (leftover.refusalReason() != null) {
+			return leftover.refusalReason();
 		}
 		// The newcomer may have led, and answered entries that the voter never applied.
 		if (record.joining() != null) {

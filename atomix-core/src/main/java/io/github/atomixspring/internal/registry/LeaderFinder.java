@@ -64,8 +64,8 @@ public final class LeaderFinder {
 	 * @param welcome what the member says about itself
 	 * @return why the session must not use the member, or null if it may
 	 */
-	public @Nullable String objection(ServerFrame.Welcome welcome) {
-		return this.context.proof().objection(welcome, this.context.calls().problem() == null);
+	public @Nullable String refusalReason(ServerFrame.Welcome welcome) {
+		return this.context.proof().refusalReason(welcome, this.context.calls().problem() == null);
 	}
 
 	/**

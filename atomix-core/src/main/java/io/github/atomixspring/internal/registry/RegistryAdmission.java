@@ -72,7 +72,7 @@ final class RegistryAdmission {
 	 * @param claim what the node says about its registry
 	 * @return why it is refused, or null if it is not
 	 */
-	@Nullable String objection(String node, RegistryClaim claim) {
+	@Nullable String refusalReason(String node, RegistryClaim claim) {
 		ClusterRecord.Epoch own = this.epoch.get();
 		String self = "Member '" + this.member.self().id() + "' at " + this.member.self().address()
 				+ " belongs to the cluster '" + this.member.cluster() + "' with the id "

@@ -138,17 +138,17 @@ public final class RegistryConnector implements Connector {
 	}
 
 	@Override
-	public @Nullable String objection(ServerFrame.Welcome welcome) {
+	public @Nullable String refusalReason(ServerFrame.Welcome welcome) {
 		Source current = this.source;
 		if (current == null) {
 			return "this instance is stopped";
 		}
-		String objection = current.proof().objection(welcome, current.calls().problem() == null);
-		if (objection != null) {
+		String refusalReason = current.proof().refusalReason(welcome, current.calls().problem() == null);
+		if (refusalReason != null) {
 			// The member may be right, and the cached record outdated.
 			current.store().refresh(current.proof().readInterval());
 		}
-		return objection;
+		return refusalReason;
 	}
 
 	private synchronized String nextAddress(Source current) {

@@ -198,7 +198,7 @@ final class RegistryProof {
 	 * @param readable whether the registry answers this node
 	 * @return why the session must not use the member, or null if it may
 	 */
-	@Nullable String objection(ServerFrame.Welcome welcome, boolean readable) {
+	@Nullable String refusalReason(ServerFrame.Welcome welcome, boolean readable) {
 		RegistryClaim claim = claim();
 		if (claim == null) {
 			return "the registry of this instance (" + this.registry + ") names no cluster";

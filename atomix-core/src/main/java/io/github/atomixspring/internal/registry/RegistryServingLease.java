@@ -104,8 +104,8 @@ final class RegistryServingLease implements ServingLease {
 	}
 
 	@Override
-	public @Nullable String objection(String node, RegistryClaim claim) {
-		return this.admission.objection(node, claim);
+	public @Nullable String refusalReason(String node, RegistryClaim claim) {
+		return this.admission.refusalReason(node, claim);
 	}
 
 	@Override

@@ -86,7 +86,7 @@ final class Handshake {
 	 * @param welcome what the member says about itself
 	 * @return the reason, or null if it belongs to the cluster of this node
 	 */
-	@Nullable String objection(ServerFrame.Welcome welcome) {
+	@Nullable String refusalReason(ServerFrame.Welcome welcome) {
 		if (welcome.version() != PROTOCOL_VERSION) {
 			return "it uses protocol version " + welcome.version() + ", but this instance uses version "
 					+ PROTOCOL_VERSION;
@@ -96,7 +96,7 @@ final class Handshake {
 					+ this.config.partitions() + ": set its number of partitions (atomix.partitions) to "
 					+ welcome.partitions();
 		}
-		String mismatch = this.connector.objection(welcome);
+		String mismatch = this.connector.refusalReason(welcome);
 		if (mismatch != null) {
 			return mismatch;
 		}
@@ -110,7 +110,7 @@ final class Handshake {
 		if (this.clusterId == null) {
 			this.clusterId = welcome.clusterId();
 		}
-		return KnownClusterId.objection(this.clusterId, welcome.clusterId());
+		return KnownClusterId.refusalReason(this.clusterId, welcome.clusterId());
 	}
 
 	/**

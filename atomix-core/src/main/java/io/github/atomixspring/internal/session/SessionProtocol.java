@@ -156,9 +156,9 @@ final class SessionProtocol {
 		if (!this.connection.isAt(SessionLink.Stage.HANDSHAKE)) {
 			return;
 		}
-		String objection = this.handshake.objection(welcome);
-		if (objection != null) {
-			rejected(objection);
+		String refusalReason = this.handshake.refusalReason(welcome);
+		if (refusalReason != null) {
+			rejected(refusalReason);
 			return;
 		}
 		if (this.handshake.changesHistory(welcome)) {

@@ -218,7 +218,7 @@ public final class InheritanceFile implements AutoCloseable {
 				return unreadable(directory, NAME + " is damaged");
 			}
 			InheritanceNote note = MAPPER.readValue(json, InheritanceNote.class);
-			return new Content(note, index, Files.getLastModifiedTime(file).toMillis(), doubt(directory, note));
+			return new Content(note, index, Files.getLastModifiedTime(file).toMillis(), refusalReason(directory, note));
 		}
 		catch (NoSuchFileException ex) {
 			return unreadable(directory,
@@ -229,7 +229,7 @@ public final class InheritanceFile implements AutoCloseable {
 		}
 	}
 
-	private static @Nullable String doubt(Path directory, InheritanceNote note) throws IOException {
+	private static @Nullable String refusalReason(Path directory, InheritanceNote note) throws IOException {
 		if (note.level() > FeatureLevel.LATEST) {
 			return "a newer release has written it";
 		}
@@ -242,7 +242,7 @@ public final class InheritanceFile implements AutoCloseable {
 	}
 
 	// The peer id only serves to tell the user why the start waits.
-	private static Content unreadable(Path directory, String doubt) throws IOException {
+	private static Content unreadable(Path directory, String refusalReason) throws IOException {
 		List<String> peers;
 		try {
 			peers = Stream.ofNullable(StorageDirectory.read(directory)).map(NodeMetadata::peer).toList();
@@ -251,7 +251,7 @@ public final class InheritanceFile implements AutoCloseable {
 			logger.debug("The owner of {} is not known", directory, ex);
 			peers = List.of();
 		}
-		return new Content(new InheritanceNote(0, null, peers, 0, 0, 0, null), -1, 0, doubt);
+		return new Content(new InheritanceNote(0, null, peers, 0, 0, 0, null), -1, 0, refusalReason);
 	}
 
 	private static int checksum(byte[] bytes) {
@@ -265,9 +265,9 @@ public final class InheritanceFile implements AutoCloseable {
 	 *
 	 * @param answered the last index that it may have answered
 	 * @param modified when it last wrote the file, in milliseconds of the wall clock
-	 * @param doubt why no process may inherit its log, or null
+	 * @param refusalReason why no process may inherit its log, or null
 	 */
-	public record Content(InheritanceNote note, long answered, long modified, @Nullable String doubt) {
+	public record Content(InheritanceNote note, long answered, long modified, @Nullable String refusalReason) {
 	}
 
 }

@@ -44,26 +44,26 @@ class SplitClusterDetectorTests {
 
 	@Test
 	void keepsAMemberFromBeingAloneAsLongAsItIsRepeated() {
-		assertThat(this.claims.objection()).isNull();
+		assertThat(this.claims.refusalReason()).isNull();
 		hear("a", null, null, THREE);
 		this.now.addAndGet(SplitClusterDetector.VALIDITY);
-		assertThat(this.claims.objection()).contains("Instances [a] of cluster 'shop'", "c=127.0.0.1:5003",
+		assertThat(this.claims.refusalReason()).contains("Instances [a] of cluster 'shop'", "c=127.0.0.1:5003",
 				"atomix.cluster.single=true");
 		this.now.incrementAndGet();
-		assertThat(this.claims.objection()).isNull();
+		assertThat(this.claims.refusalReason()).isNull();
 	}
 
 	@Test
 	void endsWhenTheOtherNodeIsConfiguredWithoutThisOne() {
 		hear("a", null, null, THREE);
 		hear("a", null, null, THREE.subList(0, 2));
-		assertThat(this.claims.objection()).isNull();
+		assertThat(this.claims.refusalReason()).isNull();
 	}
 
 	@Test
 	void countsForAnotherIdAtTheSameAddress() {
 		hear("a", null, null, List.of("a=127.0.0.1:5001", "x=127.0.0.1:5003 (listener)"));
-		assertThat(this.claims.objection()).isNotNull();
+		assertThat(this.claims.refusalReason()).isNotNull();
 	}
 
 	@Test
@@ -80,11 +80,11 @@ class SplitClusterDetectorTests {
 		this.claims.heard(new DescribeRequest(1, "other", null, "a", THREE), null);
 		hear("c", null, null, THREE);
 		hear("a", null, null, List.of());
-		assertThat(this.claims.objection()).isNull();
+		assertThat(this.claims.refusalReason()).isNull();
 		SplitClusterDetector single = new SplitClusterDetector(TestConfig.from(this.config).withSingle(true).build(),
 				this.now::get);
 		single.heard(new DescribeRequest(1, "shop", null, "a", THREE), null);
-		assertThat(single.objection()).isNull();
+		assertThat(single.refusalReason()).isNull();
 	}
 
 	private void hear(String node, @Nullable String clusterId, @Nullable String own, List<String> members) {

@@ -119,14 +119,14 @@ class RegistryProofTests {
 	@Test
 	void onlyMembersOfTheClusterInTheEntryAreAccepted() {
 		read(this.record, 5_000);
-		assertThat(this.proof.objection(welcome("group", 1000), true)).contains("not yet seen");
+		assertThat(this.proof.refusalReason(welcome("group", 1000), true)).contains("not yet seen");
 		read(this.record, 7_000);
-		assertThat(this.proof.objection(welcome("group", 1000), true)).isNull();
-		assertThat(this.proof.objection(welcome("staging", 2000), true)).contains("id staging", "id group");
-		assertThat(this.proof.objection(welcome("staging", 2000), false)).isNotNull();
-		assertThat(this.proof.objection(welcome("fixed", 0), false)).isNotNull();
-		assertThat(this.proof.objection(welcome("second", 1000), true)).as("the next reading decides").isNotNull();
-		assertThat(this.proof.objection(welcome("second", 1000), false)).as("there is no next reading").isNull();
+		assertThat(this.proof.refusalReason(welcome("group", 1000), true)).isNull();
+		assertThat(this.proof.refusalReason(welcome("staging", 2000), true)).contains("id staging", "id group");
+		assertThat(this.proof.refusalReason(welcome("staging", 2000), false)).isNotNull();
+		assertThat(this.proof.refusalReason(welcome("fixed", 0), false)).isNotNull();
+		assertThat(this.proof.refusalReason(welcome("second", 1000), true)).as("the next reading decides").isNotNull();
+		assertThat(this.proof.refusalReason(welcome("second", 1000), false)).as("there is no next reading").isNull();
 	}
 
 	private RegistryClaim read(ClusterRecord found, long clock) {

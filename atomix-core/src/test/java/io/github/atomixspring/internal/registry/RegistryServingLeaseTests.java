@@ -121,8 +121,8 @@ class RegistryServingLeaseTests {
 	@Test
 	void reasonsForARefusalArePassedOn() {
 		RegistryClaim copy = new RegistryClaim("registry", "cluster", 1, 1, false, true);
-		given(this.admission.objection("b", copy)).willReturn("It reads a copy");
-		assertThat(this.serving.objection("b", copy)).isEqualTo("It reads a copy");
+		given(this.admission.refusalReason("b", copy)).willReturn("It reads a copy");
+		assertThat(this.serving.refusalReason("b", copy)).isEqualTo("It reads a copy");
 		assertThat(this.serving.outage()).isNull();
 		this.registry.away = true;
 		this.time.join(this.store.start(), LEASE);

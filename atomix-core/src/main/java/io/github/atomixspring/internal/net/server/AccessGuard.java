@@ -61,7 +61,7 @@ public final class AccessGuard {
 	 * which a new member also needs before it has become one
 	 * @return why the call is refused, or null if it is permitted
 	 */
-	public @Nullable String objection(@Nullable CertificateNames names, String method, boolean forClients,
+	public @Nullable String refusalReason(@Nullable CertificateNames names, String method, boolean forClients,
 			@Nullable SocketAddress peer) {
 		if (names != null && ((forClients) ? this.roles.isClient(names) : this.roles.isMember(names))) {
 			return null;

@@ -69,10 +69,10 @@ public final class CallService {
 
 	/**
 	 * Accepts a connection.
-	 * @param objections returns why the peer may not call a method, or null if it may
+	 * @param refusalReasons returns why the peer may not call a method, or null if it may
 	 */
-	FrameHandler accept(Greeting greeting, FrameSink sink, Function<PeerMethod, @Nullable String> objections) {
-		return new Calls(this.handlers.apply(greeting.node()), sink, objections);
+	FrameHandler accept(Greeting greeting, FrameSink sink, Function<PeerMethod, @Nullable String> refusalReasons) {
+		return new Calls(this.handlers.apply(greeting.node()), sink, refusalReasons);
 	}
 
 	/**
@@ -94,14 +94,14 @@ public final class CallService {
 
 		private final FrameSink sink;
 
-		private final Function<PeerMethod, @Nullable String> objections;
+		private final Function<PeerMethod, @Nullable String> refusalReasons;
 
 		private int unread;
 
-		Calls(CallHandler handler, FrameSink sink, Function<PeerMethod, @Nullable String> objections) {
+		Calls(CallHandler handler, FrameSink sink, Function<PeerMethod, @Nullable String> refusalReasons) {
 			this.handler = handler;
 			this.sink = sink;
-			this.objections = objections;
+			this.refusalReasons = refusalReasons;
 		}
 
 		@Override
@@ -112,12 +112,12 @@ public final class CallService {
 				throw new ViolationException("it does not read what it is sent");
 			}
 			PeerMethod method = PeerMethod.of(request.code());
-			String objection = (method != null) ? this.objections.apply(method) : null;
+			String refusalReason = (method != null) ? this.refusalReasons.apply(method) : null;
 			if (method == null) {
 				refuse(request, CallFailedException.Reason.UNIMPLEMENTED, "there is no method " + request.code());
 			}
-			else if (objection != null) {
-				refuse(request, CallFailedException.Reason.PERMISSION_DENIED, objection);
+			else if (refusalReason != null) {
+				refuse(request, CallFailedException.Reason.PERMISSION_DENIED, refusalReason);
 			}
 			else if (this.permits.tryAcquire()) {
 				start(method, request);

@@ -220,7 +220,7 @@ final class WirePort {
 			}
 			this.forCalls = true;
 			return WirePort.this.calls.accept(greeting, sink, (method) -> (guard != null)
-					? guard.objection(names, method.name(), method == PeerMethod.DESCRIBE, this.peer) : null);
+					? guard.refusalReason(names, method.name(), method == PeerMethod.DESCRIBE, this.peer) : null);
 		}
 
 		private void ended(@Nullable Throwable failure) {

@@ -85,8 +85,8 @@ public final class ClientConnector implements Connector {
 	}
 
 	@Override
-	public @Nullable String objection(ServerFrame.Welcome welcome) {
-		return this.clusterId.objection(welcome);
+	public @Nullable String refusalReason(ServerFrame.Welcome welcome) {
+		return this.clusterId.refusalReason(welcome);
 	}
 
 	/**

@@ -50,7 +50,7 @@ public interface Connector extends AutoCloseable {
 	 * @param welcome what the member says about itself
 	 * @return why it does not belong, or null if it does or the connector cannot tell
 	 */
-	default @Nullable String objection(ServerFrame.Welcome welcome) {
+	default @Nullable String refusalReason(ServerFrame.Welcome welcome) {
 		return null;
 	}
 

@@ -38,12 +38,12 @@ public final class KnownClusterId {
 		return this.id.get();
 	}
 
-	@Nullable String objection(ServerFrame.Welcome welcome) {
+	@Nullable String refusalReason(ServerFrame.Welcome welcome) {
 		// The id of a cluster with a registry changes with each takeover.
 		if (welcome.history() == 0) {
 			this.id.compareAndSet(null, welcome.clusterId());
 		}
-		return objection(get(), welcome.clusterId());
+		return refusalReason(get(), welcome.clusterId());
 	}
 
 	/**
@@ -52,7 +52,7 @@ public final class KnownClusterId {
 	 * @param other the id of the member
 	 * @return why the member is of another cluster, or null if it is not known to be
 	 */
-	public static @Nullable String objection(@Nullable String own, String other) {
+	public static @Nullable String refusalReason(@Nullable String own, String other) {
 		return (own != null && !own.equals(other))
 				? "it belongs to the cluster with the id " + other + ", but this instance belongs to " + own : null;
 	}

@@ -75,7 +75,7 @@ final class GrpcAccessGuard extends ServerTransportFilter implements ServerInter
 	public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
 			ServerCallHandler<Q, A> next) {
 		String method = call.getMethodDescriptor().getFullMethodName();
-		String problem = this.guard.objection(call.getAttributes().get(NAMES), method, FOR_CLIENTS.contains(method),
+		String problem = this.guard.refusalReason(call.getAttributes().get(NAMES), method, FOR_CLIENTS.contains(method),
 				call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
 		if (problem == null) {
 			return next.startCall(call, headers);

@@ -107,8 +107,8 @@ final class DirectoryLeftovers implements Leftovers {
 		}
 
 		@Override
-		public @Nullable String doubt() {
-			return this.content.doubt();
+		public @Nullable String refusalReason() {
+			return this.content.refusalReason();
 		}
 
 		@Override
