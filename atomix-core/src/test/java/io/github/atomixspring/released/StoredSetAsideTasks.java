@@ -34,7 +34,7 @@ import io.github.atomixspring.primitive.Registration;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tasks that are set aside for two obstacles, and a younger task that they must not hold
+ * Tasks that are set aside for two blockers, and a younger task that they must not hold
  * up. One of them is pending and has had a turn, and one is delayed after a run that was
  * excused.
  */

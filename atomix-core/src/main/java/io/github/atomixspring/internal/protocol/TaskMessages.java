@@ -257,12 +257,12 @@ public final class TaskMessages {
 	 * Like {@link Postpone}, for a task that waits for something that other tasks do not
 	 * need. When it is due again, it does not get ahead of those.
 	 *
-	 * @param obstacle 16 bits that are the same for all tasks that wait for the same
+	 * @param blocker 16 bits that are the same for all tasks that wait for the same
 	 * thing, and not zero
 	 * @param excused whether the delivery counts as with {@link Excuse}
 	 */
 	@Kind(239)
-	public record SetAside(PrimitiveId target, long token, long delay, long dueAt, int obstacle,
+	public record SetAside(PrimitiveId target, long token, long delay, long dueAt, int blocker,
 			boolean excused) implements Command, Releasing {
 
 		public SetAside {

@@ -37,12 +37,12 @@ import org.jspecify.annotations.Nullable;
  * @param dueAt when its next attempt fell due by the wall clock, or zero
  * @param headers what its submitter has attached, or null
  * @param place its ordering key and its place in that key's line, or null
- * @param obstacle what it was {@linkplain SetAsideTasks set aside} for, or zero. An int
+ * @param blocker what it was {@linkplain SetAsideTasks set aside} for, or zero. An int
  * would make every task larger
  */
 record QueuedTask(long id, long position, int deliveries, int excused, @Nullable Request request, byte[] content,
 		@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
-		@Nullable Suspicion suspicion, long dueAt, @Nullable String headers, @Nullable Place place, short obstacle) {
+		@Nullable Suspicion suspicion, long dueAt, @Nullable String headers, @Nullable Place place, short blocker) {
 
 	@Nullable String orderingKey() {
 		return (this.place != null) ? this.place.key() : null;
@@ -72,7 +72,7 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 	private QueuedTask withCounts(int newDeliveries, int newExcused) {
 		return new QueuedTask(this.id, this.position, newDeliveries, newExcused, this.request, this.content, this.key,
 				this.delay, this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place,
-				this.obstacle);
+				this.blocker);
 	}
 
 	QueuedTask undelivered() {
@@ -82,30 +82,30 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 	QueuedTask withSuspicion(@Nullable Suspicion newSuspicion) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
 				this.key, this.delay, this.failure, this.dead, newSuspicion, this.dueAt, this.headers, this.place,
-				this.obstacle);
+				this.blocker);
 	}
 
-	QueuedTask withObstacle(int newObstacle) {
+	QueuedTask withBlocker(int newBlocker) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
 				this.key, this.delay, this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place,
-				(short) newObstacle);
+				(short) newBlocker);
 	}
 
 	// Only the ordinary line hands out suspects one at a time.
 	boolean isSetAside() {
-		return this.obstacle != 0 && this.suspicion == null;
+		return this.blocker != 0 && this.suspicion == null;
 	}
 
 	QueuedTask pendingAt(long newPosition, long newDueAt) {
 		return new QueuedTask(this.id, newPosition, this.deliveries, this.excused, this.request, this.content, this.key,
 				null, (this.failure != null) ? this.failure.withoutStackTrace() : null, false, this.suspicion, newDueAt,
-				this.headers, (this.place != null) ? this.place.joined(newPosition) : null, this.obstacle);
+				this.headers, (this.place != null) ? this.place.joined(newPosition) : null, this.blocker);
 	}
 
 	QueuedTask delayed(Delay newDelay) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
 				this.key, newDelay, this.failure, false, this.suspicion, this.dueAt, this.headers, this.place,
-				this.obstacle);
+				this.blocker);
 	}
 
 	QueuedTask failed(Failure newFailure, boolean nowDead) {

@@ -25,15 +25,15 @@ import io.github.atomixspring.internal.statemachine.TaskSnapshot.Turns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending tasks that a consumer has set aside for an <em>obstacle</em>, such as the
- * rate limit of one tenant. Only a delivery shows whether an obstacle is gone, so these
+ * The pending tasks that a consumer has set aside for a <em>blocker</em>, such as the
+ * rate limit of one tenant. Only a delivery shows whether a blocker is gone, so these
  * rules keep such deliveries from crowding out the other tasks:
  * <ul>
  * <li>While other tasks are pending, a task from here only follows an attempt at one of
  * those.
- * <li>The obstacles take turns, of which there are 100 a second.
- * <li>A task that gets past its obstacle earns two more turns, the first for the same
- * obstacle. So the tasks run as fast as their obstacle allows.
+ * <li>The blockers take turns, of which there are 100 a second.
+ * <li>A task that gets past its blocker earns two more turns, the first for the same
+ * blocker. So the tasks run as fast as their blocker allows.
  * </ul>
  */
 final class SetAsideTasks {
@@ -44,14 +44,14 @@ final class SetAsideTasks {
 	private static final long INTERVAL_MILLIS = 20;
 
 	private final TreeSet<QueuedTask> tasks = new TreeSet<>(
-			Comparator.comparingInt(QueuedTask::obstacle).thenComparingLong(QueuedTask::position));
+			Comparator.comparingInt(QueuedTask::blocker).thenComparingLong(QueuedTask::position));
 
 	private int usedTurns;
 
 	/** When the turns are renewed, or zero if none was ever used. */
 	private long renewal;
 
-	private int lastObstacle;
+	private int lastBlocker;
 
 	/** The task whose attempt the current command has ended. Null between commands. */
 	private @Nullable QueuedTask attempted;
@@ -62,7 +62,7 @@ final class SetAsideTasks {
 
 	void attemptEnded(QueuedTask task) {
 		this.attempted = task;
-		if (task.obstacle() != 0) {
+		if (task.blocker() != 0) {
 			this.usedTurns = 0;
 		}
 	}
@@ -96,36 +96,36 @@ final class SetAsideTasks {
 	@Nullable QueuedTask choose(@Nullable QueuedTask other, long now) {
 		QueuedTask previous = this.attempted;
 		this.attempted = null;
-		if (!hasTurn(now) || (other != null && (previous == null || previous.obstacle() != 0))) {
+		if (!hasTurn(now) || (other != null && (previous == null || previous.blocker() != 0))) {
 			return other;
 		}
 		renewTurns(now);
 		this.usedTurns++;
-		if (previous != null && firstFrom(previous.obstacle()).obstacle() == previous.obstacle()) {
-			return firstFrom(previous.obstacle());
+		if (previous != null && firstFrom(previous.blocker()).blocker() == previous.blocker()) {
+			return firstFrom(previous.blocker());
 		}
-		QueuedTask next = firstFrom(this.lastObstacle + 1);
-		this.lastObstacle = next.obstacle();
+		QueuedTask next = firstFrom(this.lastBlocker + 1);
+		this.lastBlocker = next.blocker();
 		return next;
 	}
 
 	/**
-	 * Returns the first task of an obstacle, or else of the next one in the circle.
+	 * Returns the first task of a blocker, or else of the next one in the circle.
 	 */
-	private QueuedTask firstFrom(int obstacle) {
+	private QueuedTask firstFrom(int blocker) {
 		QueuedTask first = this.tasks.first();
-		return Objects.requireNonNullElse(this.tasks.ceiling(first.withObstacle(obstacle).pendingAt(0, 0)), first);
+		return Objects.requireNonNullElse(this.tasks.ceiling(first.withBlocker(blocker).pendingAt(0, 0)), first);
 	}
 
 	@Nullable Turns capture() {
-		return (this.renewal != 0) ? new Turns(this.usedTurns, this.renewal, this.lastObstacle) : null;
+		return (this.renewal != 0) ? new Turns(this.usedTurns, this.renewal, this.lastBlocker) : null;
 	}
 
 	void restore(@Nullable Turns turns) {
 		if (turns != null) {
 			this.usedTurns = turns.used();
 			this.renewal = turns.renewal();
-			this.lastObstacle = turns.lastObstacle();
+			this.lastBlocker = turns.lastBlocker();
 		}
 	}
 

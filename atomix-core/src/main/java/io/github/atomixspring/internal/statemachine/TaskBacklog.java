@@ -139,7 +139,7 @@ final class TaskBacklog {
 	 * Adds a task as a pending one, behind all others.
 	 */
 	void append(QueuedTask task, Context context) {
-		add(task.withObstacle(0).pendingAt(context.nextNumber(), 0), context);
+		add(task.withBlocker(0).pendingAt(context.nextNumber(), 0), context);
 	}
 
 	/**

@@ -180,7 +180,7 @@ final class TaskService extends Service {
 		if (command instanceof TaskMessages.SetAside aside) {
 			return giveBack(aside.token(),
 					(task) -> (aside.excused() ? task.withLastDeliveryExcused() : task.undelivered())
-						.withObstacle(aside.obstacle()),
+						.withBlocker(aside.blocker()),
 					aside.delay(), aside.dueAt(), session, context);
 		}
 		if (command instanceof TaskMessages.Resize resize) {
@@ -506,7 +506,7 @@ final class TaskService extends Service {
 		if (!isAssigned(token, session)) {
 			return new Result.Flag(false);
 		}
-		QueuedTask task = count.apply(running(token).task().withObstacle(0));
+		QueuedTask task = count.apply(running(token).task().withBlocker(0));
 		if (unassign(token)) {
 			this.backlog.add((delay > 0) ? task.delayed(delay(delay, dueAt, session, context)) : task, context);
 		}

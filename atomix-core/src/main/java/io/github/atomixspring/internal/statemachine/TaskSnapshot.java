@@ -98,7 +98,7 @@ final class TaskSnapshot {
 			return new QueuedTask(this.id, this.position, this.deliveries, Excused.count(attempt.excused()),
 					this.request, this.content, known.key(), known.delay(), known.failure(), known.dead(),
 					attempt.suspicion(), attempt.dueAt(), attempt.headers(), attempt.place(),
-					(attempt.obstacle() != null) ? (short) attempt.obstacle().number() : 0);
+					(attempt.blocker() != null) ? (short) attempt.blocker().number() : 0);
 		}
 
 		int size() {
@@ -127,13 +127,13 @@ final class TaskSnapshot {
 	 * What a task can have from {@link FeatureLevel#SUSPECT_TASKS} on.
 	 */
 	record Attempt(@Nullable Suspicion suspicion, boolean announced, long dueAt, @Nullable String headers,
-			@Nullable Place place, @OmitIfNull @Nullable Excused excused, @OmitIfNull @Nullable Obstacle obstacle) {
+			@Nullable Place place, @OmitIfNull @Nullable Excused excused, @OmitIfNull @Nullable Blocker blocker) {
 
 		static final Attempt NONE = new Attempt(null, false, 0, null, null, null, null);
 
 		static @Nullable Attempt of(QueuedTask task, boolean announced) {
 			Attempt attempt = new Attempt(task.suspicion(), announced, task.dueAt(), task.headers(), task.place(),
-					Excused.of(task.excused()), (task.obstacle() != 0) ? new Obstacle(task.obstacle()) : null);
+					Excused.of(task.excused()), (task.blocker() != 0) ? new Blocker(task.blocker()) : null);
 			return attempt.equals(NONE) ? null : attempt;
 		}
 
@@ -149,13 +149,13 @@ final class TaskSnapshot {
 	/**
 	 * What a task was set aside for.
 	 */
-	record Obstacle(int number) {
+	record Blocker(int number) {
 	}
 
 	/**
 	 * The state of {@link SetAsideTasks} without its tasks.
 	 */
-	record Turns(int used, long renewal, int lastObstacle) {
+	record Turns(int used, long renewal, int lastBlocker) {
 	}
 
 	/**

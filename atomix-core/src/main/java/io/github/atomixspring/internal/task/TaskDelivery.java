@@ -68,11 +68,11 @@ public interface TaskDelivery {
 	/**
 	 * Gives back a task that waits for something that other tasks do not need. The
 	 * cluster keeps all such tasks from holding up the others.
-	 * @param obstacle names what the task waits for
+	 * @param blocker names what the task waits for
 	 * @param hasRun whether to count this delivery as {@link #excuse} does
 	 * @return false if nothing was done, because the feature level is too low
 	 */
-	boolean setAside(String obstacle, Duration delay, boolean hasRun);
+	boolean setAside(String blocker, Duration delay, boolean hasRun);
 
 	/**
 	 * Returns how many earlier deliveries were {@linkplain #excuse excused}.

@@ -98,7 +98,7 @@ class SetAsideTasksTests {
 	}
 
 	@Test
-	void theyAlternateWithOtherTasksAndAllRunOnceTheObstacleIsGone() {
+	void theyAlternateWithOtherTasksAndAllRunOnceTheBlockerIsGone() {
 		this.log.tick(100);
 		submit(2, 3);
 		assertThat(work((tenant) -> true)).startsWith(1, 2, 1, 2, 1, 2).hasSize(503);

@@ -144,11 +144,12 @@ final class ListenerTask<T> implements Task<T> {
 	/**
 	 * Like {@link #postpone}, for a task that waits for something that others do not
 	 * need.
-	 * @param brake gives the pause of the listener, if the cluster cannot set tasks aside
+	 * @param listenerPause gives the pause of the listener, if the cluster cannot set
+	 * tasks aside
 	 */
-	void setAside(String obstacle, Duration delay, Supplier<Duration> brake) {
-		settle(Outcome.POSTPONED, null, () -> this.delivery.setAside(obstacle, delay, hasRun())
-				? CompletableFuture.completedFuture(true) : giveBack(new Pauses(delay, brake.get())));
+	void setAside(String blocker, Duration delay, Supplier<Duration> listenerPause) {
+		settle(Outcome.POSTPONED, null, () -> this.delivery.setAside(blocker, delay, hasRun())
+				? CompletableFuture.completedFuture(true) : giveBack(new Pauses(delay, listenerPause.get())));
 	}
 
 	private CompletableFuture<Boolean> giveBack(Pauses pauses) {

@@ -51,7 +51,7 @@ final class Postponements {
 	/** For how long no task waits for a lock that another task has not got. */
 	private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-	private static final int MAX_OBSTACLES = 1_000;
+	private static final int MAX_BLOCKERS = 1_000;
 
 	/** The average time between two postponements, once a burst is over. */
 	private static final long SPACING = TimeUnit.MILLISECONDS.toNanos(10);
@@ -67,8 +67,8 @@ final class Postponements {
 	/** How often each task was postponed here in a row, with the most recent last. */
 	private final Map<Long, Integer> counts = new LinkedHashMap<>(16, 0.75f, true);
 
-	/** When each obstacle last kept a task from the method, with the most recent last. */
-	private final Map<String, Long> obstacles = new LinkedHashMap<>(16, 0.75f, true);
+	/** When each blocker last kept a task from the method, with the most recent last. */
+	private final Map<String, Long> blockers = new LinkedHashMap<>(16, 0.75f, true);
 
 	/** The time by which the postponements so far would have been evenly spaced. */
 	private long spacedUntil;
@@ -85,7 +85,7 @@ final class Postponements {
 	 */
 	Duration maxLockWait(long task, String lockName) {
 		return this.lock.get(() -> {
-			Long busyAt = this.obstacles.get(lockName);
+			Long busyAt = this.blockers.get(lockName);
 			boolean busy = busyAt != null && this.scheduler.nanoTime() - busyAt < BUSY_NANOS;
 			return (busy || this.lastWasPostponed || this.counts.containsKey(task)) ? Duration.ZERO : MAX_LOCK_WAIT;
 		});
@@ -109,28 +109,28 @@ final class Postponements {
 	Pauses next(long task, boolean anyTask, @Nullable Duration retryAfter) {
 		int count = count(task);
 		if (!anyTask) {
-			return new Pauses(delay(count, retryAfter), brake());
+			return new Pauses(delay(count, retryAfter), listenerPause());
 		}
 		// The cap lets the listener notice a limit that was raised meanwhile.
 		Duration pause = (retryAfter != null) ? Collections.min(List.of(retryAfter, TASK_PAUSES.maxBackoff()))
 				: LISTENER_PAUSES.pauseAfter(count);
-		return new Pauses(Duration.ZERO, Collections.max(List.of(pause, brake().plusNanos(SPACING))));
+		return new Pauses(Duration.ZERO, Collections.max(List.of(pause, listenerPause().plusNanos(SPACING))));
 	}
 
 	/**
 	 * Gives back a task that waits for something that other tasks may not need.
 	 * @param retryAfter when there may be a permit, or null if that is not known
 	 */
-	void setAside(ListenerTask<?> task, String obstacle, @Nullable Duration retryAfter) {
+	void setAside(ListenerTask<?> task, String blocker, @Nullable Duration retryAfter) {
 		this.lock.run(() -> {
-			this.obstacles.put(obstacle, this.scheduler.nanoTime());
-			trim(this.obstacles, MAX_OBSTACLES);
+			this.blockers.put(blocker, this.scheduler.nanoTime());
+			trim(this.blockers, MAX_BLOCKERS);
 		});
-		task.setAside(obstacle, delay(count(task.id()), retryAfter), this::brake);
+		task.setAside(blocker, delay(count(task.id()), retryAfter), this::listenerPause);
 	}
 
 	void setAsideForRow(ListenerTask<?> task, String row) {
-		task.setAside(row, ROW_PAUSES.pauseAfter(count(task.id())), this::brake);
+		task.setAside(row, ROW_PAUSES.pauseAfter(count(task.id())), this::listenerPause);
 	}
 
 	private int count(long task) {
@@ -154,7 +154,7 @@ final class Postponements {
 		return Objects.requireNonNullElse(retryAfter, TASK_PAUSES.backoff()).plusMillis(spread);
 	}
 
-	private Duration brake() {
+	private Duration listenerPause() {
 		return this.lock.get(() -> {
 			long now = this.scheduler.nanoTime();
 			long ahead = Math.max(this.spacedUntil - now, -BURST) + SPACING;

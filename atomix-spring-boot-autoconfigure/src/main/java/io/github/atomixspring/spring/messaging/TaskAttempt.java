@@ -171,7 +171,7 @@ final class TaskAttempt<T> {
 			return work;
 		}
 		if (outcome instanceof Rejected rejected) {
-			return new Conclusion(Kind.REJECTED, rejected.reason(), rejected.obstacle());
+			return new Conclusion(Kind.REJECTED, rejected.reason(), rejected.blocker());
 		}
 		if (outcome instanceof Skipped skipped) {
 			return new Conclusion(this.fence.hasRefused() ? Kind.LOST : Kind.SKIPPED, skipped.reason());

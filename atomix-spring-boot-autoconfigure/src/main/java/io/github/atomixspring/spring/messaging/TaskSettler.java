@@ -168,8 +168,8 @@ final class TaskSettler<T> {
 				case FENCED_OFF -> failedInOutage(task, Objects.requireNonNull(failure));
 				case LOST -> this.postponements.setAside(task, "lost task", null);
 				case SKIPPED -> skipped(task, failure);
-				case REJECTED -> rejected(task, Objects.requireNonNull(failure), conclusion.obstacle());
-				case LOCKED_OUT -> lockedOut(task, Objects.requireNonNull(conclusion.obstacle()), failure);
+				case REJECTED -> rejected(task, Objects.requireNonNull(failure), conclusion.blocker());
+				case LOCKED_OUT -> lockedOut(task, Objects.requireNonNull(conclusion.blocker()), failure);
 			}
 		});
 	}
@@ -245,13 +245,13 @@ final class TaskSettler<T> {
 		}
 	}
 
-	private void rejected(ListenerTask<T> task, Throwable reason, @Nullable String obstacle) {
+	private void rejected(ListenerTask<T> task, Throwable reason, @Nullable String blocker) {
 		if (logger.isDebugEnabled()) {
 			logger.debug(this.listener + " postpones " + TaskNames.of(task) + ": " + reason.getMessage());
 		}
 		Duration retryAfter = (reason instanceof PermitNotAcquiredException limit) ? limit.getRetryAfter() : null;
-		if (obstacle != null) {
-			this.postponements.setAside(task, obstacle, retryAfter);
+		if (blocker != null) {
+			this.postponements.setAside(task, blocker, retryAfter);
 		}
 		else {
 			task.postpone(this.postponements.next(task.id(), true, retryAfter));
@@ -272,9 +272,9 @@ final class TaskSettler<T> {
 			String explanation = this.skippedTasks.explain(reason, reason != null && mayBeOutage(reason));
 			this.skippedTasks.add(task.id(), explanation);
 			this.context.get().problems().add(ProblemRegister.Topic.WARNINGS, this.skippedTasks);
-			String obstacle = (reason != null) ? reason.getClass().getName() : "";
-			this.postponements.setAside(task, obstacle, null);
-			if (this.skipWarnings.isDue(obstacle)) {
+			String blocker = (reason != null) ? reason.getClass().getName() : "";
+			this.postponements.setAside(task, blocker, null);
+			if (this.skipWarnings.isDue(blocker)) {
 				logger.warn(
 						this.listener + " postpones " + TaskNames.of(task) + ", because " + explanation
 								+ ". The task has used no attempt. This is logged at most once a minute for each cause",

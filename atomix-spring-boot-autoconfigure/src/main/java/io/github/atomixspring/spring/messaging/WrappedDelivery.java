@@ -60,7 +60,7 @@ record WrappedDelivery(Task<?> task) implements TaskDelivery {
 	}
 
 	@Override
-	public boolean setAside(String obstacle, Duration delay, boolean hasRun) {
+	public boolean setAside(String blocker, Duration delay, boolean hasRun) {
 		return false;
 	}
 

@@ -41,11 +41,11 @@ public sealed interface CallOutcome {
 	 * An annotation of this library has kept the call from the method.
 	 *
 	 * @param reason what the annotation throws, or would throw if it did not skip
-	 * @param obstacle the name of the lock or limit, or null if a call with other
+	 * @param blocker the name of the lock or limit, or null if a call with other
 	 * arguments would be rejected too
 	 * @param returned whether the call has returned without an exception
 	 */
-	record Rejected(RuntimeException reason, @Nullable String obstacle, boolean returned) implements CallOutcome {
+	record Rejected(RuntimeException reason, @Nullable String blocker, boolean returned) implements CallOutcome {
 	}
 
 	/**

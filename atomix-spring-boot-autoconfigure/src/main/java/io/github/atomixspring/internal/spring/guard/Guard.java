@@ -92,18 +92,18 @@ interface Guard {
 	 *
 	 * @param guarded the method, with the annotation that rejects the call
 	 * @param exception says why; is only asked if the caller is still there
-	 * @param obstacle the name of the lock or limit, or null if a call with other
+	 * @param blocker the name of the lock or limit, or null if a call with other
 	 * arguments would be rejected too
 	 */
 	record Rejection(GuardedMethod<?> guarded, Supplier<RuntimeException> exception,
-			@Nullable String obstacle) implements Decision {
+			@Nullable String blocker) implements Decision {
 
 		/**
 		 * Returns the exception, and tells whoever follows the call.
 		 */
 		RuntimeException report(MethodInvocation invocation) {
 			RuntimeException reason = this.exception.get();
-			AdvisedCall.reject(invocation, reason, this.obstacle);
+			AdvisedCall.reject(invocation, reason, this.blocker);
 			return reason;
 		}
 

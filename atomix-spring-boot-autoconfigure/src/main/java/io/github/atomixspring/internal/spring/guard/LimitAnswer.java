@@ -50,11 +50,11 @@ public sealed interface LimitAnswer {
 	 * @param guarded the method, with the annotation that rejects the call
 	 * @param reason why, for the message
 	 * @param retryAfter when there may be a permit, or null if that is not known
-	 * @param obstacle the name of the lock or limit, or null if a call with other
+	 * @param blocker the name of the lock or limit, or null if a call with other
 	 * arguments would be rejected too
 	 */
 	record Rejection(Runnable report, GuardedMethod<?> guarded, String reason, @Nullable Duration retryAfter,
-			@Nullable String obstacle) implements LimitAnswer {
+			@Nullable String blocker) implements LimitAnswer {
 
 	}
 

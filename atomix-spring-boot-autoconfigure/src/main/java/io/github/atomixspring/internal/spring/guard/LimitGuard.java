@@ -48,7 +48,7 @@ public record LimitGuard(GuardedMethod<?> guarded, String limit,
 			return new Rejection(rejection.guarded(), () -> {
 				rejection.report().run();
 				return notPermitted(rejection.reason(), null, rejection.retryAfter());
-			}, rejection.obstacle());
+			}, rejection.blocker());
 		}
 		return new LimitPermit((LimitAnswer.Permit) answer, this.guarded.resultKind());
 	}

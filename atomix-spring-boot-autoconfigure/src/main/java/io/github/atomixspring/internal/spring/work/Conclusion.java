@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * How work has ended, in agreement with its transaction.
  *
  * @param failure what the work has thrown, unless it is done
- * @param obstacle names the lock, limit or row that the work has waited for, unless all
+ * @param blocker names the lock, limit or row that the work has waited for, unless all
  * other work would meet it too
  */
-public record Conclusion(Kind kind, @Nullable Throwable failure, @Nullable String obstacle) {
+public record Conclusion(Kind kind, @Nullable Throwable failure, @Nullable String blocker) {
 
 	public Conclusion(Kind kind, @Nullable Throwable failure) {
 		this(kind, failure, null);
