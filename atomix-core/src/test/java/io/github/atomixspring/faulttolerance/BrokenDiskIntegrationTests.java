@@ -71,7 +71,7 @@ class BrokenDiskIntegrationTests {
 
 	@BeforeEach
 	void assumeDisks() {
-		assumeThat(SmallDisk.obstacle()).isEmpty();
+		assumeThat(SmallDisk.skipReason()).isEmpty();
 		// Threads of Ratis die of what happens here.
 		Awaitility.doNotCatchUncaughtExceptionsByDefault();
 	}

@@ -101,7 +101,7 @@ class CrashIntegrationTests {
 
 	@Test
 	void nothingAcknowledgedIsMissingAfterAPowerCut() throws Exception {
-		assumeThat(SmallDisk.obstacle()).isEmpty();
+		assumeThat(SmallDisk.skipReason()).isEmpty();
 		for (Member member : this.members) {
 			this.disks.put(member.id(), SmallDisk.ofImage(this.root.resolve(member.id()), MEGABYTES));
 		}

@@ -59,7 +59,7 @@ class PowerCutIntegrationTests {
 
 	@BeforeEach
 	void makeDisk() throws IOException {
-		assumeThat(SmallDisk.obstacle()).isEmpty();
+		assumeThat(SmallDisk.skipReason()).isEmpty();
 		this.disk = SmallDisk.ofImage(this.root.resolve("n1"), MEGABYTES);
 	}
 

@@ -70,7 +70,7 @@ public final class SmallDisk implements AutoCloseable {
 	 * Returns why disks cannot be made here.
 	 * @return the reason, or an empty text if they can be
 	 */
-	public static String obstacle() {
+	public static String skipReason() {
 		if (!"root".equals(System.getProperty("user.name")) || !Files.exists(Path.of("/proc/mounts"))) {
 			return "only root on Linux can mount a small disk";
 		}

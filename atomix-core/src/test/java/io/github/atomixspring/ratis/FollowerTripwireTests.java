@@ -139,9 +139,9 @@ class FollowerTripwireTests extends AbstractServerTripwireTests {
 	@Test
 	void acknowledgesEntriesInATermThatItFailedToPersist() throws Exception {
 		start(A, B, C);
-		Path obstacle = blockMetadataWrites();
+		Path blockingPath = blockMetadataWrites();
 		assertThatException().isThrownBy(() -> append(appendRequest(5, -1, entry(0))));
-		Files.delete(obstacle);
+		Files.delete(blockingPath);
 		append(appendRequest(5, -1, entry(0)));
 		assertThat(this.directory.resolve("current/raft-meta")).content().contains("term=0");
 	}
@@ -261,8 +261,8 @@ class FollowerTripwireTests extends AbstractServerTripwireTests {
 	@Test
 	void candidateThatFailsToPersistItsVoteNeverTriesAgain() throws Exception {
 		setElectionTimeout("50ms");
-		// The pre-vote comes after the start, which would remove the obstacle, and before
-		// the term is written.
+		// The pre-vote comes after the start, which would remove the blocking path, and
+		// before the term is written.
 		this.peers.beforeVote = this::blockMetadataWrites;
 		start(A, B, C);
 		await().until(() -> info().getCurrentTerm() == 1 && threads("LeaderElection").isEmpty());

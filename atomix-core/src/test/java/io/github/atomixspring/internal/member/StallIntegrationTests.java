@@ -180,16 +180,16 @@ class StallIntegrationTests {
 			String leader = cluster.awaitLeader();
 			ClusterFormationIntegrationTests.submit(cluster, leader, "a");
 			List<String> others = others(cluster, leader);
-			List<Path> obstacles = others.stream().map((id) -> obstacle(cluster, id)).toList();
-			for (Path obstacle : obstacles) {
-				Files.createDirectory(obstacle);
+			List<Path> blockingPaths = others.stream().map((id) -> blockingPath(cluster, id)).toList();
+			for (Path blockingPath : blockingPaths) {
+				Files.createDirectory(blockingPath);
 			}
 			cluster.kill(leader);
 			Awaitility.await()
 				.atMost(TestCluster.TIMEOUT)
 				.until(log::lines, (lines) -> lines.stream().anyMatch((line) -> line.contains("election has failed")));
-			for (Path obstacle : obstacles) {
-				Files.delete(obstacle);
+			for (Path blockingPath : blockingPaths) {
+				Files.delete(blockingPath);
 			}
 			String next = cluster.awaitLeader(others);
 			ClusterFormationIntegrationTests.submit(cluster, next, "b");
@@ -201,7 +201,7 @@ class StallIntegrationTests {
 	 * Returns where Ratis writes a vote before it is renamed. A directory there keeps it
 	 * from writing any, as a full disk does.
 	 */
-	private static Path obstacle(TestCluster cluster, String id) {
+	private static Path blockingPath(TestCluster cluster, String id) {
 		return TestMembers.division(cluster.member(id))
 			.getRaftStorage()
 			.getStorageDir()

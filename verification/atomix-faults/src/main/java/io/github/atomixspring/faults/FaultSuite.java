@@ -251,10 +251,10 @@ public final class FaultSuite implements Callable<Integer> {
 	}
 
 	private RoundResult playIfPossible(Row round, Path work) throws IOException {
-		String obstacle = round.obstacle(this.loopback);
-		if (!obstacle.isEmpty()) {
-			System.out.printf("%s: NOT PLAYED, %s%n", round.name(), obstacle);
-			return RoundResult.notPlayed(round, obstacle);
+		String skipReason = round.skipReason(this.loopback);
+		if (!skipReason.isEmpty()) {
+			System.out.printf("%s: NOT PLAYED, %s%n", round.name(), skipReason);
+			return RoundResult.notPlayed(round, skipReason);
 		}
 		return play(round, work);
 	}
@@ -405,10 +405,10 @@ public final class FaultSuite implements Callable<Integer> {
 
 	private Network network(Row round) throws IOException {
 		List<String> names = round.nodes();
-		String obstacle = (this.loopback || round.needsLoopback()) ? "not wanted" : NamespaceNetwork.obstacle();
-		Network network = (obstacle.isEmpty()) ? NamespaceNetwork.create(names) : new LoopbackNetwork(names);
+		String skipReason = (this.loopback || round.needsLoopback()) ? "not wanted" : NamespaceNetwork.skipReason();
+		Network network = (skipReason.isEmpty()) ? NamespaceNetwork.create(names) : new LoopbackNetwork(names);
 		this.networkDescription = network.description()
-				+ ((obstacle.isEmpty()) ? "" : " (no network namespaces: " + obstacle + ")");
+				+ ((skipReason.isEmpty()) ? "" : " (no network namespaces: " + skipReason + ")");
 		return network;
 	}
 

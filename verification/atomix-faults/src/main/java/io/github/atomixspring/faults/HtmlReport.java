@@ -74,7 +74,7 @@ final class HtmlReport {
 		this.results.stream()
 			.filter((result) -> !result.played())
 			.forEach((result) -> add("<p class=\"failed\">%s was not played: %s.</p>\n", escape(result.name()),
-					escape(result.obstacle())));
+					escape(result.skipReason())));
 		add("<p>%s, commit %s<br>%s<br>%s<br><code>%s</code></p>\n", escape(this.head.date()),
 				escape(this.head.commit()), escape(this.head.machine()), escape(this.head.network()),
 				escape(this.head.command()));

@@ -57,8 +57,8 @@ record OutboxRound(boolean pooled, int kills, long seed) implements TaskRow {
 	}
 
 	@Override
-	public String obstacle(boolean loopback) {
-		return (this.pooled) ? PgBouncer.obstacle() : Postgres.obstacle();
+	public String skipReason(boolean loopback) {
+		return (this.pooled) ? PgBouncer.skipReason() : Postgres.skipReason();
 	}
 
 	@Override

@@ -82,16 +82,16 @@ record RegistryRound(Scenario scenario, ArchiveUse archive, List<Workload> workl
 	}
 
 	@Override
-	public String obstacle(boolean loopback) {
-		String obstacle = Postgres.obstacle();
-		if (obstacle.isEmpty() && this.scenario.has(Scenario.Trait.NAMESPACES)) {
-			return (loopback) ? "it needs a network namespace for each node" : NamespaceNetwork.obstacle();
+	public String skipReason(boolean loopback) {
+		String skipReason = Postgres.skipReason();
+		if (skipReason.isEmpty() && this.scenario.has(Scenario.Trait.NAMESPACES)) {
+			return (loopback) ? "it needs a network namespace for each node" : NamespaceNetwork.skipReason();
 		}
-		if (obstacle.isEmpty() && this.scenario.has(Scenario.Trait.SLOW_LINK)) {
+		if (skipReason.isEmpty() && this.scenario.has(Scenario.Trait.SLOW_LINK)) {
 			return (loopback) ? "no link can be slowed down on the loopback interface"
-					: NamespaceNetwork.largePacketsObstacle();
+					: NamespaceNetwork.largePacketsSkipReason();
 		}
-		return obstacle;
+		return skipReason;
 	}
 
 	@Override

@@ -158,16 +158,16 @@ record Round(String name, List<Workload> workloads, List<Fault> faults, int memb
 	}
 
 	@Override
-	public String obstacle(boolean loopback) {
-		String obstacle = (needs().contains(Fault.Need.DISKS)) ? MountedDisk.obstacle() : "";
-		if (obstacle.isEmpty() && needs().contains(Fault.Need.PACKETS)) {
+	public String skipReason(boolean loopback) {
+		String skipReason = (needs().contains(Fault.Need.DISKS)) ? MountedDisk.skipReason() : "";
+		if (skipReason.isEmpty() && needs().contains(Fault.Need.PACKETS)) {
 			return (loopback) ? "no packets can be lost on the loopback interface"
-					: NamespaceNetwork.largePacketsObstacle();
+					: NamespaceNetwork.largePacketsSkipReason();
 		}
-		if (obstacle.isEmpty() && needs().contains(Fault.Need.NAMESPACES)) {
-			return (loopback) ? "it needs a network namespace for each node" : NamespaceNetwork.obstacle();
+		if (skipReason.isEmpty() && needs().contains(Fault.Need.NAMESPACES)) {
+			return (loopback) ? "it needs a network namespace for each node" : NamespaceNetwork.skipReason();
 		}
-		return obstacle;
+		return skipReason;
 	}
 
 }

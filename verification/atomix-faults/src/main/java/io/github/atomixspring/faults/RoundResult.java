@@ -34,11 +34,11 @@ import io.github.atomixspring.linearizability.Verdict;
  * @param leaders who led
  * @param digests the digests in the end
  * @param cells what is said about the workloads
- * @param obstacle why it was not played, empty if it was
+ * @param skipReason why it was not played, empty if it was
  * @param figures what was measured
  */
 record RoundResult(String name, int members, long begin, long end, List<Band> bands, List<LeaderChange> leaders,
-		Digests digests, List<Cell> cells, String obstacle, List<String> figures) {
+		Digests digests, List<Cell> cells, String skipReason, List<String> figures) {
 
 	RoundResult {
 		bands = List.copyOf(bands);
@@ -64,12 +64,12 @@ record RoundResult(String name, int members, long begin, long end, List<Band> ba
 
 	/**
 	 * Returns the result of a round that cannot be played here.
-	 * @param obstacle why
+	 * @param skipReason why
 	 * @return the result, which is no pass
 	 */
-	static RoundResult notPlayed(Row round, String obstacle) {
+	static RoundResult notPlayed(Row round, String skipReason) {
 		return new RoundResult(round.name(), round.members(), 0, 0, List.of(), List.of(), new Digests(false, 0, ""),
-				List.of(), obstacle, List.of());
+				List.of(), skipReason, List.of());
 	}
 
 	/**
@@ -82,7 +82,7 @@ record RoundResult(String name, int members, long begin, long end, List<Band> ba
 					Stream.concat(cell.failures().stream(), measured.failures().stream()).toList()))
 			.toList();
 		return new RoundResult(this.name, this.members, this.begin, this.end, this.bands, this.leaders, this.digests,
-				judged, this.obstacle, measured.lines());
+				judged, this.skipReason, measured.lines());
 	}
 
 	long count(Outcome outcome) {
@@ -90,7 +90,7 @@ record RoundResult(String name, int members, long begin, long end, List<Band> ba
 	}
 
 	boolean played() {
-		return this.obstacle.isEmpty();
+		return this.skipReason.isEmpty();
 	}
 
 	boolean passed() {

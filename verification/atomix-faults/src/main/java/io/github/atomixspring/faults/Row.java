@@ -69,7 +69,7 @@ interface Row {
 	 * @param loopback whether it has to be on the loopback interface
 	 * @return the reason, or an empty text if it can be
 	 */
-	String obstacle(boolean loopback);
+	String skipReason(boolean loopback);
 
 	/**
 	 * Plays it.

@@ -114,10 +114,10 @@ record StoreRound(String name, Duration lease, int rate, List<Outage> outages, L
 	}
 
 	@Override
-	public String obstacle(boolean loopback) {
+	public String skipReason(boolean loopback) {
 		return (loopback) ? "it needs a network namespace for each node"
-				: Stream.of(Postgres.obstacle(), NamespaceNetwork.obstacle(), MountedDisk.obstacle())
-					.filter((obstacle) -> !obstacle.isEmpty())
+				: Stream.of(Postgres.skipReason(), NamespaceNetwork.skipReason(), MountedDisk.skipReason())
+					.filter((skipReason) -> !skipReason.isEmpty())
 					.findFirst()
 					.orElse("");
 	}

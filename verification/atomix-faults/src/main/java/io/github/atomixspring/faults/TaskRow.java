@@ -67,8 +67,8 @@ interface TaskRow extends Row {
 	}
 
 	@Override
-	default String obstacle(boolean loopback) {
-		return Postgres.obstacle();
+	default String skipReason(boolean loopback) {
+		return Postgres.skipReason();
 	}
 
 	default Cluster cluster(Class<?> main, Network network, String url, Path directory, String... options)

@@ -50,8 +50,8 @@ public final class MountedDisk implements Disk {
 	 * Returns why there cannot be such disks here.
 	 * @return the reason, or an empty text if there can be
 	 */
-	public static String obstacle() {
-		return SmallDisk.obstacle();
+	public static String skipReason() {
+		return SmallDisk.skipReason();
 	}
 
 	@Override

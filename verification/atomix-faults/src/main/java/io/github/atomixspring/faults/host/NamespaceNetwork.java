@@ -95,19 +95,19 @@ public final class NamespaceNetwork implements Network {
 	 * Returns why there cannot be such a network here.
 	 * @return the reason, or an empty text if there can be
 	 */
-	public static String obstacle() {
-		return obstacle((namespace) -> Shell.run("nsenter", "--net=" + NAMESPACES + namespace, "true"));
+	public static String skipReason() {
+		return skipReason((namespace) -> Shell.run("nsenter", "--net=" + NAMESPACES + namespace, "true"));
 	}
 
 	/**
 	 * Returns why such a network cannot lose large packets only.
 	 * @return the reason, or an empty text if it can
 	 */
-	public static String largePacketsObstacle() {
-		return obstacle((namespace) -> narrow(namespace, "lo", List.of("127.0.0.1")));
+	public static String largePacketsSkipReason() {
+		return skipReason((namespace) -> narrow(namespace, "lo", List.of("127.0.0.1")));
 	}
 
-	private static String obstacle(Trial trial) {
+	private static String skipReason(Trial trial) {
 		try {
 			if (!Shell.isRoot()) {
 				return "not run as root";

@@ -75,8 +75,9 @@ public final class PgBouncer implements AutoCloseable {
 	 * Returns why there cannot be one here.
 	 * @return the reason, or an empty text if there can be
 	 */
-	public static String obstacle() {
-		return (Files.isExecutable(PROGRAM)) ? Postgres.obstacle() : PROGRAM + " is missing (Debian package pgbouncer)";
+	public static String skipReason() {
+		return (Files.isExecutable(PROGRAM)) ? Postgres.skipReason()
+				: PROGRAM + " is missing (Debian package pgbouncer)";
 	}
 
 	boolean listens() throws IOException {

@@ -104,7 +104,7 @@ public final class Postgres implements AutoCloseable {
 	 * Returns why there cannot be such a server here.
 	 * @return the reason, or an empty text if there can be
 	 */
-	public static String obstacle() {
+	public static String skipReason() {
 		try {
 			run("postgres", "--version");
 			return "";
