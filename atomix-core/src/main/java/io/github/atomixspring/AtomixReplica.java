@@ -141,7 +141,7 @@ public final class AtomixReplica extends AbstractNode {
 	 */
 	public void prepareToStop() {
 		expectStop();
-		this.member.expectStop(this::setObstacle);
+		this.member.expectStop(this::setFailFastReason);
 	}
 
 	@Override

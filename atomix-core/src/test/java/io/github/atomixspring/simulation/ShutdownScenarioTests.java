@@ -78,7 +78,7 @@ class ShutdownScenarioTests extends AbstractScenarioTests {
 		List<ServerInstance> nodes = form(3, Settings.DEFAULTS.withArchive());
 		this.cluster.registry.fail(mode, nodes::contains, TIMEOUT);
 		Duration ownWork = Duration.ofSeconds(12);
-		nodes.forEach((node) -> node.node.expectStop(node.session::setObstacle));
+		nodes.forEach((node) -> node.node.expectStop(node.session::setFailFastReason));
 		this.world.time.runFor(ownWork);
 		assertThat(ownWork.plus(stop(nodes))).isLessThan(GRACE);
 	}
@@ -86,7 +86,7 @@ class ShutdownScenarioTests extends AbstractScenarioTests {
 	@Test
 	void anApplicationThatHasOutlastedTheDefaultGracePeriodWaitsAsLongAsWithoutPersistence() {
 		List<ServerInstance> old = formWithSpares(loadingFor(35).withArchive());
-		old.forEach((node) -> node.node.expectStop(node.session::setObstacle));
+		old.forEach((node) -> node.node.expectStop(node.session::setFailFastReason));
 		this.world.time.runFor(Duration.ofSeconds(31));
 		assertThat(stop(old)).isGreaterThan(Duration.ofSeconds(35));
 		assertRecoversWithoutLoss();

@@ -155,10 +155,10 @@ interface Membership {
 
 	/**
 	 * Announces that this member will be stopped soon.
-	 * @param obstacles is told again and again why operations would only delay the stop,
+	 * @param failFast is told again and again why operations would only delay the stop,
 	 * or null if they may wait as usual
 	 */
-	default void expectStop(Consumer<@Nullable String> obstacles) {
+	default void expectStop(Consumer<@Nullable String> failFast) {
 	}
 
 	/**

@@ -152,11 +152,11 @@ public final class RaftMember implements AutoCloseable {
 
 	/**
 	 * Announces that the member will be stopped soon. Does nothing if it does not run.
-	 * @param obstacles is told again and again why operations would only delay the stop,
+	 * @param failFast is told again and again why operations would only delay the stop,
 	 * or null if they may wait as usual
 	 */
-	public void expectStop(Consumer<@Nullable String> obstacles) {
-		membership().ifPresent((current) -> current.expectStop(obstacles));
+	public void expectStop(Consumer<@Nullable String> failFast) {
+		membership().ifPresent((current) -> current.expectStop(failFast));
 	}
 
 	/**

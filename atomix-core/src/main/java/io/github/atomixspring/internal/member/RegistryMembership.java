@@ -158,8 +158,8 @@ final class RegistryMembership implements Membership {
 	}
 
 	@Override
-	public void expectStop(Consumer<@Nullable String> obstacles) {
-		this.registryNode.expectStop(obstacles);
+	public void expectStop(Consumer<@Nullable String> failFast) {
+		this.registryNode.expectStop(failFast);
 	}
 
 	@Override

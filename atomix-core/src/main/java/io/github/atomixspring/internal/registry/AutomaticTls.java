@@ -115,7 +115,7 @@ public final class AutomaticTls implements KeyDirectory {
 	/**
 	 * Returns why this node cannot complete any handshake yet, or null if it can.
 	 */
-	@Nullable String obstacle() {
+	@Nullable String notReadyReason() {
 		PublishedKeys current = this.keys;
 		if (current != null && current.isReady()) {
 			return null;

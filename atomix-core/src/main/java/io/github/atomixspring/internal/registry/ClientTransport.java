@@ -115,11 +115,11 @@ public final class ClientTransport implements Dialer {
 		if (current == null) {
 			return this.links;
 		}
-		// A failure shows in the obstacle.
+		// A failure shows as the reason why TLS is not ready.
 		current.tls().start();
-		String obstacle = current.tls().obstacle();
-		if (obstacle != null) {
-			throw new UnavailableException(obstacle, null);
+		String notReadyReason = current.tls().notReadyReason();
+		if (notReadyReason != null) {
+			throw new UnavailableException(notReadyReason, null);
 		}
 		return current.links();
 	}

@@ -91,7 +91,7 @@ final class PersistenceReporter {
 	 * Returns why a node is not ready although its cluster has a leader, or null. Its
 	 * first operations would time out, and a rolling update must not go on.
 	 */
-	@Nullable String obstacle(Gossip self, Gossip leader) {
+	@Nullable String notReadyReason(Gossip self, Gossip leader) {
 		if (!this.persistenceSwitch.mayVote(self)) {
 			return this.context.persistence().noArchive().getMessage();
 		}
@@ -101,8 +101,8 @@ final class PersistenceReporter {
 	}
 
 	/**
-	 * Returns whether the only obstacle is that the leader has not filled the archive
-	 * yet.
+	 * Returns whether the only reason not to be ready is that the leader has not filled
+	 * the archive yet.
 	 */
 	boolean isFirstWriteUnderWay(Gossip self, Gossip leader) {
 		return this.persistenceSwitch.mayVote(self) && problemOf(leader) == null;

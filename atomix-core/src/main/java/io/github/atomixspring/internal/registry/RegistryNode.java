@@ -460,12 +460,12 @@ public final class RegistryNode implements AutoCloseable {
 
 	/**
 	 * Announces that this node will be stopped soon.
-	 * @param obstacles is told again and again why operations would only delay the stop,
+	 * @param failFast is told again and again why operations would only delay the stop,
 	 * or null if they may wait as usual
 	 */
-	public void expectStop(Consumer<@Nullable String> obstacles) {
+	public void expectStop(Consumer<@Nullable String> failFast) {
 		this.context.leaveDeadline().announce();
-		this.outage.watch(this.gossipLoop, obstacles);
+		this.outage.watch(this.gossipLoop, failFast);
 	}
 
 	/**

@@ -105,8 +105,8 @@ final class RegistryNodeReporter {
 		// A spare is not ready while the leader cannot use the registry: a rolling update
 		// would stop voters that cannot be replaced.
 		boolean spare = lead.spares().contains(peer) && leader.connected();
-		String obstacle = this.persistence.obstacle(self, leader);
-		if (!self.peer().equals(this.accepted) && obstacle == null) {
+		String notReadyReason = this.persistence.notReadyReason(self, leader);
+		if (!self.peer().equals(this.accepted) && notReadyReason == null) {
 			if ((voter && applied) || (spare && lead.full())) {
 				this.accepted = self.peer();
 				this.provisional = null;
@@ -122,8 +122,8 @@ final class RegistryNodeReporter {
 		String problem = (running) ? this.context.superseded().problem()
 				: "Waiting to join: " + ((leader.connected()) ? whyNotAdmitted(record, self, lead)
 						: "the leader '" + leader.peer().node() + "' cannot use the registry");
-		if (!running && obstacle != null) {
-			problem = obstacle;
+		if (!running && notReadyReason != null) {
+			problem = notReadyReason;
 		}
 		boolean loading = self.lead() != null && raft != null && !raft.leaderReady();
 		if (loading) {
@@ -134,7 +134,7 @@ final class RegistryNodeReporter {
 					+ "(atomix.registry.on-outage); do not restart the instances" + describeRiskOfRestart();
 		}
 		boolean starting = loading || (!running && leader.connected() && isAdmissible(record, self, lead)
-				&& (obstacle == null || this.persistence.isFirstWriteUnderWay(self, leader)));
+				&& (notReadyReason == null || this.persistence.isFirstWriteUnderWay(self, leader)));
 		return report((running) ? NodeState.RUNNING : NodeState.JOINING, problem, "", voter,
 				(loading) ? null : leader.peer().node(), starting && !isPaused(leader));
 	}

@@ -89,12 +89,12 @@ final class ShutdownOutage {
 
 	/**
 	 * Checks until an event loop is stopped, unless that has begun.
-	 * @param obstacles is told again and again why operations would wait in vain, or null
+	 * @param failFast is told again and again why operations would wait in vain, or null
 	 */
-	synchronized void watch(EventLoop loop, Consumer<@Nullable String> obstacles) {
+	synchronized void watch(EventLoop loop, Consumer<@Nullable String> failFast) {
 		if (!this.watching) {
 			this.watching = true;
-			loop.repeat(POLL_INTERVAL, () -> obstacles.accept((check() && holdsAnswers())
+			loop.repeat(POLL_INTERVAL, () -> failFast.accept((check() && holdsAnswers())
 					? "the instance is shutting down, and cannot reach " + this.context.calls().registryName() : null));
 		}
 	}

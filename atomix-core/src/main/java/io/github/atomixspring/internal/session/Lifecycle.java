@@ -33,7 +33,7 @@ final class Lifecycle {
 
 	private boolean closed;
 
-	private @Nullable String obstacle;
+	private @Nullable String failFastReason;
 
 	Lifecycle(String node) {
 		this.node = node;
@@ -49,7 +49,7 @@ final class Lifecycle {
 		if (this.phase != Phase.STOPPED) {
 			return false;
 		}
-		this.obstacle = null;
+		this.failFastReason = null;
 		this.phase = Phase.RUNNING;
 		return true;
 	}
@@ -99,17 +99,17 @@ final class Lifecycle {
 		}
 	}
 
-	void setObstacle(@Nullable String obstacle) {
-		this.obstacle = obstacle;
+	void setFailFastReason(@Nullable String failFastReason) {
+		this.failFastReason = failFastReason;
 	}
 
 	/**
 	 * Refuses an operation that would only delay the stop of the node.
 	 * @throws PrimitiveClosedException if it would, so that the caller does not try again
 	 */
-	void requireNoObstacle() {
-		if (this.obstacle != null) {
-			throw new PrimitiveClosedException("The operation was refused, because " + this.obstacle);
+	void requireNotFailingFast() {
+		if (this.failFastReason != null) {
+			throw new PrimitiveClosedException("The operation was refused, because " + this.failFastReason);
 		}
 	}
 

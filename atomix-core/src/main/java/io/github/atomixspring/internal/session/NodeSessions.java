@@ -75,10 +75,10 @@ public final class NodeSessions implements Sessions, AutoCloseable {
 
 	/**
 	 * Sets why operations of all would wait in vain.
-	 * @see SessionClient#setObstacle(String)
+	 * @see SessionClient#setFailFastReason(String)
 	 */
-	public void setObstacle(@Nullable String obstacle) {
-		this.sessions.forEach((session) -> session.setObstacle(obstacle));
+	public void setFailFastReason(@Nullable String failFastReason) {
+		this.sessions.forEach((session) -> session.setFailFastReason(failFastReason));
 	}
 
 	/**

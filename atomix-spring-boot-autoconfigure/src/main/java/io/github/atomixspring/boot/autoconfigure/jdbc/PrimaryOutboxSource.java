@@ -74,7 +74,7 @@ final class PrimaryOutboxSource implements OutboxSource {
 	}
 
 	@Override
-	public @Nullable String obstacle() {
+	public @Nullable String unusableReason() {
 		DataSource source = this.dataSources.getIfUnique();
 		if (source == null) {
 			return "the application has no primary DataSource";

@@ -33,7 +33,7 @@ import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.spring.outbox.Obstacle.Kind;
+import io.github.atomixspring.internal.spring.outbox.OutboxProblem.Kind;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,7 @@ final class OutboxOpening {
 	/** The attempt to open that callers share, until a pause after its end. */
 	private final AtomicReference<@Nullable CompletableFuture<Boolean>> extraAttempt = new AtomicReference<>();
 
-	private volatile State state = new State(Obstacle.NO_ANSWER, false, null, null, null);
+	private volatile State state = new State(OutboxProblem.NO_ANSWER, false, null, null, null);
 
 	private volatile boolean needed;
 
@@ -131,7 +131,7 @@ final class OutboxOpening {
 			tryToOpen();
 		}
 		if (this.state.open() == null) {
-			this.loop.schedule(this.state.isObstaclePassing() ? pause : MAX_PAUSE,
+			this.loop.schedule(this.state.isProblemTransient() ? pause : MAX_PAUSE,
 					() -> keepTrying(Math.min(2 * pause, MAX_PAUSE)));
 		}
 	}
@@ -145,7 +145,7 @@ final class OutboxOpening {
 		}
 		catch (SQLException | RuntimeException ex) {
 			logger.debug("The outbox cannot be used", ex);
-			report(Obstacle.of(this.source.table(), ex));
+			report(OutboxProblem.of(this.source.table(), ex));
 		}
 		if (this.state.readable() == null) {
 			this.connections.release();
@@ -153,13 +153,13 @@ final class OutboxOpening {
 		this.firstAttempt.complete(true);
 	}
 
-	private void report(Obstacle found) {
-		boolean known = found.equals(this.state.obstacle());
-		this.state = this.state.withObstacle(found);
+	private void report(OutboxProblem found) {
+		boolean known = found.equals(this.state.problem());
+		this.state = this.state.withProblem(found);
 		if (known || this.stopped || !this.source.isRequired()) {
 			return;
 		}
-		if (this.state.isObstaclePassing()) {
+		if (this.state.isProblemTransient()) {
 			this.notOpen.report(
 					"This instance forwards no rows of the outbox yet, and keeps trying, because " + found.reason());
 		}
@@ -223,7 +223,7 @@ final class OutboxOpening {
 			return OutboxTable.find(candidates, OutboxTable::checkExists);
 		}
 		catch (DataAccessException ex) {
-			if (Obstacle.kindOf(ex) == Kind.PASSING || !this.source.initializeSchema(this.connections)) {
+			if (OutboxProblem.kindOf(ex) == Kind.TRANSIENT || !this.source.initializeSchema(this.connections)) {
 				throw ex;
 			}
 			return OutboxTable.find(candidates, OutboxTable::checkExists);
@@ -241,7 +241,7 @@ final class OutboxOpening {
 				Open current = this.state.open();
 				if (current == null && rowsMayWait) {
 					throw this.stopped ? Failures.stopping()
-							: new TransientDataAccessResourceException(this.state.obstacle().reason());
+							: new TransientDataAccessResourceException(this.state.problem().reason());
 				}
 				return Optional.ofNullable(current).map(Open::forwarder);
 			});
@@ -255,7 +255,7 @@ final class OutboxOpening {
 		}
 		OutboxTable table = known.readable();
 		if (table == null || this.stopped) {
-			return CompletableFuture.completedFuture(known.isObstaclePassing());
+			return CompletableFuture.completedFuture(known.isProblemTransient());
 		}
 		return CompletableFuture.supplyAsync(() -> !table.read(destination, 1).rows().isEmpty(), this.loop)
 			.exceptionally((failure) -> {
@@ -286,41 +286,41 @@ final class OutboxOpening {
 	 * What is known of the table. Each step of an attempt adds its part at once, since
 	 * the next step may wait long for the database.
 	 *
-	 * @param obstacle why the outbox is not open, as long as it is not
+	 * @param problem why the outbox is not open, as long as it is not
 	 * @param oneDatabase whether the data source is known to lead to one database
 	 * @param writer is there once the application's data source has had a connection
 	 * @param readable the table, if the last search could read it
 	 * @param open is there once the table could be written, and then stays
 	 */
-	record State(Obstacle obstacle, boolean oneDatabase, @Nullable RowWriter writer, @Nullable OutboxTable readable,
+	record State(OutboxProblem problem, boolean oneDatabase, @Nullable RowWriter writer, @Nullable OutboxTable readable,
 			@Nullable Open open) {
 
-		boolean isObstaclePassing() {
-			return this.obstacle.kind() == Kind.PASSING;
+		boolean isProblemTransient() {
+			return this.problem.kind() == Kind.TRANSIENT;
 		}
 
 		private boolean mayHaveTable() {
-			return isObstaclePassing() || this.readable != null;
+			return isProblemTransient() || this.readable != null;
 		}
 
-		private State withObstacle(Obstacle obstacle) {
-			return new State(obstacle, this.oneDatabase, this.writer, this.readable, this.open);
+		private State withProblem(OutboxProblem problem) {
+			return new State(problem, this.oneDatabase, this.writer, this.readable, this.open);
 		}
 
 		private State withOneDatabase(boolean oneDatabase) {
-			return new State(this.obstacle, oneDatabase, this.writer, this.readable, this.open);
+			return new State(this.problem, oneDatabase, this.writer, this.readable, this.open);
 		}
 
 		private State withWriter(RowWriter writer) {
-			return new State(this.obstacle, this.oneDatabase, writer, this.readable, this.open);
+			return new State(this.problem, this.oneDatabase, writer, this.readable, this.open);
 		}
 
 		private State withReadable(@Nullable OutboxTable readable) {
-			return new State(this.obstacle, this.oneDatabase, this.writer, readable, this.open);
+			return new State(this.problem, this.oneDatabase, this.writer, readable, this.open);
 		}
 
 		private State withOpen(Open open) {
-			return new State(this.obstacle, this.oneDatabase, this.writer, this.readable, open);
+			return new State(this.problem, this.oneDatabase, this.writer, this.readable, open);
 		}
 
 	}

@@ -45,7 +45,7 @@ final class OutboxProvider {
 
 	private volatile @Nullable Outbox outbox;
 
-	private volatile @Nullable String obstacle;
+	private volatile @Nullable String unusableReason;
 
 	OutboxProvider(ObjectProvider<OutboxSource> sources, CallsFromMemory fromMemory) {
 		this.sources = sources;
@@ -68,13 +68,13 @@ final class OutboxProvider {
 	 * Returns the outbox, or null if the application cannot have one.
 	 */
 	@Nullable Outbox obtain() {
-		return (this.outbox == null && this.obstacle == null) ? create(false) : this.outbox;
+		return (this.outbox == null && this.unusableReason == null) ? create(false) : this.outbox;
 	}
 
 	Outbox require() throws NoRowException {
 		Outbox current = obtain();
 		if (current == null) {
-			throw new NoRowException(Objects.requireNonNull(this.obstacle));
+			throw new NoRowException(Objects.requireNonNull(this.unusableReason));
 		}
 		return current;
 	}
@@ -91,7 +91,7 @@ final class OutboxProvider {
 		Atomix node = this.atomix;
 		// Not under the lock, since this may create beans.
 		OutboxSource source = this.sources.getIfAvailable();
-		String problem = (source != null) ? source.obstacle()
+		String problem = (source != null) ? source.unusableReason()
 				: "the application does not have Spring Boot's JDBC support";
 		OutboxSource.Connections connections = (source != null && problem == null) ? source.connections() : null;
 		this.lock.run(() -> {
@@ -99,7 +99,7 @@ final class OutboxProvider {
 			if (again && before != null) {
 				before.stop(Duration.ZERO);
 			}
-			this.obstacle = problem;
+			this.unusableReason = problem;
 			if (node != null && source != null && connections != null && (again || before == null)) {
 				this.outbox = new Outbox(node, source, connections, this.destinations, this.fromMemory);
 			}

@@ -28,7 +28,7 @@ public interface OutboxSource {
 	/**
 	 * Returns why the application cannot have an outbox, or null.
 	 */
-	@Nullable String obstacle();
+	@Nullable String unusableReason();
 
 	/**
 	 * Returns whether all tasks and schedules of transactions are to go through the

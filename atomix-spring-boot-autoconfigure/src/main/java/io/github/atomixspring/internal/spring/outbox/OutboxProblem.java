@@ -28,14 +28,14 @@ import org.springframework.dao.DataAccessResourceFailureException;
  *
  * @param reason completes a sentence after "because"
  */
-record Obstacle(Kind kind, String reason) {
+record OutboxProblem(Kind kind, String reason) {
 
-	static final Obstacle NO_ANSWER = new Obstacle(Kind.PASSING, "the database has not answered yet");
+	static final OutboxProblem NO_ANSWER = new OutboxProblem(Kind.TRANSIENT, "the database has not answered yet");
 
-	static Obstacle of(String table, Exception failure) {
+	static OutboxProblem of(String table, Exception failure) {
 		Kind kind = kindOf(failure);
-		return new Obstacle(kind, "the table " + table + " cannot be used (" + Failures.reason(failure) + ")"
-				+ ((kind == Kind.PASSING) ? "" : ". Create it with the script for your database, such as "
+		return new OutboxProblem(kind, "the table " + table + " cannot be used (" + Failures.reason(failure) + ")"
+				+ ((kind == Kind.TRANSIENT) ? "" : ". Create it with the script for your database, such as "
 						+ "io/github/atomixspring/schema-postgresql.sql in atomix-core, or set atomix.outbox.initialize-schema=always. "
 						+ SqlFailures.otherSchemaAdvice("atomix.outbox.table-name")));
 	}
@@ -43,13 +43,13 @@ record Obstacle(Kind kind, String reason) {
 	static Kind kindOf(Exception failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (failure instanceof SQLException || cause instanceof DataAccessResourceFailureException) {
-				return Kind.PASSING;
+				return Kind.TRANSIENT;
 			}
 			if (cause instanceof SQLException sql) {
 				if (SqlDialect.isMissingTable(sql)) {
 					return Kind.MISSING;
 				}
-				return SqlDialect.isRefusedStatement(sql) ? Kind.REFUSED : Kind.PASSING;
+				return SqlDialect.isRefusedStatement(sql) ? Kind.REFUSED : Kind.TRANSIENT;
 			}
 		}
 		// There is no script for this database, and so no table.
@@ -75,7 +75,7 @@ record Obstacle(Kind kind, String reason) {
 		/**
 		 * It may exist and have rows, as while the database is read-only or locked.
 		 */
-		PASSING
+		TRANSIENT
 
 	}
 
