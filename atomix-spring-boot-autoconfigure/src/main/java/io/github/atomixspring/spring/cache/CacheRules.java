@@ -31,7 +31,7 @@ import io.github.atomixspring.internal.spring.cache.CacheFutures;
 import io.github.atomixspring.internal.spring.cache.CacheStore;
 import io.github.atomixspring.internal.spring.cache.CacheStore.Caller;
 import io.github.atomixspring.internal.spring.cache.CacheStore.Claim;
-import io.github.atomixspring.internal.spring.cache.CacheStore.Reservation;
+import io.github.atomixspring.internal.spring.cache.CacheStore.PendingPut;
 import io.github.atomixspring.internal.spring.cache.PendingChanges;
 import io.github.atomixspring.internal.spring.cache.PendingChanges.Change;
 import io.github.atomixspring.internal.spring.jpa.EntitySearch;
@@ -314,9 +314,9 @@ final class CacheRules<K, E> {
 	private void put(K key, @Nullable Object value, Caller caller, @Nullable PendingChanges<K, E> pending) {
 		E entry = encodeOrEvict(key, value, caller);
 		Change<E> last = (pending != null) ? pending.changes().get(key) : null;
-		// A reservation would let others win a key that putIfAbsent has taken.
+		// A pending put would let others win a key that putIfAbsent has taken.
 		if (pending == null || this.policy.immediatePuts() || (last != null && last.isVisible())) {
-			stored(pending, key, entry, (last != null) ? last.reservation() : null);
+			stored(pending, key, entry, (last != null) ? last.pendingPut() : null);
 			this.store.put(key, entry, caller);
 			return;
 		}
@@ -326,7 +326,7 @@ final class CacheRules<K, E> {
 			return;
 		}
 		change.put(entry, caller.manual());
-		Reservation<E> place = this.store.reserve(key, entry, caller, pending);
+		PendingPut<E> place = this.store.reserve(key, entry, caller, pending);
 		// An entity stays cacheable in a direct put, and as a part of another value.
 		change.reserve((place != null && CacheTransactions.isWriting()) ? this.store.unlessEntityChanges(value, place)
 				: place);
@@ -337,12 +337,12 @@ final class CacheRules<K, E> {
 	 * its result decides a race.
 	 * @param check tells at the commit whether the value is still there
 	 */
-	void won(K key, E entry, Reservation<E> check) {
+	void won(K key, E entry, PendingPut<E> check) {
 		stored(transaction(true), key, entry, check);
 	}
 
 	private void stored(@Nullable PendingChanges<K, E> pending, K key, @Nullable E entry,
-			@Nullable Reservation<E> check) {
+			@Nullable PendingPut<E> check) {
 		if (pending != null && this.policy.immediatePuts() && entry != null) {
 			pending.spare(key);
 			return;

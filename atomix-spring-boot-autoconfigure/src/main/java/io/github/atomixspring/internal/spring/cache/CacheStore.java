@@ -131,15 +131,15 @@ public interface CacheStore<K, E> {
 	/**
 	 * Removes the value, and holds its place for a transaction.
 	 * @param entry the entry, or null if it is yet to be loaded
-	 * @return the reservation, or null if nothing is to be stored
+	 * @return the pending put, or null if nothing is to be stored
 	 */
-	@Nullable Reservation<E> reserve(K key, @Nullable E entry, Caller caller, PendingChanges<K, E> transaction);
+	@Nullable PendingPut<E> reserve(K key, @Nullable E entry, Caller caller, PendingChanges<K, E> transaction);
 
 	/**
-	 * Keeps a reservation from storing a copy of an entity that has changed since its
+	 * Keeps a pending put from storing a copy of an entity that has changed since its
 	 * put.
 	 */
-	default Reservation<E> unlessEntityChanges(@Nullable Object value, Reservation<E> place) {
+	default PendingPut<E> unlessEntityChanges(@Nullable Object value, PendingPut<E> place) {
 		return place;
 	}
 
@@ -215,11 +215,11 @@ public interface CacheStore<K, E> {
 	}
 
 	/**
-	 * The place of a value that waits for a commit.
+	 * A put that has reserved its key, and waits for a commit.
 	 *
 	 * @param <E> the type of the entry
 	 */
-	interface Reservation<E> {
+	interface PendingPut<E> {
 
 		/**
 		 * Stores an entry unless somebody else has touched the key.

@@ -29,7 +29,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
 
 import io.github.atomixspring.internal.spring.cache.CacheStore.Claim;
-import io.github.atomixspring.internal.spring.cache.CacheStore.Reservation;
+import io.github.atomixspring.internal.spring.cache.CacheStore.PendingPut;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache.ValueWrapper;
@@ -70,7 +70,7 @@ public final class PendingChanges<K, E> {
 	private final Map<K, @Nullable Object> loaded = new HashMap<>();
 
 	/** The keys of immediate puts after a clear, which the repeated clear spares. */
-	private final Set<K> spared = new HashSet<>();
+	private final Set<K> retainedKeys = new HashSet<>();
 
 	/** The keys of immediate puts that a commit makes outdated. */
 	private final Set<K> provisional = new HashSet<>();
@@ -95,7 +95,7 @@ public final class PendingChanges<K, E> {
 	}
 
 	public boolean covers(K key) {
-		return (this.cleared) ? !this.spared.contains(key) : this.changes.containsKey(key);
+		return (this.cleared) ? !this.retainedKeys.contains(key) : this.changes.containsKey(key);
 	}
 
 	/**
@@ -114,8 +114,8 @@ public final class PendingChanges<K, E> {
 		return Collections.unmodifiableMap(this.changes);
 	}
 
-	public Set<K> spared() {
-		return Collections.unmodifiableSet(this.spared);
+	public Set<K> retainedKeys() {
+		return Collections.unmodifiableSet(this.retainedKeys);
 	}
 
 	/**
@@ -123,7 +123,7 @@ public final class PendingChanges<K, E> {
 	 * @return the new change of the key, or null if a clear stands for it
 	 */
 	public @Nullable Change<E> evict(K key) {
-		this.spared.remove(key);
+		this.retainedKeys.remove(key);
 		if (this.limits.limitsKeys() && this.changes.size() >= MAX_KEYS && !this.changes.containsKey(key)) {
 			this.cleared = true;
 			return null;
@@ -156,12 +156,12 @@ public final class PendingChanges<K, E> {
 		this.values.remove(this.changes.remove(key));
 		this.loaded.remove(key);
 		if (this.cleared) {
-			this.spared.add(key);
+			this.retainedKeys.add(key);
 		}
 	}
 
 	public void spareIfRoom(K key) {
-		if (this.spared.size() < MAX_KEYS) {
+		if (this.retainedKeys.size() < MAX_KEYS) {
 			spare(key);
 		}
 	}
@@ -243,7 +243,7 @@ public final class PendingChanges<K, E> {
 	public void clear() {
 		this.cleared = true;
 		this.changes.clear();
-		this.spared.clear();
+		this.retainedKeys.clear();
 		dropValues();
 	}
 
@@ -270,7 +270,7 @@ public final class PendingChanges<K, E> {
 		/** The running load, which later calls of the transaction share. */
 		private volatile @Nullable CompletableFuture<ValueWrapper> load;
 
-		private @Nullable Reservation<E> reservation;
+		private @Nullable PendingPut<E> pendingPut;
 
 		private BooleanSupplier current = () -> true;
 
@@ -291,9 +291,9 @@ public final class PendingChanges<K, E> {
 			this.direct = directly;
 		}
 
-		public void putVisibly(E value, @Nullable Reservation<E> check) {
+		public void putVisibly(E value, @Nullable PendingPut<E> check) {
 			put(value, true);
-			this.reservation = check;
+			this.pendingPut = check;
 			this.visible = true;
 		}
 
@@ -301,12 +301,12 @@ public final class PendingChanges<K, E> {
 			return this.visible;
 		}
 
-		public void reserve(@Nullable Reservation<E> place) {
-			this.reservation = place;
+		public void reserve(@Nullable PendingPut<E> place) {
+			this.pendingPut = place;
 		}
 
-		public @Nullable Reservation<E> reservation() {
-			return this.reservation;
+		public @Nullable PendingPut<E> pendingPut() {
+			return this.pendingPut;
 		}
 
 		/**
@@ -343,7 +343,7 @@ public final class PendingChanges<K, E> {
 		 */
 		public boolean commit() {
 			E value = entry();
-			return value != null && this.reservation != null && this.reservation.store(value);
+			return value != null && this.pendingPut != null && this.pendingPut.store(value);
 		}
 
 	}

@@ -223,7 +223,7 @@ class LocalEntries {
 	/**
 	 * Evicts a key.
 	 * @param key the key, or null for all
-	 * @param owner the transaction that evicts, which keeps its reservations
+	 * @param owner the transaction that evicts, which keeps its pending puts
 	 * @return whether something was there
 	 */
 	final boolean evict(@Nullable Object key, @Nullable Object owner) {

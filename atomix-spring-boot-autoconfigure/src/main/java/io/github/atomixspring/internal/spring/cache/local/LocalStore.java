@@ -238,12 +238,12 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	}
 
 	@Override
-	public Reservation<ValueWrapper> reserve(Object key, @Nullable ValueWrapper entry, Caller caller,
+	public PendingPut<ValueWrapper> reserve(Object key, @Nullable ValueWrapper entry, Caller caller,
 			PendingChanges<Object, ValueWrapper> transaction) {
 		Long missed = (caller.direct()) ? this.misses.remove(key) : null;
 		UUID fingerprint = (missed != null && entry != null) ? fingerprint(entry.get(), true) : null;
 		this.entries.reserve(key, since(caller, missed), fingerprint, transaction);
-		return new LocalReservation(this, key, fingerprint, transaction);
+		return new LocalPendingPut(this, key, fingerprint, transaction);
 	}
 
 	@Override
@@ -278,7 +278,7 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 			Map<Object, @Nullable UUID> fingerprints = new LinkedHashMap<>();
 			if (transaction.isCleared()) {
 				this.misses.remove(null);
-				this.entries.evictAllExcept(transaction.spared(), transaction);
+				this.entries.evictAllExcept(transaction.retainedKeys(), transaction);
 			}
 			else {
 				transaction.changes()
@@ -300,7 +300,7 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	private @Nullable UUID evictAgain(Object key, Change<ValueWrapper> change, Object transaction) {
 		this.misses.remove(key);
 		ValueWrapper entry = change.entry();
-		UUID fingerprint = (change.reservation() instanceof LocalReservation reserved) ? reserved.fingerprint() : null;
+		UUID fingerprint = (change.pendingPut() instanceof LocalPendingPut reserved) ? reserved.fingerprint() : null;
 		// The transaction may have modified the object since its put.
 		fingerprint = (fingerprint != null && entry != null) ? ValueFingerprint.of(entry.get()) : null;
 		if (fingerprint != null) {
@@ -380,8 +380,8 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	}
 
-	private record LocalReservation(LocalStore cache, Object key, @Nullable UUID fingerprint,
-			Object transaction) implements Reservation<ValueWrapper> {
+	private record LocalPendingPut(LocalStore cache, Object key, @Nullable UUID fingerprint,
+			Object transaction) implements PendingPut<ValueWrapper> {
 
 		@Override
 		public boolean store(ValueWrapper entry) {

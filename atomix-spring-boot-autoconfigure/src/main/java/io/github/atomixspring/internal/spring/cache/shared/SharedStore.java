@@ -187,7 +187,7 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	}
 
 	@Override
-	public @Nullable Reservation<byte[]> reserve(Key key, byte @Nullable [] entry, Caller caller,
+	public @Nullable PendingPut<byte[]> reserve(Key key, byte @Nullable [] entry, Caller caller,
 			PendingChanges<Key, byte[]> transaction) {
 		byte[] bytes = key.bytes();
 		byte[] mark = this.claims.newMark();
@@ -198,7 +198,7 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	}
 
 	@Override
-	public Reservation<byte[]> unlessEntityChanges(@Nullable Object value, Reservation<byte[]> place) {
+	public PendingPut<byte[]> unlessEntityChanges(@Nullable Object value, PendingPut<byte[]> place) {
 		return (value != null && EntitySearch.hasEntity(value))
 				? (entry) -> this.values.isUnchanged(value, entry) && place.store(entry) : place;
 	}
@@ -240,7 +240,7 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	@Override
 	public void complete(PendingChanges<Key, byte[]> transaction, boolean rolledBack) {
 		finish((transaction.isCleared()) ? null : transaction.changes().keySet(), () -> {
-			Set<Key> kept = new HashSet<>(transaction.spared());
+			Set<Key> kept = new HashSet<>(transaction.retainedKeys());
 			transaction.changes().forEach((key, change) -> {
 				// If the entry has changed, it is unknown whose value is newer, and
 				// neither may stay.
