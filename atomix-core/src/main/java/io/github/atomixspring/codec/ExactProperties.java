@@ -90,14 +90,15 @@ final class ExactProperties {
 	/**
 	 * Returns a writer that adds the exact property, if there is a need for one.
 	 * @param writer the writer of a property
-	 * @param discreet whether what a serializer masks stays hidden
+	 * @param redacting whether what a serializer masks stays hidden
 	 * @return the writer to use
 	 */
-	static BeanPropertyWriter addTo(BeanPropertyWriter writer, boolean discreet) {
+	static BeanPropertyWriter addTo(BeanPropertyWriter writer, boolean redacting) {
 		AnnotatedMember member = writer.getMember();
 		boolean formatted = Stream.concat(FORMATS.stream(), Stream.of(JsonSetter.class))
 			.anyMatch((annotation) -> member.hasAnnotation(annotation) && bypasses(member, annotation));
-		return (formatted && !writer.isUnwrapping()) ? new ExactWriter(writer, writer.getFullName(), discreet) : writer;
+		return (formatted && !writer.isUnwrapping()) ? new ExactWriter(writer, writer.getFullName(), redacting)
+				: writer;
 	}
 
 	/**
@@ -153,17 +154,17 @@ final class ExactProperties {
 
 		private final SerializedString exactName;
 
-		private final boolean discreet;
+		private final boolean redacting;
 
-		ExactWriter(BeanPropertyWriter writer, PropertyName name, boolean discreet) {
+		ExactWriter(BeanPropertyWriter writer, PropertyName name, boolean redacting) {
 			super(writer, name);
-			this.discreet = discreet;
+			this.redacting = redacting;
 			this.exactName = new ExactName(new SerializedString(name.getSimpleName()));
 		}
 
 		@Override
 		protected BeanPropertyWriter _new(PropertyName name) {
-			return new ExactWriter(this, name, this.discreet);
+			return new ExactWriter(this, name, this.redacting);
 		}
 
 		@Override
@@ -173,7 +174,7 @@ final class ExactProperties {
 			if (value == null && getType().isReferenceType()) {
 				return; // null would come back as an empty reference
 			}
-			if (this.discreet && value != null && Masks.hides(this, value, context)) {
+			if (this.redacting && value != null && Masks.hides(this, value, context)) {
 				super.serializeAsProperty(bean, generator, context);
 				return;
 			}

@@ -52,7 +52,7 @@ import tools.jackson.databind.util.ClassUtil;
  * Lets Jackson store what it otherwise needs annotations for: sealed types, and classes
  * with a hidden constructor, several of them, or a builder. It also overrules the
  * annotations that keep a property from being written or read, since a release has stored
- * such properties. Values are written with the {@link DiscreetIntrospector}.
+ * such properties. Values are written with the {@link RedactingIntrospector}.
  */
 class ExtendedIntrospector extends StateIntrospector {
 

@@ -59,7 +59,7 @@ final class HiddenContent {
 	List<Hidden> find(Object value, Set<String> kept) {
 		StateComparison search = null;
 		try {
-			if (!this.exact && this.mappers.discreet().hiddenProperties().mayHaveContent(value)) {
+			if (!this.exact && this.mappers.redacting().hiddenProperties().mayHaveContent(value)) {
 				search = new StateComparison(this.mappers.keeping(kept), JsonCodec.Use.VALUES, Set.of());
 				search.findIgnored(value);
 			}

@@ -50,7 +50,7 @@ import tools.jackson.databind.util.ClassUtil;
 /**
  * Knows the fields that a class hides or masks on purpose. Hidden ones are those that
  * Jackson finds with the {@link ExtendedIntrospector} but not with the
- * {@link DiscreetIntrospector}, so mix-ins and inherited annotations count.
+ * {@link RedactingIntrospector}, so mix-ins and inherited annotations count.
  */
 final class HiddenProperties {
 
@@ -77,10 +77,10 @@ final class HiddenProperties {
 
 	};
 
-	private final ClassValue<Map<String, Intent>> intents = new ClassValue<>() {
+	private final ClassValue<Map<String, Treatment>> treatments = new ClassValue<>() {
 
 		@Override
-		protected Map<String, Intent> computeValue(Class<?> type) {
+		protected Map<String, Treatment> computeValue(Class<?> type) {
 			try {
 				return StateFields.of(type).isEmpty() ? Map.of() : inspect(type);
 			}
@@ -106,11 +106,11 @@ final class HiddenProperties {
 	 * if its class does nothing of the kind
 	 */
 	@Nullable Kind find(Object owner, StateFields.StateField field) {
-		Intent intent = this.intents.get(owner.getClass()).get(field.name());
-		if (intent == null) {
+		Treatment treatment = this.treatments.get(owner.getClass()).get(field.name());
+		if (treatment == null) {
 			return null;
 		}
-		return (intent.getter == null || isMasking(intent.getter, owner, field)) ? intent.kind : null;
+		return (treatment.getter == null || isMasking(treatment.getter, owner, field)) ? treatment.kind : null;
 	}
 
 	/**
@@ -150,8 +150,8 @@ final class HiddenProperties {
 	}
 
 	private boolean hides(Class<?> type, StateFields.StateField field) {
-		Intent intent = this.intents.get(type).get(field.name());
-		return field.listedWithin() != null || (intent != null && intent.kind != Kind.CONVERTED);
+		Treatment treatment = this.treatments.get(type).get(field.name());
+		return field.listedWithin() != null || (treatment != null && treatment.kind != Kind.CONVERTED);
 	}
 
 	/**
@@ -179,11 +179,11 @@ final class HiddenProperties {
 						config.classIntrospectorInstance().forOperation(config).introspectClassAnnotations(type))
 				.forEach((subtype) -> open.add(config.constructType(subtype.getType())));
 			for (StateFields.StateField field : StateFields.of(raw)) {
-				Intent intent = this.intents.get(raw).get(field.name());
-				if (intent != null && intent.kind == Kind.HIDDEN) {
+				Treatment treatment = this.treatments.get(raw).get(field.name());
+				if (treatment != null && treatment.kind == Kind.HIDDEN) {
 					found.add(field.field().getDeclaringClass().getSimpleName() + "." + field.name());
 				}
-				else if (intent == null && !field.leftOut()) {
+				else if (treatment == null && !field.leftOut()) {
 					open.add(JsonMappers.TYPES.constructType(field.field().getGenericType()));
 				}
 			}
@@ -200,7 +200,7 @@ final class HiddenProperties {
 		}
 	}
 
-	private Map<String, Intent> inspect(Class<?> type) {
+	private Map<String, Treatment> inspect(Class<?> type) {
 		SerializationConfig config = this.mappers.get(StateModule.Scope.EXTENDED).serializationConfig();
 		BeanDescription description = describe(config, type);
 		Map<String, AnnotatedMember> written = properties(description,
@@ -211,32 +211,32 @@ final class HiddenProperties {
 				describe(this.mappers.revealing().get(StateModule.Scope.EXTENDED).serializationConfig(), type), null);
 		boolean converted = description.findJsonValueAccessor() != null
 				|| Masks.hasSerializer(description.getClassInfo());
-		Map<String, Intent> intents = new HashMap<>();
+		Map<String, Treatment> treatments = new HashMap<>();
 		for (StateFields.StateField field : StateFields.of(type)) {
 			String name = StateFields.normalize(field.name());
 			AnnotatedMember member = written.get(name);
 			if (converted) {
-				intents.put(field.name(), new Intent(Kind.CONVERTED, null));
+				treatments.put(field.name(), new Treatment(Kind.CONVERTED, null));
 			}
 			else if (member == null && all.containsKey(name)) {
-				intents.put(field.name(), new Intent(Kind.HIDDEN, null));
+				treatments.put(field.name(), new Treatment(Kind.HIDDEN, null));
 			}
 			else if (member != null && Masks.hasSerializer(member)) {
 				boolean simple = ExactProperties.bypasses(member, JsonSerialize.class) && !field.stored();
-				intents.put(field.name(), new Intent(simple ? Kind.MASKED : Kind.CONVERTED, null));
+				treatments.put(field.name(), new Treatment(simple ? Kind.MASKED : Kind.CONVERTED, null));
 			}
 			else if (member != null && Masks.hasFilter(member)) {
-				intents.put(field.name(), new Intent(Kind.MASKED, null));
+				treatments.put(field.name(), new Treatment(Kind.MASKED, null));
 			}
 			else if (member != null && (Masks.isNarrowed(member) || Masks.hasFilter(description.getClassInfo()))) {
-				intents.put(field.name(), new Intent(Kind.CONVERTED, null));
+				treatments.put(field.name(), new Treatment(Kind.CONVERTED, null));
 			}
 			else if (member instanceof AnnotatedMethod getter && field.field().getType() == String.class
 					&& getter.getAnnotated().trySetAccessible()) {
-				intents.put(field.name(), new Intent(Kind.CONVERTED, getter.getAnnotated()));
+				treatments.put(field.name(), new Treatment(Kind.CONVERTED, getter.getAnnotated()));
 			}
 		}
-		return Map.copyOf(intents);
+		return Map.copyOf(treatments);
 	}
 
 	static BeanDescription describe(SerializationConfig config, Class<?> raw) {
@@ -289,7 +289,7 @@ final class HiddenProperties {
 	 *
 	 * @param getter the getter of a text, if that depends on whether it masks the text
 	 */
-	private record Intent(Kind kind, @Nullable Method getter) {
+	private record Treatment(Kind kind, @Nullable Method getter) {
 
 	}
 

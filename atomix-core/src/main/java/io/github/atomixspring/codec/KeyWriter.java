@@ -47,7 +47,7 @@ final class KeyWriter {
 
 	private final JsonWriter revealing;
 
-	private final JsonWriter discreet;
+	private final JsonWriter redacting;
 
 	private final JsonReader reader;
 
@@ -64,10 +64,10 @@ final class KeyWriter {
 		this.mappers = mappers;
 		this.reader = reader;
 		this.revealing = new JsonWriter(mappers.revealing(), type, reader, JsonCodec.Use.KEYS);
-		this.discreet = new JsonWriter(mappers.discreet(), type, reader, JsonCodec.Use.KEYS);
+		this.redacting = new JsonWriter(mappers.redacting(), type, reader, JsonCodec.Use.KEYS);
 		for (StateModule.Scope form : JsonWriter.FORMS) {
 			this.unsetFields.add(new UnsetFields(() -> this.revealing.writer(form), reader::read));
-			this.visibleFields.add(new UnsetFields(() -> this.discreet.writer(form), reader::read));
+			this.visibleFields.add(new UnsetFields(() -> this.redacting.writer(form), reader::read));
 		}
 		this.unsetFields.add(2, new UnsetFields(() -> mappers.former().writerFor(type), reader::read));
 	}
@@ -85,7 +85,7 @@ final class KeyWriter {
 		if (mode != Mode.QUIET) {
 			if (shortenable && !full.form().isExtended()) {
 				// To the revealing writer, this would be an accident with another remedy.
-				this.revealing.log().changed(this.discreet.findHidden(key));
+				this.revealing.log().changed(this.redacting.findHidden(key));
 			}
 			this.revealing.report(full);
 		}
@@ -94,7 +94,7 @@ final class KeyWriter {
 			return new WrittenKey(visible, null, full.shortened(), shortenable);
 		}
 		byte[] digested = appendDigest(visible, formOf(key, full.bytes()).shortest());
-		if (!this.mappers.isDiscreet()) {
+		if (!this.mappers.isRedacting()) {
 			return new WrittenKey(full.bytes(), digested, full.shortened(), true);
 		}
 		if (mode != Mode.QUIET) {
@@ -105,7 +105,7 @@ final class KeyWriter {
 
 	private byte[] writeVisible(Object key, JsonWriter.Written full, Function<Loss, CodecException> refusal) {
 		try {
-			return this.discreet.writer(full.form()).writeValueAsBytes(key);
+			return this.redacting.writer(full.form()).writeValueAsBytes(key);
 		}
 		catch (JacksonException ex) {
 			throw refusal.apply(Loss.ofWriting(ex));
@@ -121,7 +121,7 @@ final class KeyWriter {
 				.toList();
 		}
 		catch (JacksonException ex) {
-			return this.discreet.findHidden(key); // the constructor insists on them
+			return this.redacting.findHidden(key); // the constructor insists on them
 		}
 	}
 

@@ -34,13 +34,13 @@ import tools.jackson.databind.introspect.BeanPropertyDefinition;
  * Keeps what a class hides out of the extended forms, unless it is {@link Stored} or the
  * mappers keep it.
  */
-final class DiscreetIntrospector extends ExtendedIntrospector {
+final class RedactingIntrospector extends ExtendedIntrospector {
 
 	private static final long serialVersionUID = 1L;
 
 	private final transient JsonMappers mappers;
 
-	DiscreetIntrospector(StateModule.Scope scope, JsonMappers mappers) {
+	RedactingIntrospector(StateModule.Scope scope, JsonMappers mappers) {
 		super(scope);
 		this.mappers = mappers;
 	}
