@@ -233,7 +233,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	private CompletableFuture<Boolean> removeAlike(byte[] element, @Nullable KeyValue after) {
 		return page(after).thenCompose((page) -> {
 			for (KeyValue entry : page) {
-				if (this.encoding.isAlike(entry.value(), element)) {
+				if (this.encoding.isEquivalent(entry.value(), element)) {
 					return removeAt(List.of(entry.version())).thenCompose((removed) -> removed
 							? CompletableFuture.completedFuture(true) : removeAlike(element, entry));
 				}
@@ -284,7 +284,8 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	private CompletableFuture<Boolean> containsAlike(List<byte[]> elements, @Nullable KeyValue after) {
 		return page(after).thenCompose((page) -> {
 			List<byte[]> missing = elements.stream()
-				.filter((element) -> page.stream().noneMatch((entry) -> this.encoding.isAlike(entry.value(), element)))
+				.filter((element) -> page.stream()
+					.noneMatch((entry) -> this.encoding.isEquivalent(entry.value(), element)))
 				.toList();
 			return (missing.isEmpty() || page.isEmpty()) ? CompletableFuture.completedFuture(missing.isEmpty())
 					: containsAlike(missing, page.get(page.size() - 1));

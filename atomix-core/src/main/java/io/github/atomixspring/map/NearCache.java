@@ -207,7 +207,7 @@ final class NearCache<K> {
 		if (present != null && present.version >= version) {
 			return present;
 		}
-		if (present == null && !this.contents.overflown && id instanceof ByteBuffer key
+		if (present == null && !this.contents.overflowed && id instanceof ByteBuffer key
 				&& this.keys.hasOtherForms(key.array())) {
 			// From now on, a key that is not here may be here in another form.
 			this.contents.overflow();
@@ -310,7 +310,7 @@ final class NearCache<K> {
 			return true;
 		}
 		this.touched = null;
-		current.complete = room && !current.overflown;
+		current.complete = room && !current.overflowed;
 		return false;
 	}
 
@@ -401,7 +401,7 @@ final class NearCache<K> {
 		/**
 		 * Whether there was no room for an entry, or one is not found by its bytes.
 		 */
-		private boolean overflown;
+		private boolean overflowed;
 
 		/**
 		 * Whether all entries of the map are here. Becomes true once at most.
@@ -414,7 +414,7 @@ final class NearCache<K> {
 		}
 
 		void overflow() {
-			this.overflown = true;
+			this.overflowed = true;
 			this.complete = false;
 		}
 

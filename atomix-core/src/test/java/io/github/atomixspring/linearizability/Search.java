@@ -157,20 +157,23 @@ final class Search<S, I, O> {
 	 */
 	private List<Integer> candidates(Configuration<S, I, O> from) {
 		List<Integer> candidates = new ArrayList<>();
-		long horizon = Operation.NEVER;
-		for (int i = from.prefix(); i < this.known.size() && this.known.get(i).invoked() <= horizon; i++) {
+		long earliestReturn = Operation.NEVER;
+		for (int i = from.prefix(); i < this.known.size() && this.known.get(i).invoked() <= earliestReturn; i++) {
 			if (!from.contains(i)) {
 				candidates.add(i);
-				horizon = Math.min(horizon, this.known.get(i).returned());
+				earliestReturn = Math.min(earliestReturn, this.known.get(i).returned());
 			}
 		}
 		return candidates;
 	}
 
 	private List<Integer> unknownCandidates(Configuration<S, I, O> from, List<Integer> candidates) {
-		long horizon = candidates.stream().mapToLong((index) -> this.known.get(index).returned()).min().orElseThrow();
+		long earliestReturn = candidates.stream()
+			.mapToLong((index) -> this.known.get(index).returned())
+			.min()
+			.orElseThrow();
 		List<Integer> unknown = new ArrayList<>();
-		for (int i = 0; i < this.unknown.size() && this.unknown.get(i).invoked() <= horizon; i++) {
+		for (int i = 0; i < this.unknown.size() && this.unknown.get(i).invoked() <= earliestReturn; i++) {
 			boolean twinUsed = this.twins[i] < 0 || from.unknown().get(this.twins[i]);
 			if (twinUsed && !from.unknown().get(i)) {
 				unknown.add(i);

@@ -97,7 +97,7 @@ final class CborWriter {
 
 	private void writeString(int type, byte[] content) {
 		writeHead(type, content.length);
-		reserve(content.length);
+		ensureCapacity(content.length);
 		System.arraycopy(content, 0, this.buffer, this.size, content.length);
 		this.size += content.length;
 	}
@@ -111,7 +111,7 @@ final class CborWriter {
 		while (exponent < 3 && number >>> (Byte.SIZE << exponent) != 0) {
 			exponent++;
 		}
-		reserve(MAX_HEAD);
+		ensureCapacity(MAX_HEAD);
 		this.buffer[this.size++] = (byte) (type | (Cbor.ONE_BYTE + exponent));
 		for (int shift = (Byte.SIZE << exponent) - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
 			this.buffer[this.size++] = (byte) (number >>> shift);
@@ -119,11 +119,11 @@ final class CborWriter {
 	}
 
 	private void writeByte(int value) {
-		reserve(1);
+		ensureCapacity(1);
 		this.buffer[this.size++] = (byte) value;
 	}
 
-	private void reserve(int count) {
+	private void ensureCapacity(int count) {
 		if (count > this.buffer.length - this.size) {
 			// The old length is added, so that the few bytes after a large value fit.
 			this.buffer = Arrays.copyOf(this.buffer,

@@ -118,22 +118,24 @@ public final class DeliveryMessages {
 	 * @param token the number of this assignment; it only increases
 	 * @param id the number of what is assigned, the same each time
 	 * @param delivery how often it was assigned, this time included
-	 * @param remarks what earlier releases do not know of a task, or null if there is
+	 * @param attributes what earlier releases do not know of a task, or null if there is
 	 * nothing
 	 */
-	public record Assignment(long token, long id, int delivery, @OmitIfNull @Nullable Remarks remarks) {
+	public record Assignment(long token, long id, int delivery, @OmitIfNull @Nullable Attributes attributes) {
 
 		public Assignment(long token, long id, int delivery) {
 			this(token, id, delivery, null);
 		}
 
 		public @Nullable Suspicion suspicion() {
-			return (this.remarks != null) ? this.remarks.suspicion() : null;
+			return (this.attributes != null) ? this.attributes.suspicion() : null;
 		}
 
 		long weight() {
-			return (this.remarks != null) ? TaskMessages.length(this.remarks.key())
-					+ TaskMessages.length(this.remarks.orderingKey()) + TaskMessages.length(this.remarks.headers()) : 0;
+			return (this.attributes != null)
+					? TaskMessages.length(this.attributes.key()) + TaskMessages.length(this.attributes.orderingKey())
+							+ TaskMessages.length(this.attributes.headers())
+					: 0;
 		}
 
 	}
@@ -147,13 +149,13 @@ public final class DeliveryMessages {
 	 * @param dueAt when this attempt was due by the wall clock, or zero
 	 * @param excused its earlier deliveries that were no attempts, or null for none
 	 */
-	public record Remarks(@Nullable Suspicion suspicion, boolean cancelable, long dueAt, @Nullable String key,
+	public record Attributes(@Nullable Suspicion suspicion, boolean cancelable, long dueAt, @Nullable String key,
 			@Nullable String orderingKey, @Nullable String headers, @OmitIfNull @Nullable Excused excused) {
 
 		/**
-		 * Stands for remarks that were left out.
+		 * Stands for attributes that were left out.
 		 */
-		public static final Remarks NONE = new Remarks(null, false, 0, null, null, null, null);
+		public static final Attributes NONE = new Attributes(null, false, 0, null, null, null, null);
 
 	}
 

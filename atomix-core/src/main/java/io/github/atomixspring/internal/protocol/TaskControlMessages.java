@@ -177,9 +177,9 @@ public final class TaskControlMessages {
 	/**
 	 * The place of a task in an export, which is sorted by time and then by number.
 	 *
-	 * @param horizon the greatest number that a task had when the export began
+	 * @param maxNumber the greatest number that a task had when the export began
 	 */
-	public record Cursor(long horizon, long time, long number) {
+	public record Cursor(long maxNumber, long time, long number) {
 
 	}
 

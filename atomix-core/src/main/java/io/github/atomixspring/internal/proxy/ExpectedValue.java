@@ -36,16 +36,16 @@ public final class ExpectedValue {
 
 	private final byte @Nullable [] bytes;
 
-	private final Likeness likeness;
+	private final Equivalence equivalence;
 
 	/**
 	 * Creates an expectation.
 	 * @param bytes the bytes that this node writes for the value; null expects none
-	 * @param likeness tells whether others stand for the same value
+	 * @param equivalence tells whether others stand for the same value
 	 */
-	public ExpectedValue(byte @Nullable [] bytes, Likeness likeness) {
+	public ExpectedValue(byte @Nullable [] bytes, Equivalence equivalence) {
 		this.bytes = bytes;
-		this.likeness = likeness;
+		this.equivalence = equivalence;
 	}
 
 	/**
@@ -53,7 +53,8 @@ public final class ExpectedValue {
 	 * @param stored the bytes of the value
 	 */
 	public boolean matches(byte[] stored, long version) {
-		return this.bytes != null && (Arrays.equals(stored, this.bytes) || this.likeness.isAlike(stored, version));
+		return this.bytes != null
+				&& (Arrays.equals(stored, this.bytes) || this.equivalence.isEquivalent(stored, version));
 	}
 
 	/**
@@ -76,7 +77,7 @@ public final class ExpectedValue {
 	 * Tells whether other bytes stand for the expected value.
 	 */
 	@FunctionalInterface
-	public interface Likeness {
+	public interface Equivalence {
 
 		/**
 		 * Compares.
@@ -84,7 +85,7 @@ public final class ExpectedValue {
 		 * @param version their version
 		 * @return whether they are the value
 		 */
-		boolean isAlike(byte[] stored, long version);
+		boolean isEquivalent(byte[] stored, long version);
 
 	}
 

@@ -62,16 +62,16 @@ final class BarrierService extends Service {
 		if (command instanceof BarrierMessages.Leave leave) {
 			boolean waited = this.waiters.remove(new Request(session, leave.arrival())) != null;
 			if (waited) {
-				shatter(context);
+				breakBarrier(context);
 			}
 			return new Result.Flag(waited);
 		}
 		if (command instanceof BarrierMessages.Reset) {
-			shatter(context);
+			breakBarrier(context);
 			this.broken = false;
 			return new Result.Done();
 		}
-		return misfit(command);
+		return unsupported(command);
 	}
 
 	private Result arrive(Request request, Context context) {
@@ -93,7 +93,7 @@ final class BarrierService extends Service {
 		return new BarrierMessages.Reply(BarrierMessages.Reply.WAITING);
 	}
 
-	private void shatter(Context context) {
+	private void breakBarrier(Context context) {
 		this.broken = true;
 		end(true, context);
 	}
@@ -110,7 +110,7 @@ final class BarrierService extends Service {
 	void release(long session, Context context) {
 		if (this.waiters.hasSession(session)) {
 			this.waiters.removeAll(session);
-			shatter(context);
+			breakBarrier(context);
 		}
 	}
 
@@ -126,7 +126,7 @@ final class BarrierService extends Service {
 			return new BarrierMessages.State(this.waiters.size(), this.broken,
 					this.waiters.contains(new Request(info.session(), info.arrival())));
 		}
-		return misfit(query);
+		return unsupported(query);
 	}
 
 	@Override

@@ -85,7 +85,7 @@ final class BusService extends Service {
 		}
 		// A reply is not kept: one that was missed is lost.
 		Result result = this.receipts.apply(command, session, Long.MAX_VALUE);
-		return (result != null) ? result : misfit(command);
+		return (result != null) ? result : unsupported(command);
 	}
 
 	private Result send(BusMessages.Send send, Request sender, Context context) {
@@ -197,7 +197,7 @@ final class BusService extends Service {
 			return new Result.Entries((message != null)
 					? List.of(new KeyValue(Bytes.EMPTY.content(), message.content(), content.token())) : List.of());
 		}
-		return misfit(query);
+		return unsupported(query);
 	}
 
 	@Override

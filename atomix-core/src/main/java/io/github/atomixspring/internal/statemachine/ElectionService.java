@@ -71,7 +71,7 @@ final class ElectionService extends Service {
 		if (command instanceof ElectionMessages.Evict evict) {
 			return evict(position(evict.candidate()), context);
 		}
-		return misfit(command);
+		return unsupported(command);
 	}
 
 	@Override
@@ -186,7 +186,7 @@ final class ElectionService extends Service {
 
 	@Override
 	Result read(Query query, Context context) {
-		return (query instanceof ElectionMessages.Info) ? leadership(context) : misfit(query);
+		return (query instanceof ElectionMessages.Info) ? leadership(context) : unsupported(query);
 	}
 
 	@Override

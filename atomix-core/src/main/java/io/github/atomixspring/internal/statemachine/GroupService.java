@@ -77,7 +77,7 @@ final class GroupService extends Service {
 			boolean waits = this.mail.requests().pending().contains(new Request(session, inquire.number()));
 			return waits ? GroupMessages.Sent.queued() : new GroupMessages.Sent(GroupMessages.Sent.UNKNOWN, List.of());
 		}
-		return misfit(command);
+		return unsupported(command);
 	}
 
 	/**
@@ -111,7 +111,7 @@ final class GroupService extends Service {
 
 	@Override
 	Result read(Query query, Context context) {
-		return (query instanceof GroupMessages.Info info) ? this.members.state(info.member()) : misfit(query);
+		return (query instanceof GroupMessages.Info info) ? this.members.state(info.member()) : unsupported(query);
 	}
 
 	@Override

@@ -44,7 +44,7 @@ final class IdService extends Service {
 	@Override
 	Result apply(Command command, long session, Context context) {
 		if (!(command instanceof IdMessages.Reserve reserve)) {
-			return misfit(command);
+			return unsupported(command);
 		}
 		int count = reserve.count();
 		if (count < 1) {
@@ -60,7 +60,7 @@ final class IdService extends Service {
 
 	@Override
 	Result read(Query query, Context context) {
-		return misfit(query);
+		return unsupported(query);
 	}
 
 	@Override

@@ -66,7 +66,7 @@ final class LatchService extends Service {
 			this.waiters.remove(new Request(session, leave.number()));
 			return new Result.Done();
 		}
-		return misfit(command);
+		return unsupported(command);
 	}
 
 	private Result countDown(Context context) {
@@ -110,7 +110,7 @@ final class LatchService extends Service {
 
 	@Override
 	Result read(Query query, Context context) {
-		return (query instanceof LatchMessages.Get) ? new Result.Number(left()) : misfit(query);
+		return (query instanceof LatchMessages.Get) ? new Result.Number(left()) : unsupported(query);
 	}
 
 	@Override

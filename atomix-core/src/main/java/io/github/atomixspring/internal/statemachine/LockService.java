@@ -70,7 +70,7 @@ final class LockService extends Service {
 		if (command instanceof LockMessages.ForceRelease force) {
 			return new Result.Flag(evict(Bytes.of(force.token()), context));
 		}
-		return misfit(command);
+		return unsupported(command);
 	}
 
 	private Result acquire(Request request, boolean queue, long lease, Context context) {
@@ -189,7 +189,7 @@ final class LockService extends Service {
 	@Override
 	Result read(Query query, Context context) {
 		if (!(query instanceof LockMessages.Info)) {
-			return misfit(query);
+			return unsupported(query);
 		}
 		if (this.holder == null) {
 			return new LockMessages.State(false, null, 0, 0, 0);

@@ -68,7 +68,7 @@ final class LongService extends Service {
 			}
 			return new LongMessages.Updated(equal, old, this.value);
 		}
-		return misfit(command);
+		return unsupported(command);
 	}
 
 	@Override
@@ -102,7 +102,7 @@ final class LongService extends Service {
 		if (query instanceof LongMessages.GetVersioned) {
 			return new LongMessages.Versioned(this.value, this.version);
 		}
-		return (query instanceof LongMessages.Get) ? new Result.Number(this.value) : misfit(query);
+		return (query instanceof LongMessages.Get) ? new Result.Number(this.value) : unsupported(query);
 	}
 
 	@Override

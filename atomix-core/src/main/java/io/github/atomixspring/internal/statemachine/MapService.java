@@ -71,7 +71,7 @@ class MapService extends CellService {
 		if (command instanceof MapMessages.TakePermits take && id().type() == PrimitiveType.MAP.code()) {
 			return RateWindows.take(cells(), take, context);
 		}
-		return misfit(command);
+		return unsupported(command);
 	}
 
 	@Override
@@ -104,7 +104,7 @@ class MapService extends CellService {
 			byte[] after = page.after();
 			return page(((after != null) ? map.tailMap(new Bytes(after), false) : map).values(), page.limit());
 		}
-		return misfit(query);
+		return unsupported(query);
 	}
 
 	/**

@@ -104,7 +104,7 @@ final class MultimapService extends Service {
 			}
 			return new Result.Done();
 		}
-		return misfit(command);
+		return unsupported(command);
 	}
 
 	@Override
@@ -299,7 +299,7 @@ final class MultimapService extends Service {
 			byte[] after = page.after();
 			return keys((after != null) ? this.keys.tailMap(new Bytes(after), false) : this.keys, page.limit());
 		}
-		return misfit(query);
+		return unsupported(query);
 	}
 
 	private boolean contains(MultimapMessages.Contains contains, Context context) {

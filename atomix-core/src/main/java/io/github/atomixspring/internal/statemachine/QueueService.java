@@ -141,7 +141,7 @@ final class QueueService extends Service {
 			removeAt(List.copyOf(this.elements.keySet()), context);
 			return new Result.Done();
 		}
-		return misfit(command);
+		return unsupported(command);
 	}
 
 	private Result offer(QueueMessages.Offer offer, long session, Context context) {
@@ -170,9 +170,9 @@ final class QueueService extends Service {
 	}
 
 	private Result put(Request request, QueueMessages.Put put, Context context) {
-		Reply standing = standing(request);
-		if (standing != null) {
-			return standing;
+		Reply existingReply = existingReply(request);
+		if (existingReply != null) {
+			return existingReply;
 		}
 		createWith(put.settings());
 		if (room() > 0) {
@@ -193,9 +193,9 @@ final class QueueService extends Service {
 		if (waited != null) {
 			this.reserved.add(request, waited);
 		}
-		Reply standing = standing(request);
-		if (standing != null) {
-			return standing;
+		Reply existingReply = existingReply(request);
+		if (existingReply != null) {
+			return existingReply;
 		}
 		if (!this.elements.isEmpty()) {
 			Element element = removeFirst(context);
@@ -214,7 +214,7 @@ final class QueueService extends Service {
 		return new Reply(collects ? Reply.COLLECTS : Reply.QUEUED, null);
 	}
 
-	private @Nullable Reply standing(Request request) {
+	private @Nullable Reply existingReply(Request request) {
 		Element element = this.reserved.get(request);
 		if (element != null) {
 			return new Reply(Reply.GRANTED, element.content);
@@ -392,7 +392,7 @@ final class QueueService extends Service {
 		if (query instanceof QueueMessages.Page page) {
 			return page(page.after(), page.limit());
 		}
-		return misfit(query);
+		return unsupported(query);
 	}
 
 	private boolean containsAll(List<byte[]> contents, Context context) {

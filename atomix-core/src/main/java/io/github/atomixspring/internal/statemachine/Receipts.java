@@ -61,16 +61,16 @@ final class Receipts {
 
 	/**
 	 * Applies a command that concerns receipts.
-	 * @param born the number from which on the service knows what it was given
+	 * @param knownFrom the number from which on the service knows what it was given
 	 * @return the result, or null if the command is another one
 	 */
-	@Nullable Result apply(Command command, long session, long born) {
+	@Nullable Result apply(Command command, long session, long knownFrom) {
 		if (command instanceof ReceiptMessages.Check check) {
 			Receipt awaited = find(new Request(session, check.request()));
 			if (awaited != null) {
 				return awaited;
 			}
-			return new Receipt(check.number(), (check.number() >= born) ? Receipt.DONE : Receipt.LOST);
+			return new Receipt(check.number(), (check.number() >= knownFrom) ? Receipt.DONE : Receipt.LOST);
 		}
 		if (command instanceof ReceiptMessages.Forget forget) {
 			return new Result.Flag(this.waiters.remove(new Request(session, forget.request())) != null);

@@ -229,8 +229,8 @@ public final class ReplicatedState {
 
 	private long timeOf(long stamp) {
 		long sum = stamp + this.offset;
-		boolean overflown = ((stamp ^ sum) & (this.offset ^ sum)) < 0;
-		return (!overflown) ? sum : (stamp < 0) ? Long.MIN_VALUE : Long.MAX_VALUE;
+		boolean overflowed = ((stamp ^ sum) & (this.offset ^ sum)) < 0;
+		return (!overflowed) ? sum : (stamp < 0) ? Long.MIN_VALUE : Long.MAX_VALUE;
 	}
 
 	private void open(LogEntry.Open open) {

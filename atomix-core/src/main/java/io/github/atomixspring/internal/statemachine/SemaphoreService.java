@@ -95,7 +95,7 @@ final class SemaphoreService extends Service {
 		if (command instanceof SemaphoreMessages.Resize resize) {
 			return resize(resize.change(), context);
 		}
-		return misfit(command);
+		return unsupported(command);
 	}
 
 	private Result acquire(Request request, int permits, boolean queue, Context context) {
@@ -240,7 +240,7 @@ final class SemaphoreService extends Service {
 			return new SemaphoreMessages.State((int) total(), (int) available(), this.waiters.size(),
 					(own != null) ? List.copyOf(own.keySet()) : List.of());
 		}
-		return misfit(query);
+		return unsupported(query);
 	}
 
 	@Override

@@ -333,7 +333,7 @@ abstract class Service {
 		concerned.forEach((session) -> context.send(session, new Event.Destroyed(this.id)));
 	}
 
-	final Result misfit(Object operation) {
+	final Result unsupported(Object operation) {
 		return ErrorCode.ILLEGAL.failure(operation.getClass().getSimpleName() + " is no operation of " + describe());
 	}
 

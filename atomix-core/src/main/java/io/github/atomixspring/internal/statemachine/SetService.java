@@ -60,7 +60,7 @@ final class SetService extends CellService {
 			resolve(retain.elements(), forms, context).forEach(others::remove);
 			return removed(others, context);
 		}
-		return misfit(command);
+		return unsupported(command);
 	}
 
 	@Override
@@ -121,7 +121,7 @@ final class SetService extends CellService {
 			return MapService.page(((after != null) ? map.tailMap(new Bytes(after), false) : map).values(),
 					page.limit());
 		}
-		return misfit(query);
+		return unsupported(query);
 	}
 
 }

@@ -47,7 +47,9 @@ final class TaskExports {
 
 	private static final long MAX_IDLE_MILLIS = 60_000;
 
-	/** The entries of each export in their order, by the horizon of its cursors. */
+	/**
+	 * The entries of each export in their order, by the {@code maxNumber} of its cursors.
+	 */
 	private final TreeMap<Long, List<Entry>> indexes = new TreeMap<>();
 
 	private long lastUse;
@@ -55,7 +57,7 @@ final class TaskExports {
 	Result pageAfter(@Nullable Cursor after, Supplier<Stream<QueuedTask>> tasks, long now) {
 		Cursor start = (after != null) ? after
 				: new Cursor(tasks.get().mapToLong(QueuedTask::position).max().orElse(0), 0, 0);
-		List<Entry> index = index(start.horizon(), tasks);
+		List<Entry> index = index(start.maxNumber(), tasks);
 		this.lastUse = now;
 		List<WholeTask> page = new ArrayList<>();
 		long weight = 0;
@@ -68,23 +70,23 @@ final class TaskExports {
 				if (weight > WholeTask.BATCH_WEIGHT && !page.isEmpty()) {
 					Entry last = index.get(i - 1);
 					return new TaskControlMessages.Exported(page,
-							new Cursor(start.horizon(), last.time(), last.number()));
+							new Cursor(start.maxNumber(), last.time(), last.number()));
 				}
 				page.add(whole);
 			}
 		}
-		this.indexes.remove(start.horizon());
+		this.indexes.remove(start.maxNumber());
 		return new TaskControlMessages.Exported(page, null);
 	}
 
-	private List<Entry> index(long horizon, Supplier<Stream<QueuedTask>> tasks) {
-		if (this.indexes.size() == MAX_INDEXES && !this.indexes.containsKey(horizon)) {
+	private List<Entry> index(long maxNumber, Supplier<Stream<QueuedTask>> tasks) {
+		if (this.indexes.size() == MAX_INDEXES && !this.indexes.containsKey(maxNumber)) {
 			this.indexes.pollFirstEntry();
 		}
-		return this.indexes.computeIfAbsent(horizon,
+		return this.indexes.computeIfAbsent(maxNumber,
 				(key) -> Arrays.asList(tasks.get()
-					.filter((task) -> task.id() <= horizon)
-					.map((task) -> Entry.of(task, horizon))
+					.filter((task) -> task.id() <= maxNumber)
+					.map((task) -> Entry.of(task, maxNumber))
 					.sorted()
 					.toArray(Entry[]::new)));
 	}
@@ -104,8 +106,8 @@ final class TaskExports {
 	}
 
 	private void replace(QueuedTask task, @Nullable QueuedTask replacement) {
-		this.indexes.forEach((horizon, index) -> {
-			Entry entry = Entry.of(task, horizon);
+		this.indexes.forEach((maxNumber, index) -> {
+			Entry entry = Entry.of(task, maxNumber);
 			int found = Collections.binarySearch(index, entry);
 			if (found >= 0) {
 				index.set(found, new Entry(entry.time(), entry.number(), replacement));
@@ -128,12 +130,12 @@ final class TaskExports {
 
 		// Tasks that had yet to join their lines when the export began come last, in the
 		// order in which they fall due. By the time of the import, they may be overdue.
-		static Entry of(QueuedTask task, long horizon) {
+		static Entry of(QueuedTask task, long maxNumber) {
 			Place place = task.place();
 			if (place == null) {
 				return new Entry(0, task.id(), task);
 			}
-			return (task.isInLine() && place.number() <= horizon) ? new Entry(0, place.number(), task)
+			return (task.isInLine() && place.number() <= maxNumber) ? new Entry(0, place.number(), task)
 					: new Entry(Math.max(1, place.firstDueAt()), task.id(), task);
 		}
 

@@ -106,7 +106,7 @@ final class TaskService extends Service {
 	/**
 	 * The id from which on every awaited task that is no longer here was done.
 	 */
-	private long born = Long.MAX_VALUE;
+	private long knownFrom = Long.MAX_VALUE;
 
 	private long completed;
 
@@ -217,8 +217,8 @@ final class TaskService extends Service {
 			return new Result.Flag(
 					cancel(new Request(session, cancel.consumer()), (token) -> running(token).task(), context));
 		}
-		Result result = this.receipts.apply(command, session, this.born);
-		return (result != null) ? result : misfit(command);
+		Result result = this.receipts.apply(command, session, this.knownFrom);
+		return (result != null) ? result : unsupported(command);
 	}
 
 	private Result submit(TaskMessages.Submit submit, Request request, Context context) {
@@ -322,7 +322,7 @@ final class TaskService extends Service {
 	 */
 	private QueuedTask newTask(@Nullable Request request, Call call, boolean joins, Context context) {
 		long id = context.nextNumber();
-		this.born = Math.min(this.born, id);
+		this.knownFrom = Math.min(this.knownFrom, id);
 		this.firstFresh = Math.min(this.firstFresh, id);
 		boolean keepsOrigin = context.level() >= FeatureLevel.TASK_CONTROL;
 		Place place = (call.orderingKey() != null) ? new Place(call.orderingKey(), joins ? id : 0, call.dueAt()) : null;
@@ -390,7 +390,7 @@ final class TaskService extends Service {
 		if (this.receipts.isAwaited(task.request(), task.id())) {
 			// A waiter that misses the event and asks must not hear that the task is
 			// done.
-			this.born = Math.max(this.born, task.id() + 1);
+			this.knownFrom = Math.max(this.knownFrom, task.id() + 1);
 			this.receipts.end(task.request(), task.id(), Receipt.LOST, context);
 		}
 	}
@@ -430,7 +430,7 @@ final class TaskService extends Service {
 		boolean cancelable = task.key() != null && task.id() < this.firstFresh;
 		return new Assignment(token, task.id(), task.deliveries(),
 				(context.level() >= FeatureLevel.TASK_CONTROL)
-						? new DeliveryMessages.Remarks(task.suspicion(), cancelable, task.dueAt(), task.key(),
+						? new DeliveryMessages.Attributes(task.suspicion(), cancelable, task.dueAt(), task.key(),
 								task.orderingKey(), task.headers(), DeliveryMessages.Excused.of(task.excused()))
 						: null);
 	}
@@ -753,7 +753,7 @@ final class TaskService extends Service {
 					? List.of(new KeyValue(Bytes.EMPTY.content(), assigned.task().content(), content.token()))
 					: List.of());
 		}
-		return misfit(query);
+		return unsupported(query);
 	}
 
 	private Stream<QueuedTask> wantedTasks() {
@@ -803,7 +803,7 @@ final class TaskService extends Service {
 		List<ConsumerEntry> entries = new ArrayList<>(this.consumers.size());
 		this.consumers.forEach(
 				(request, consumer) -> entries.add(new ConsumerEntry(request, consumer.parallelism, consumer.limit)));
-		Part head = new Part(this.born, this.completed, entries, List.copyOf(this.ready),
+		Part head = new Part(this.knownFrom, this.completed, entries, List.copyOf(this.ready),
 				this.paused ? new TaskSnapshot.Pause() : null, this.backlog.setAside().capture());
 		List<Supplier<TaskEntry>> tasks = new ArrayList<>(this.backlog.size() + this.running.size());
 		this.running.forEach((token, assigned) -> tasks.add(entry(assigned.task(), token, assigned)));
@@ -835,7 +835,7 @@ final class TaskService extends Service {
 	@Override
 	void restore(SnapshotPart part, Context context) {
 		if (part instanceof Part head) {
-			this.born = head.born();
+			this.knownFrom = head.knownFrom();
 			this.completed = head.completed();
 			this.paused = head.pause() != null;
 			this.backlog.setAside().restore(head.turns());

@@ -42,14 +42,14 @@ final class TaskSnapshot {
 	/**
 	 * A task queue without its tasks.
 	 *
-	 * @param born the id from which on every awaited task that is gone was done
+	 * @param knownFrom the id from which on every awaited task that is gone was done
 	 * @param completed how many tasks are done
 	 * @param ready those that can take a task, in the order of their turns
 	 * @param pause null unless the queue is paused
 	 * @param turns null unless a task that was set aside has had a turn
 	 */
 	@Kind(71)
-	record Part(long born, long completed, List<ConsumerEntry> consumers, List<Request> ready,
+	record Part(long knownFrom, long completed, List<ConsumerEntry> consumers, List<Request> ready,
 			@OmitIfNull @Nullable Pause pause, @OmitIfNull @Nullable Turns turns) implements SnapshotPart {
 
 	}

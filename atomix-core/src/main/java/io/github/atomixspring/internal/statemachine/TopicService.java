@@ -75,7 +75,7 @@ final class TopicService extends Service {
 		}
 		// A destroyed topic has no subscribers who could have missed anything.
 		Result result = this.receipts.apply(command, session, Long.MIN_VALUE);
-		return (result != null) ? result : misfit(command);
+		return (result != null) ? result : unsupported(command);
 	}
 
 	private Result publish(TopicMessages.Publish publish, Request request, Context context) {
@@ -141,7 +141,7 @@ final class TopicService extends Service {
 
 	@Override
 	Result read(Query query, Context context) {
-		return misfit(query);
+		return unsupported(query);
 	}
 
 	@Override

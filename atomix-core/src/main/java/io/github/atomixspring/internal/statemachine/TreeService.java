@@ -54,7 +54,7 @@ final class TreeService extends CellService {
 		if (command instanceof TreeMessages.Remove remove) {
 			return TreeMessages.isPath(remove.path()) ? remove(remove.path(), remove.condition(), context) : noPath();
 		}
-		return misfit(command);
+		return unsupported(command);
 	}
 
 	private static Result noPath() {
@@ -147,7 +147,7 @@ final class TreeService extends CellService {
 		if (query instanceof TreeMessages.Children children) {
 			return children(children.path(), children.after(), children.limit());
 		}
-		return misfit(query);
+		return unsupported(query);
 	}
 
 	private Result children(String path, @Nullable String after, int limit) {

@@ -40,7 +40,7 @@ final class ValueService extends CellService {
 		if (command instanceof ValueMessages.Update update) {
 			return cells().update(Bytes.EMPTY, update.value(), update.timeToLive(), update.condition(), true, context);
 		}
-		return misfit(command);
+		return unsupported(command);
 	}
 
 	@Override
@@ -55,7 +55,7 @@ final class ValueService extends CellService {
 			Cell cell = cells().map().get(Bytes.EMPTY);
 			return new Result.Entries((cell != null) ? List.of(MapService.entry(cell)) : List.of());
 		}
-		return misfit(query);
+		return unsupported(query);
 	}
 
 }

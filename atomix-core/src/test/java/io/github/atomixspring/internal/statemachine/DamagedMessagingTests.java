@@ -135,7 +135,7 @@ class DamagedMessagingTests {
 	}
 
 	@Test
-	void misfittingCommandsAreRefusedAndLeaveNothing() {
+	void unsupportedCommandsAreRefusedAndLeaveNothing() {
 		PrimitiveId lock = PrimitiveId.of(PrimitiveType.LOCK, "l");
 		for (Command command : commands(lock, 1).subList(2, 13)) {
 			Result result = command(MessageCodec.COMMAND.encode(command));

@@ -317,7 +317,7 @@ class MalformedEntriesTests {
 	}
 
 	@Test
-	void misfittingCommandsAreRefusedAndLeaveNothing() {
+	void unsupportedCommandsAreRefusedAndLeaveNothing() {
 		int refused = 0;
 		for (Command command : commands()) {
 			if (!(command instanceof Command.Listen) && !(command instanceof Command.Create)

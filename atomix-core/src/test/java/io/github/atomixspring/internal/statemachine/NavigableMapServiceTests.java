@@ -162,7 +162,7 @@ class NavigableMapServiceTests {
 	}
 
 	@Test
-	void misfittingOperationsAreRefused() {
+	void unsupportedOperationsAreRefused() {
 		List<Object> failures = new ArrayList<>();
 		PrimitiveId map = PrimitiveId.of(PrimitiveType.MAP, "prices");
 		failures.add(this.log.submit(this.session, new NavigableMapMessages.Poll(map, Range.ALL, false)));

@@ -192,7 +192,7 @@ class OrderedTaskModelTests {
 			Assignment assignment = ((Assigned) event).assignment();
 			Entry task = this.tasks.get(assignment.id());
 			assertThat(mayRun(task)).as("Task %d may run", task.id).isTrue();
-			assertThat(assignment.remarks()).extracting("key", "orderingKey", "headers", "cancelable")
+			assertThat(assignment.attributes()).extracting("key", "orderingKey", "headers", "cancelable")
 				.containsExactly(task.key, task.line, "a\nb\n", task.key != null && task.id != this.fresh);
 			task.state = State.RUNNING;
 			task.session = session;

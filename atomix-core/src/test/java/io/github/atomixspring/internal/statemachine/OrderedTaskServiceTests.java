@@ -94,7 +94,7 @@ class OrderedTaskServiceTests {
 		log.submit(session, new Call(null, new byte[1], 0, 7, null, "a\nb\n", false).toCommand(QUEUE, withOrigin));
 		log.submit(session, new Call("key", new byte[1], 5, 7, null, "a\nb\n", false).toCommand(QUEUE, withOrigin));
 		log.tick(10);
-		assertThat(assigned(log, session)).extracting(Assignment::remarks).containsExactly(null, null);
+		assertThat(assigned(log, session)).extracting(Assignment::attributes).containsExactly(null, null);
 		return log.digest();
 	}
 

@@ -417,7 +417,7 @@ class TaskServiceTests {
 
 		private final Map<List<Long>, Long> waits = new HashMap<>();
 
-		private long born = Long.MAX_VALUE;
+		private long knownFrom = Long.MAX_VALUE;
 
 		private long number;
 
@@ -451,7 +451,7 @@ class TaskServiceTests {
 				return null;
 			}
 			long id = ++this.number;
-			this.born = Math.min(this.born, id);
+			this.knownFrom = Math.min(this.knownFrom, id);
 			this.waiting.put(id, new ModelTask(id, content, awaited ? key : List.of()));
 			if (awaited) {
 				this.waits.put(key, id);
@@ -547,7 +547,7 @@ class TaskServiceTests {
 		Receipt check(long session, long request, long number) {
 			Long known = this.waits.get(List.of(session, request));
 			return (known != null) ? new Receipt(known, Receipt.AWAITED)
-					: new Receipt(number, (number >= this.born) ? Receipt.DONE : Receipt.LOST);
+					: new Receipt(number, (number >= this.knownFrom) ? Receipt.DONE : Receipt.LOST);
 		}
 
 		void destroy() {
@@ -566,7 +566,7 @@ class TaskServiceTests {
 			this.waiting.clear();
 			this.running.clear();
 			this.completed = 0;
-			this.born = Long.MAX_VALUE;
+			this.knownFrom = Long.MAX_VALUE;
 		}
 
 		void close(long session) {

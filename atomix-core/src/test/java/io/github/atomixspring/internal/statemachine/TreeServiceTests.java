@@ -325,7 +325,7 @@ class TreeServiceTests {
 	}
 
 	@Test
-	void pathThatIsTooLongAndMisfitsAreRefused() {
+	void pathThatIsTooLongAndUnsupportedOperationsAreRefused() {
 		assertIllegal(new TreeMessages.Update(TREE, "/" + "x".repeat(TreeMessages.MAX_PATH_LENGTH), new byte[0], 0,
 				Condition.always(), true));
 		PrimitiveId map = PrimitiveId.of(PrimitiveType.MAP, "config");
