@@ -233,8 +233,8 @@ final class QueueWaitLists {
 	}
 
 	/**
-	 * The requests of one kind. An element that is taken is perishable, and one that is
-	 * put is final.
+	 * The requests of one kind. An element that is taken can be lost with the session,
+	 * and one that is put is final.
 	 *
 	 * @param <T> the type of what is granted
 	 */
@@ -276,7 +276,7 @@ final class QueueWaitLists {
 		}
 
 		@Override
-		public boolean isPerishable() {
+		public boolean isLostWithSession() {
 			return this.takes;
 		}
 

@@ -168,7 +168,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		if (grant.isWithinLease(this.clock.getAsLong()) && this.session.state() != SessionState.SUSPENDED) {
 			return release(grant);
 		}
-		forfeit(grant, reasonByTheClock(grant));
+		loseAndGiveBack(grant, reasonByTheClock(grant));
 		return CompletableFuture.failedFuture(lost(grant));
 	}
 
@@ -238,7 +238,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		Duration rest = Duration.ofNanos(Math.max(0, end - this.clock.getAsLong()));
 		grant.limit(end, this.mailbox.schedule(rest, () -> {
 			if (grant.state() == Grant.State.HELD) {
-				forfeit(grant, "its lease has expired");
+				loseAndGiveBack(grant, "its lease has expired");
 			}
 		}));
 	}
@@ -275,7 +275,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		this.lossHandler.accept(grant);
 	}
 
-	private void forfeit(Grant grant, String reason) {
+	private void loseAndGiveBack(Grant grant, String reason) {
 		lose(grant, reason);
 		giveBack(grant);
 	}
@@ -312,7 +312,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 					giveBack(grant);
 				}
 				else if (!same) {
-					forfeit(grant, "events were missed and the cluster did not confirm it");
+					loseAndGiveBack(grant, "events were missed and the cluster did not confirm it");
 				}
 			}));
 	}
@@ -325,7 +325,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		switch (state) {
 			case CONNECTED -> this.sessionId = id;
 			case SUSPENDED -> List.copyOf(this.held.values())
-				.forEach((grant) -> forfeit(grant, "the session of this instance was suspended"));
+				.forEach((grant) -> loseAndGiveBack(grant, "the session of this instance was suspended"));
 			default ->
 				List.copyOf(this.held.values()).forEach((grant) -> lose(grant, "the session of this instance ended"));
 		}

@@ -77,42 +77,42 @@ final class ClusterLease {
 
 	/**
 	 * Writes the record, and renews the lease of its group.
-	 * @param basis what was read
+	 * @param expected what was read
 	 * @param record what to write
 	 * @return whether it was written
 	 */
-	CompletableFuture<Boolean> write(RegistryView basis, ClusterRecord record) {
-		return write(basis, record, basis.mark());
+	CompletableFuture<Boolean> write(RegistryView expected, ClusterRecord record) {
+		return write(expected, record, expected.mark());
 	}
 
 	/**
 	 * Writes the record with another mark of the archive, and renews the lease of its
 	 * group.
-	 * @param basis what was read
+	 * @param expected what was read
 	 * @param mark the mark, or null if the cluster is not to be persistent
 	 * @return whether it was written
 	 */
-	CompletableFuture<Boolean> write(RegistryView basis, ClusterRecord record, @Nullable ArchiveMark mark) {
-		return renew(basis, record, mark, true);
+	CompletableFuture<Boolean> write(RegistryView expected, ClusterRecord record, @Nullable ArchiveMark mark) {
+		return renew(expected, record, mark, true);
 	}
 
 	/**
 	 * Writes the record, and renews the lease of its group.
-	 * @param basis what was read
+	 * @param expected what was read
 	 * @param record what to write
 	 * @param proven whether this node has a {@link RegistryProof}; only then does the
 	 * write serve others as their proof
 	 * @return whether it was written
 	 */
-	CompletableFuture<Boolean> renew(RegistryView basis, ClusterRecord record, boolean proven) {
-		return renew(basis, record, basis.mark(), proven);
+	CompletableFuture<Boolean> renew(RegistryView expected, ClusterRecord record, boolean proven) {
+		return renew(expected, record, expected.mark(), proven);
 	}
 
-	private CompletableFuture<Boolean> renew(RegistryView basis, ClusterRecord record, @Nullable ArchiveMark mark,
+	private CompletableFuture<Boolean> renew(RegistryView expected, ClusterRecord record, @Nullable ArchiveMark mark,
 			boolean proven) {
 		long sentAt = this.scheduler.leaseTime();
 		// The last writer may have been configured with a longer lease.
-		return write(basis, record, mark, Math.max(this.length, basis.leaseLeft(this.scheduler)), proven)
+		return write(expected, record, mark, Math.max(this.length, expected.leaseLeft(this.scheduler)), proven)
 			.thenApply((written) -> {
 				if (written) {
 					extend(record.group(), sentAt, fullMillis());
@@ -123,18 +123,18 @@ final class ClusterLease {
 
 	/**
 	 * Writes the record without a lease, so that the next cluster need not wait.
-	 * @param basis what was read
+	 * @param expected what was read
 	 * @param record what to write
 	 * @return whether it was written
 	 */
-	CompletableFuture<Boolean> release(RegistryView basis, ClusterRecord record) {
-		return write(basis, record, basis.mark(), 0, true);
+	CompletableFuture<Boolean> release(RegistryView expected, ClusterRecord record) {
+		return write(expected, record, expected.mark(), 0, true);
 	}
 
-	private CompletableFuture<Boolean> write(RegistryView basis, ClusterRecord record, @Nullable ArchiveMark mark,
+	private CompletableFuture<Boolean> write(RegistryView expected, ClusterRecord record, @Nullable ArchiveMark mark,
 			long lease, boolean proven) {
-		long clock = Math.max(nextHistory(basis), record.epoch().history());
-		return this.store.write(basis,
+		long clock = Math.max(nextHistory(expected), record.epoch().history());
+		return this.store.write(expected,
 				new RecordText((mark != null) ? RecordText.PERSISTENT_FORMAT : RecordText.FORMAT, clock, lease, record,
 						(proven) ? null : Boolean.TRUE, (this.tls == TlsMode.AUTOMATIC) ? Boolean.TRUE : null,
 						(mark != null) ? this.latestMark.apply(mark) : null));
@@ -143,10 +143,10 @@ final class ClusterLease {
 	/**
 	 * Returns the id of a new history, whose tokens and versions are greater than all
 	 * that the cluster has issued.
-	 * @param basis what was read
+	 * @param expected what was read
 	 */
-	long nextHistory(RegistryView basis) {
-		return Math.max(basis.clock(this.scheduler), ClusterBootstrap.historyAbove(this.lastNumber.getAsLong()));
+	long nextHistory(RegistryView expected) {
+		return Math.max(expected.clock(this.scheduler), ClusterBootstrap.historyAbove(this.lastNumber.getAsLong()));
 	}
 
 	/**

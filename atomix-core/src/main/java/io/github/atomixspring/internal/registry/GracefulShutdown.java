@@ -149,7 +149,7 @@ final class GracefulShutdown {
 	// The warning of a ShutdownOutage says what an unreachable database may lack.
 	private boolean mayArchiveLackData(ClusterRecord record, boolean released) {
 		Persistence persistence = this.context.persistence();
-		boolean unfinished = !released && this.context.servingLease().isSurrendered()
+		boolean unfinished = !released && this.context.servingLease().hasStoppedServing()
 				&& !(persistence.isChecked() && persistence.isComplete());
 		return record.names(this.context.log().peer().id()) && (unfinished || persistence.isDamaged());
 	}

@@ -43,7 +43,7 @@ final class LeaveDeadline {
 
 	private static final long MIN_TIMEOUT = TimeUnit.SECONDS.toNanos(5);
 
-	private static final long MAX_HURRY = TimeUnit.SECONDS.toNanos(10);
+	private static final long MAX_EXIT_PREPARATION = TimeUnit.SECONDS.toNanos(10);
 
 	private final @Nullable Duration configured;
 
@@ -100,7 +100,7 @@ final class LeaveDeadline {
 	 * Returns whether the node must now prepare to exit without an orderly handover.
 	 */
 	synchronized boolean isNear() {
-		return remaining() <= Math.min(MAX_HURRY, this.timeout / 2);
+		return remaining() <= Math.min(MAX_EXIT_PREPARATION, this.timeout / 2);
 	}
 
 	private long remaining() {

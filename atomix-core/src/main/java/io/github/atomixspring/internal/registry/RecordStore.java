@@ -163,14 +163,14 @@ final class RecordStore {
 
 	/**
 	 * Writes the record, unless anybody has since it was read.
-	 * @param basis what was read
+	 * @param expected what was read
 	 * @param text what to write
 	 * @return whether it was written; fails if that is not known
 	 */
-	CompletableFuture<Boolean> write(RegistryView basis, RecordText text) {
+	CompletableFuture<Boolean> write(RegistryView expected, RecordText text) {
 		return enqueue(() -> {
 			long askedAt = this.scheduler.nanoTime();
-			return remember(this.calls.write(this.cluster, basis.version(), text.content()), basis.version())
+			return remember(this.calls.write(this.cluster, expected.version(), text.content()), expected.version())
 				.thenCompose((version) -> {
 					if (version.isEmpty()) {
 						return read().thenApply((done) -> false);

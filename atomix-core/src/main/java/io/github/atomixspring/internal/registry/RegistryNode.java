@@ -268,7 +268,8 @@ public final class RegistryNode implements AutoCloseable {
 	}
 
 	private void renew(RegistryView view, ClusterRecord record, Gossip self) {
-		if (self.log().isOpenIn(record.group()) && this.store.isReady() && !this.context.servingLease().isSurrendered()
+		if (self.log().isOpenIn(record.group()) && this.store.isReady()
+				&& !this.context.servingLease().hasStoppedServing()
 				&& (this.context.lease().nanosUntilRenewal(record.group(), self.lead() != null) <= 0
 						|| this.context.persistence().losses().isUnreported()
 						|| (self.lead() != null && this.context.admission().isWriteDue()))) {
@@ -433,7 +434,7 @@ public final class RegistryNode implements AutoCloseable {
 
 	private TakeoverPolicy.@Nullable Decision step(Consensus node, RegistryView view, Gossip self,
 			@Nullable Gossip leader) throws IOException {
-		if (this.context.servingLease().isSurrendered()) {
+		if (this.context.servingLease().hasStoppedServing()) {
 			this.shutdown.dissolve(view);
 			return null;
 		}

@@ -53,7 +53,7 @@ final class RegistryServingLease implements ServingLease {
 
 	private volatile boolean voter;
 
-	private volatile boolean surrendered;
+	private volatile boolean stoppedServing;
 
 	RegistryServingLease(RecordStore store, RegistryCalls calls, ClusterLease lease, LocalLog log,
 			RegistryAdmission admission, boolean pauses) {
@@ -72,12 +72,12 @@ final class RegistryServingLease implements ServingLease {
 	/**
 	 * Stops serving for good, before the cluster is dissolved.
 	 */
-	void surrender() {
-		this.surrendered = true;
+	void stopServing() {
+		this.stoppedServing = true;
 	}
 
-	boolean isSurrendered() {
-		return this.surrendered;
+	boolean hasStoppedServing() {
+		return this.stoppedServing;
 	}
 
 	/**
@@ -130,7 +130,7 @@ final class RegistryServingLease implements ServingLease {
 	@Override
 	public long remainingMillis() {
 		ClusterRecord record = this.store.record();
-		if (!this.voter || this.surrendered || record == null || !record.epoch().equals(this.log.epoch())) {
+		if (!this.voter || this.stoppedServing || record == null || !record.epoch().equals(this.log.epoch())) {
 			return 0;
 		}
 		// With OutagePolicy.CONTINUE, only an operator can replace the cluster, one lease

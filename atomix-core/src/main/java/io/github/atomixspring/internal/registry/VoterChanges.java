@@ -264,7 +264,7 @@ final class VoterChanges {
 			.staying()
 			.heardWithin(this.context.electionTimeouts(DISSOLVE_DELAY_TIMEOUTS))
 			.isEmpty()) {
-			this.context.servingLease().surrender();
+			this.context.servingLease().stopServing();
 			this.context.changes().fire();
 		}
 	}

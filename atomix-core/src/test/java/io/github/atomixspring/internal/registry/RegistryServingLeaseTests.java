@@ -82,14 +82,14 @@ class RegistryServingLeaseTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void nodeDoesNotServeWithoutAVoteOrAfterItHasSurrendered(boolean pauses) {
+	void nodeDoesNotServeWithoutAVoteOrAfterItHasStoppedServing(boolean pauses) {
 		RegistryServingLease serving = voter(pauses);
 		serving.setVoter(false);
 		assertThat(serving.isValid()).isFalse();
 		serving.setVoter(true);
-		assertThat(serving.isSurrendered()).isFalse();
-		serving.surrender();
-		assertThat(serving.isSurrendered()).isTrue();
+		assertThat(serving.hasStoppedServing()).isFalse();
+		serving.stopServing();
+		assertThat(serving.hasStoppedServing()).isTrue();
 		assertThat(serving.isValid()).isFalse();
 	}
 

@@ -372,10 +372,10 @@ class VoterChangesTests {
 		this.staying.heard(gossip("b"));
 		this.time.runFor(ELECTION_TIMEOUT.multipliedBy(VoterChanges.DISSOLVE_DELAY_TIMEOUTS));
 		advance();
-		then(this.context.servingLease()).should(never()).surrender();
+		then(this.context.servingLease()).should(never()).stopServing();
 		this.time.runFor(Duration.ofMillis(1));
 		advance();
-		then(this.context.servingLease()).should().surrender();
+		then(this.context.servingLease()).should().stopServing();
 		assertThat(announced).isTrue();
 	}
 

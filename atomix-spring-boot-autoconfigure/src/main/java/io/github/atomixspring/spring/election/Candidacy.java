@@ -75,7 +75,7 @@ class Candidacy {
 	/**
 	 * The last term that was given up here. The election learns of it later.
 	 */
-	private long cededTerm;
+	private long resignedTerm;
 
 	Candidacy(Scheduler scheduler, DistributedLeaderElection election, String candidate, TermListener listener) {
 		this.scheduler = scheduler;
@@ -226,7 +226,7 @@ class Candidacy {
 			if (term == 0) {
 				return false;
 			}
-			this.cededTerm = term;
+			this.resignedTerm = term;
 			ended = changeTo(State.FOLLOWING);
 		}
 		finally {
@@ -296,7 +296,7 @@ class Candidacy {
 		boolean leads = event.type() != LeadershipEvent.Type.SUSPENDED && event.leadership().isLedBy(this.candidate);
 		long term = event.leadership().term();
 		List<RevocationAction> ended = this.lock
-			.get(() -> changeTo((leads && term > this.cededTerm) ? new State(term, false) : State.FOLLOWING));
+			.get(() -> changeTo((leads && term > this.resignedTerm) ? new State(term, false) : State.FOLLOWING));
 		ended.forEach(RevocationAction::run);
 	}
 

@@ -63,8 +63,8 @@ public final class RateLimiter {
 	/** How many permits a busy name gets for each one that it has used. */
 	private static final int GROWTH = 16;
 
-	/** A stock takes about 240 bytes, so all of them take about 2% of the heap. */
-	private static final long HEAP_PER_STOCK = 10_000;
+	/** A cache takes about 240 bytes, so all of them take about 2% of the heap. */
+	private static final long HEAP_PER_CACHE = 10_000;
 
 	private static final int POLLS_PER_PERIOD = 40;
 
@@ -76,7 +76,7 @@ public final class RateLimiter {
 	 * In the order of their last use. Also the monitor for all of them, which is not held
 	 * while futures complete.
 	 */
-	private final Map<Long, Stock> stocks = new LinkedHashMap<>(16, 0.75f, true);
+	private final Map<Long, PermitCache> caches = new LinkedHashMap<>(16, 0.75f, true);
 
 	private final Scheduler scheduler;
 
@@ -88,7 +88,7 @@ public final class RateLimiter {
 
 	private final long pause;
 
-	private final long maxStocks;
+	private final long maxCaches;
 
 	private int nextSweep = FIRST_SWEEP;
 
@@ -111,11 +111,11 @@ public final class RateLimiter {
 	 * @param budget limits the number of names
 	 */
 	public RateLimiter(Atomix atomix, Rate rate, NameBudget budget) {
-		this(atomix, rate, budget, Runtime.getRuntime().maxMemory() / HEAP_PER_STOCK);
+		this(atomix, rate, budget, Runtime.getRuntime().maxMemory() / HEAP_PER_CACHE);
 	}
 
-	RateLimiter(Atomix atomix, Rate rate, NameBudget budget, long maxStocks) {
-		this.maxStocks = maxStocks;
+	RateLimiter(Atomix atomix, Rate rate, NameBudget budget, long maxCaches) {
+		this.maxCaches = maxCaches;
 		this.scheduler = Schedulers.of(atomix);
 		this.swept = this.scheduler.nanoTime();
 		this.window = new SlidingWindow(atomix, rate, budget);
@@ -168,27 +168,27 @@ public final class RateLimiter {
 		Assert.isTrue(!maxWait.isNegative(), "'maxWait' must not be negative");
 		long key = this.window.key(name);
 		Waiter waiter = new Waiter(!maxWait.isZero());
-		Stock stock;
+		PermitCache cache;
 		boolean first;
-		synchronized (this.stocks) {
+		synchronized (this.caches) {
 			sweep();
-			stock = this.stocks.computeIfAbsent(key, Stock::new);
-			RateReservation permit = (stock.waiters.isEmpty()) ? poll(stock) : null;
+			cache = this.caches.computeIfAbsent(key, PermitCache::new);
+			RateReservation permit = (cache.waiters.isEmpty()) ? poll(cache) : null;
 			if (permit != null) {
 				return CompletableFuture.completedFuture(permit);
 			}
-			if (maxWait.isZero() && isKnownEmpty(stock)) {
-				return CompletableFuture.completedFuture(new RateReservation(stock.decision, null));
+			if (maxWait.isZero() && isKnownEmpty(cache)) {
+				return CompletableFuture.completedFuture(new RateReservation(cache.decision, null));
 			}
-			stock.waiters.add(waiter);
-			first = !stock.refilling;
-			stock.refilling = true;
+			cache.waiters.add(waiter);
+			first = !cache.refilling;
+			cache.refilling = true;
 		}
 		if (first) {
-			refill(name, stock);
+			refill(name, cache);
 		}
 		if (!maxWait.isZero()) {
-			Registration timer = DelayedTasks.schedule(this.scheduler, maxWait, () -> endWait(stock, waiter));
+			Registration timer = DelayedTasks.schedule(this.scheduler, maxWait, () -> endWait(cache, waiter));
 			waiter.answer.whenComplete((decision, ex) -> timer.close());
 		}
 		return waiter.answer;
@@ -203,183 +203,183 @@ public final class RateLimiter {
 	 */
 	public void giveBack(String name) {
 		long key = this.window.key(name);
-		synchronized (this.stocks) {
-			Stock stock = this.stocks.get(key);
-			if (stock != null && stock.granted > 0) {
-				giveBack(stock, stock.lastGrantFetched);
-				stock.lastGrantFetched = stock.oldestGrantFetched;
+		synchronized (this.caches) {
+			PermitCache cache = this.caches.get(key);
+			if (cache != null && cache.granted > 0) {
+				giveBack(cache, cache.lastGrantFetched);
+				cache.lastGrantFetched = cache.oldestGrantFetched;
 			}
 		}
 	}
 
-	private void giveBack(Stock stock, long fetched) {
-		synchronized (this.stocks) {
-			if (stock.returned == null) {
-				stock.returned = new ReturnedPermits(this.window, stock.key, this.period, this.blockSize,
-						this.scheduler, () -> forgetRejection(stock));
+	private void giveBack(PermitCache cache, long fetched) {
+		synchronized (this.caches) {
+			if (cache.returned == null) {
+				cache.returned = new ReturnedPermits(this.window, cache.key, this.period, this.blockSize,
+						this.scheduler, () -> forgetRejection(cache));
 			}
-			stock.granted--;
-			if (!stock.returned.add(fetched)) {
-				forgetRejection(stock);
+			cache.granted--;
+			if (!cache.returned.add(fetched)) {
+				forgetRejection(cache);
 			}
 		}
 	}
 
-	private void forgetRejection(Stock stock) {
-		synchronized (this.stocks) {
-			stock.decision = RateDecision.PERMITTED;
+	private void forgetRejection(PermitCache cache) {
+		synchronized (this.caches) {
+			cache.decision = RateDecision.PERMITTED;
 		}
 	}
 
-	private @Nullable RateReservation poll(Stock stock) {
-		Long returned = (stock.returned != null) ? stock.returned.poll() : null;
+	private @Nullable RateReservation poll(PermitCache cache) {
+		Long returned = (cache.returned != null) ? cache.returned.poll() : null;
 		if (returned != null) {
-			return grant(stock, returned);
+			return grant(cache, returned);
 		}
-		if (stock.permits == 0) {
+		if (cache.permits == 0) {
 			return null;
 		}
-		stock.permits--;
-		return grant(stock, stock.fetched);
+		cache.permits--;
+		return grant(cache, cache.fetched);
 	}
 
-	private RateReservation grant(Stock stock, long fetched) {
-		if (stock.granted <= 0 || fetched - stock.oldestGrantFetched >= this.period) {
-			stock.granted = 0;
-			stock.oldestGrantFetched = fetched;
+	private RateReservation grant(PermitCache cache, long fetched) {
+		if (cache.granted <= 0 || fetched - cache.oldestGrantFetched >= this.period) {
+			cache.granted = 0;
+			cache.oldestGrantFetched = fetched;
 		}
-		else if (fetched - stock.oldestGrantFetched < 0) {
-			stock.oldestGrantFetched = fetched;
+		else if (fetched - cache.oldestGrantFetched < 0) {
+			cache.oldestGrantFetched = fetched;
 		}
-		stock.granted++;
-		stock.lastGrantFetched = fetched;
-		return new RateReservation(RateDecision.PERMITTED, () -> giveBack(stock, fetched));
+		cache.granted++;
+		cache.lastGrantFetched = fetched;
+		return new RateReservation(RateDecision.PERMITTED, () -> giveBack(cache, fetched));
 	}
 
-	private boolean isKnownEmpty(Stock stock) {
-		return !stock.decision.isPermitted() && age(stock) < this.pause;
+	private boolean isKnownEmpty(PermitCache cache) {
+		return !cache.decision.isPermitted() && age(cache) < this.pause;
 	}
 
-	private long age(Stock stock) {
-		return this.scheduler.nanoTime() - stock.refilled;
+	private long age(PermitCache cache) {
+		return this.scheduler.nanoTime() - cache.refilled;
 	}
 
-	int stockCount() {
-		synchronized (this.stocks) {
-			return this.stocks.size();
+	int cacheCount() {
+		synchronized (this.caches) {
+			return this.caches.size();
 		}
 	}
 
 	// From now on the call is one without a wait: only the cluster can reject it.
-	private void endWait(Stock stock, Waiter waiter) {
+	private void endWait(PermitCache cache, Waiter waiter) {
 		RateDecision decision;
-		synchronized (this.stocks) {
+		synchronized (this.caches) {
 			waiter.keepsWaiting = false;
-			if (!isKnownEmpty(stock) || !stock.waiters.remove(waiter)) {
+			if (!isKnownEmpty(cache) || !cache.waiters.remove(waiter)) {
 				return;
 			}
-			decision = stock.decision;
+			decision = cache.decision;
 		}
 		waiter.answer.complete(new RateReservation(decision, null));
 	}
 
 	// Names that are made from arguments come and go without end.
 	private void sweep() {
-		if (this.stocks.size() >= this.nextSweep
-				|| (this.stocks.size() > FEW_NAMES && this.scheduler.nanoTime() - this.swept > BUSY_INTERVAL)) {
+		if (this.caches.size() >= this.nextSweep
+				|| (this.caches.size() > FEW_NAMES && this.scheduler.nanoTime() - this.swept > BUSY_INTERVAL)) {
 			long now = this.scheduler.nanoTime();
-			this.stocks.values()
-				.removeIf((stock) -> !stock.refilling && !stock.isBusy(now)
-						&& (stock.permits == 0 || now - stock.refilled > this.period));
+			this.caches.values()
+				.removeIf((cache) -> !cache.refilling && !cache.isBusy(now)
+						&& (cache.permits == 0 || now - cache.refilled > this.period));
 			evictLeastRecentlyUsed();
-			this.nextSweep = Math.max(FIRST_SWEEP, this.stocks.size() + this.stocks.size() / 4);
+			this.nextSweep = Math.max(FIRST_SWEEP, this.caches.size() + this.caches.size() / 4);
 			this.swept = now;
 		}
 	}
 
-	// The permits of an evicted stock still count in the cluster. The oldest are spared,
+	// The permits of an evicted cache still count in the cluster. The oldest are spared,
 	// so that a flood of names does not take the blocks of callers who seldom call.
 	private void evictLeastRecentlyUsed() {
 		int spared = 0;
-		Iterator<Stock> oldestFirst = this.stocks.values().iterator();
-		while (this.stocks.size() > this.maxStocks && oldestFirst.hasNext()) {
-			Stock stock = oldestFirst.next();
-			if (stock.permits > 0 && spared < FEW_NAMES) {
+		Iterator<PermitCache> oldestFirst = this.caches.values().iterator();
+		while (this.caches.size() > this.maxCaches && oldestFirst.hasNext()) {
+			PermitCache cache = oldestFirst.next();
+			if (cache.permits > 0 && spared < FEW_NAMES) {
 				spared++;
 			}
-			else if (!stock.refilling) {
+			else if (!cache.refilling) {
 				oldestFirst.remove();
 			}
 		}
 	}
 
-	private void refill(String name, Stock stock) {
-		ReturnedPermits returned = stock.returned;
+	private void refill(String name, PermitCache cache) {
+		ReturnedPermits returned = cache.returned;
 		CompletableFuture<Void> ready = (returned != null) ? returned.sendSurplus()
 				: CompletableFuture.completedFuture(null);
-		ready.thenCompose((nothing) -> take(name, stock)).whenComplete((block, ex) -> {
+		ready.thenCompose((nothing) -> take(name, cache)).whenComplete((block, ex) -> {
 			if (ex != null) {
-				fail(stock, AtomixException.unwrap(ex));
+				fail(cache, AtomixException.unwrap(ex));
 			}
 			else {
-				distribute(name, stock, block);
+				distribute(name, cache, block);
 			}
 		});
 	}
 
-	private CompletableFuture<SlidingWindow.Block> take(String name, Stock stock) {
+	private CompletableFuture<SlidingWindow.Block> take(String name, PermitCache cache) {
 		int wanted;
 		boolean exhausted;
-		synchronized (this.stocks) {
-			if (!stock.isBusy(this.scheduler.nanoTime())) {
-				stock.demand = 0;
+		synchronized (this.caches) {
+			if (!cache.isBusy(this.scheduler.nanoTime())) {
+				cache.demand = 0;
 			}
-			stock.fetched = this.scheduler.nanoTime();
-			wanted = nextBlockSize(stock.demand);
-			exhausted = !stock.decision.isPermitted() && age(stock) < stock.decision.retryAfter().toNanos();
+			cache.fetched = this.scheduler.nanoTime();
+			wanted = nextBlockSize(cache.demand);
+			exhausted = !cache.decision.isPermitted() && age(cache) < cache.decision.retryAfter().toNanos();
 		}
 		return this.window.take(name, wanted, exhausted);
 	}
 
 	// Other instances cannot use what is left of a block, and an eviction loses it.
 	private int nextBlockSize(int demand) {
-		if (this.stocks.size() <= FEW_NAMES) {
+		if (this.caches.size() <= FEW_NAMES) {
 			return this.blockSize;
 		}
-		long growth = (this.stocks.size() < this.maxStocks) ? GROWTH : 1;
+		long growth = (this.caches.size() < this.maxCaches) ? GROWTH : 1;
 		return (demand <= 1) ? 1 : (int) Math.min(this.blockSize, growth * demand);
 	}
 
-	private void distribute(String name, Stock stock, SlidingWindow.Block block) {
+	private void distribute(String name, PermitCache cache, SlidingWindow.Block block) {
 		Map<Waiter, RateReservation> answered = new LinkedHashMap<>();
 		boolean more;
-		synchronized (this.stocks) {
-			stock.permits = block.permits();
-			stock.demand = Math.min(this.blockSize, stock.demand + block.permits());
-			stock.decision = block.decision();
-			stock.refilled = this.scheduler.nanoTime();
-			stock.waiters.removeIf((waiter) -> waiter.answer.isDone());
-			serveWaiters(stock, answered);
+		synchronized (this.caches) {
+			cache.permits = block.permits();
+			cache.demand = Math.min(this.blockSize, cache.demand + block.permits());
+			cache.decision = block.decision();
+			cache.refilled = this.scheduler.nanoTime();
+			cache.waiters.removeIf((waiter) -> waiter.answer.isDone());
+			serveWaiters(cache, answered);
 			if (block.permits() == 0) {
 				RateReservation rejection = new RateReservation(block.decision(), null);
-				stock.waiters.stream()
+				cache.waiters.stream()
 					.filter((waiter) -> !waiter.keepsWaiting)
 					.forEach((waiter) -> answered.put(waiter, rejection));
-				stock.waiters.removeIf((waiter) -> !waiter.keepsWaiting);
+				cache.waiters.removeIf((waiter) -> !waiter.keepsWaiting);
 			}
 			// Nobody needs the block if its callers are gone, or have got returned
 			// permits.
-			else if (stock.permits == block.permits()) {
-				for (; stock.permits > 0; stock.permits--) {
-					grant(stock, stock.fetched).giveBack();
+			else if (cache.permits == block.permits()) {
+				for (; cache.permits > 0; cache.permits--) {
+					grant(cache, cache.fetched).giveBack();
 				}
 			}
-			more = !stock.waiters.isEmpty();
-			stock.refilling = more;
+			more = !cache.waiters.isEmpty();
+			cache.refilling = more;
 		}
 		if (more) {
 			DelayedTasks.schedule(this.scheduler, Duration.ofNanos((block.permits() > 0) ? 0 : this.pause),
-					() -> refill(name, stock));
+					() -> refill(name, cache));
 		}
 		answered.forEach((waiter, reservation) -> {
 			if (!waiter.answer.complete(reservation)) {
@@ -388,22 +388,22 @@ public final class RateLimiter {
 		});
 	}
 
-	private void serveWaiters(Stock stock, Map<Waiter, RateReservation> answered) {
-		while (!stock.waiters.isEmpty()) {
-			RateReservation permit = poll(stock);
+	private void serveWaiters(PermitCache cache, Map<Waiter, RateReservation> answered) {
+		while (!cache.waiters.isEmpty()) {
+			RateReservation permit = poll(cache);
 			if (permit == null) {
 				return;
 			}
-			answered.put(stock.waiters.remove(), permit);
+			answered.put(cache.waiters.remove(), permit);
 		}
 	}
 
-	private void fail(Stock stock, Throwable failure) {
+	private void fail(PermitCache cache, Throwable failure) {
 		List<Waiter> failed;
-		synchronized (this.stocks) {
-			failed = List.copyOf(stock.waiters);
-			stock.waiters.clear();
-			stock.refilling = false;
+		synchronized (this.caches) {
+			failed = List.copyOf(cache.waiters);
+			cache.waiters.clear();
+			cache.refilling = false;
 		}
 		failed.forEach((waiter) -> waiter.answer.completeExceptionally(failure));
 	}
@@ -411,7 +411,7 @@ public final class RateLimiter {
 	/**
 	 * What this node has of one limit: the rest of a block or waiters, never both.
 	 */
-	private static final class Stock {
+	private static final class PermitCache {
 
 		private final Queue<Waiter> waiters = new ArrayDeque<>(1);
 
@@ -441,7 +441,7 @@ public final class RateLimiter {
 
 		private long refilled;
 
-		Stock(long key) {
+		PermitCache(long key) {
 			this.key = key;
 		}
 

@@ -118,7 +118,7 @@ class RoundTripTests implements OperationObserver {
 		RateLimiter limiter = new RateLimiter(node, LARGE, NameBudget.unlimited(), 1200);
 		assertThat(permitted(limiter, "alice", 1)).isOne();
 		callEach(limiter, 3000);
-		assertThat(limiter.stockCount()).isLessThanOrEqualTo(1500);
+		assertThat(limiter.cacheCount()).isLessThanOrEqualTo(1500);
 		assertThat(permitted(limiter, "alice", 400)).isEqualTo(399);
 		// While names are evicted, none gets more permits than it has used.
 		assertThat(permitted(limiter, "bob", 3)).isEqualTo(3);

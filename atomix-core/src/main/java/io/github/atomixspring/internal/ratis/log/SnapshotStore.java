@@ -342,12 +342,12 @@ public class SnapshotStore {
 	/**
 	 * Counts an applied entry. Called by the apply thread.
 	 * @param bytes the size of the entry, including its overhead
-	 * @param hurry whether a snapshot in progress should run at full speed instead of
-	 * being throttled
+	 * @param unthrottled whether a snapshot in progress should run at full speed instead
+	 * of being throttled
 	 */
-	void applied(long bytes, boolean hurry) {
+	void applied(long bytes, boolean unthrottled) {
 		this.appliedBytes.addAndGet(bytes);
-		if (!hurry) {
+		if (!unthrottled) {
 			this.throttle.applied();
 		}
 	}

@@ -65,15 +65,16 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 	static ClusterVerdict of(@Nullable NodeStatus own, ClusterReport report, SessionState session,
 			@Nullable RegistryStatus registry, @Nullable PersistenceStatus persistence, List<String> ownProblems,
 			List<String> warnings) {
-		NodeStatus witness = (own != null && own.role() != Role.NONE) ? own : latest(report).orElse(own);
+		NodeStatus referenceStatus = (own != null && own.role() != Role.NONE) ? own : latest(report).orElse(own);
 		List<MemberReport> voters = report.members().stream().filter((member) -> !member.member().listener()).toList();
 		int answering = (int) voters.stream().filter(ClusterVerdict::votes).count();
-		int reserve = answering - (voters.size() / 2 + 1);
+		int failureTolerance = answering - (voters.size() / 2 + 1);
 		// The first question of a client also has to open its connections.
-		Verdict outage = (witness == null && session == SessionState.CONNECTED)
+		Verdict outage = (referenceStatus == null && session == SessionState.CONNECTED)
 				? new Verdict(Severity.WARNING, "Waiting for answers",
 						"This instance is connected, but no other instance has reported its status in time.")
-				: outage(witness, report, reserve, registry, (persistence != null) ? persistence.state() : State.OFF);
+				: outage(referenceStatus, report, failureTolerance, registry,
+						(persistence != null) ? persistence.state() : State.OFF);
 		Problems found = new Problems().addAll(ownProblems)
 			.add((session != SessionState.CONNECTED)
 					? "This instance is not connected to the cluster, and cannot rely on its locks" : null)
@@ -81,7 +82,7 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 		report.members().forEach((member) -> found.addAll(describeProblems(member, own)));
 		List<String> problems = Stream.concat(found.list().stream(), warnings.stream()).distinct().toList();
 		Verdict verdict = (outage != null) ? outage
-				: working(report, describeMargin(report, reserve, registry), problems);
+				: working(report, describeMargin(report, failureTolerance, registry), problems);
 		DatabaseProblem database = databaseProblem(registry, persistence);
 		if (database != null && !report.hasDiverged()) {
 			verdict = withoutDatabase(database, outage, persistence);
@@ -93,9 +94,10 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 						&& !ProblemKind.DATABASE_OUTAGE.isIn(problem) && !ProblemKind.REGISTRY_OUTAGE.isIn(problem))
 				.toList();
 		}
-		return new ClusterVerdict((witness != null) ? witness.cluster() : null,
-				(witness != null) ? witness.leader() : null, (witness != null) ? witness.term() : 0, voters.size(),
-				answering, outage == null && session == SessionState.CONNECTED, verdict, problems);
+		return new ClusterVerdict((referenceStatus != null) ? referenceStatus.cluster() : null,
+				(referenceStatus != null) ? referenceStatus.leader() : null,
+				(referenceStatus != null) ? referenceStatus.term() : 0, voters.size(), answering,
+				outage == null && session == SessionState.CONNECTED, verdict, problems);
 	}
 
 	private static @Nullable DatabaseProblem databaseProblem(@Nullable RegistryStatus registry,
@@ -131,8 +133,8 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 			.max(Comparator.comparingLong(NodeStatus::term).thenComparing((status) -> status.leader() != null));
 	}
 
-	private static @Nullable Verdict outage(@Nullable NodeStatus witness, ClusterReport report, int reserve,
-			@Nullable RegistryStatus registry, State persistence) {
+	private static @Nullable Verdict outage(@Nullable NodeStatus referenceStatus, ClusterReport report,
+			int failureTolerance, @Nullable RegistryStatus registry, State persistence) {
 		if (persistence == State.REFUSED) {
 			return new Verdict(Severity.CRITICAL, "Archive refused",
 					"The cluster does not start until its archive is repaired or the loss is accepted.");
@@ -147,23 +149,24 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 							+ ((persistence == State.ON) ? "."
 									: ", and do not restart the instances: they hold the data."));
 		}
-		if (witness != null && witness.state() == NodeState.FORMING && registry == null) {
+		if (referenceStatus != null && referenceStatus.state() == NodeState.FORMING && registry == null) {
 			return new Verdict(Severity.WARNING, "Waiting for all members",
 					"On the first start, all members must be running and able to reach each other.");
 		}
-		if (witness == null || reserve < 0) {
+		if (referenceStatus == null || failureTolerance < 0) {
 			return new Verdict(Severity.CRITICAL, "Too few instances",
-					"The cluster works only while most of the instances that hold the data answer. It needs " + -reserve
-							+ " more" + ((registry != null) ? ", or the remaining instances have to take over."
+					"The cluster works only while most of the instances that hold the data answer. It needs "
+							+ -failureTolerance + " more"
+							+ ((registry != null) ? ", or the remaining instances have to take over."
 									: ": start the missing members with their data, or check the network."));
 		}
-		if (witness.partitions().stream().anyMatch((partition) -> partition.leader() == null)) {
+		if (referenceStatus.partitions().stream().anyMatch((partition) -> partition.leader() == null)) {
 			return new Verdict(Severity.CRITICAL, "Choosing a coordinator",
 					"Enough instances answer, and they are electing the Raft leader. Calls to the cluster wait until then.");
 		}
 		if (report.members()
 			.stream()
-			.anyMatch((member) -> member.member().id().equals(witness.leader()) && !runs(member))) {
+			.anyMatch((member) -> member.member().id().equals(referenceStatus.leader()) && !runs(member))) {
 			return new Verdict(Severity.CRITICAL, "The coordinator does not answer",
 					"If the other instances cannot reach it either, they elect a new Raft leader.");
 		}
@@ -179,16 +182,17 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 				: new Verdict(Severity.WARNING, "Needs attention", margin);
 	}
 
-	private static String describeMargin(ClusterReport report, int reserve, @Nullable RegistryStatus registry) {
+	private static String describeMargin(ClusterReport report, int failureTolerance,
+			@Nullable RegistryStatus registry) {
 		if (report.members()
 			.stream()
 			.flatMap((member) -> Stream.ofNullable(member.status()))
 			.anyMatch(ClusterVerdict::isFull)) {
 			return "An instance is low on disk space or heap: writes may be rejected.";
 		}
-		if (reserve > 0) {
-			return "The cluster keeps working if " + reserve
-					+ ((reserve == 1) ? " instance fails." : " instances fail.");
+		if (failureTolerance > 0) {
+			return "The cluster keeps working if " + failureTolerance
+					+ ((failureTolerance == 1) ? " instance fails." : " instances fail.");
 		}
 		if (report.members().size() == 1) {
 			return "The cluster works, with a single instance.";

@@ -78,8 +78,8 @@ final class RecentEvents {
 		}
 		boolean late = began - last.ended() > GAP;
 		last.facts().forEach((key, fact) -> {
-			if (!facts.containsKey(key) && fact.farewell() != null) {
-				add(new Fact(Severity.INFO, fact.farewell(), null), late);
+			if (!facts.containsKey(key) && fact.textWhenGone() != null) {
+				add(new Fact(Severity.INFO, fact.textWhenGone(), null), late);
 			}
 		});
 		facts.forEach((key, fact) -> {
@@ -117,9 +117,9 @@ final class RecentEvents {
 	 *
 	 * @param severity how bad it is
 	 * @param text what is said when it becomes so
-	 * @param farewell what is said when what it is about is gone, or null
+	 * @param textWhenGone what is said when what it is about is gone, or null
 	 */
-	record Fact(Severity severity, String text, @Nullable String farewell) {
+	record Fact(Severity severity, String text, @Nullable String textWhenGone) {
 
 	}
 

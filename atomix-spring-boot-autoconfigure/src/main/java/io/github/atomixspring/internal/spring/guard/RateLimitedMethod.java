@@ -76,19 +76,19 @@ public final class RateLimitedMethod {
 		return answer;
 	}
 
-	private void ask(List<Request> requests, List<Passage> passed, CompletableFuture<LimitAnswer> answer) {
+	private void ask(List<Request> requests, List<PassedLimit> passed, CompletableFuture<LimitAnswer> answer) {
 		if (passed.size() == requests.size()) {
-			if (!answer.complete(new LimitAnswer.Permit(() -> passed.forEach(Passage::report), null))) {
-				passed.forEach(Passage::giveBack);
+			if (!answer.complete(new LimitAnswer.Permit(() -> passed.forEach(PassedLimit::report), null))) {
+				passed.forEach(PassedLimit::giveBack);
 			}
 			return;
 		}
 		Request request = requests.get(passed.size());
-		Consumer<Passage> pass = (passage) -> ask(requests, Stream.concat(passed.stream(), Stream.of(passage)).toList(),
-				answer);
+		Consumer<PassedLimit> pass = (passedLimit) -> ask(requests,
+				Stream.concat(passed.stream(), Stream.of(passedLimit)).toList(), answer);
 		LimitAnswer.Permit unasked = request.limit().bypass().beforeRequest();
 		if (unasked != null) {
-			pass.accept(new Passage(request, null, unasked));
+			pass.accept(new PassedLimit(request, null, unasked));
 			return;
 		}
 		CompletableFuture<RateReservation> asked = request.limiter().reserve(request.name(), request.limit().maxWait());
@@ -96,10 +96,10 @@ public final class RateLimitedMethod {
 		asked.whenComplete((reservation, ex) -> {
 			LimitAnswer.Permit bypass = (ex != null) ? request.limit().bypass().afterFailure(ex) : null;
 			if (bypass != null || (ex == null && reservation.decision().isPermitted())) {
-				pass.accept(new Passage(request, reservation, bypass));
+				pass.accept(new PassedLimit(request, reservation, bypass));
 				return;
 			}
-			passed.forEach(Passage::giveBack);
+			passed.forEach(PassedLimit::giveBack);
 			if (ex != null) {
 				answer.completeExceptionally(ex);
 			}
@@ -148,7 +148,7 @@ public final class RateLimitedMethod {
 	 *
 	 * @param bypass what it got instead of a permit, or null if it has one
 	 */
-	private record Passage(Request request, @Nullable RateReservation reservation,
+	private record PassedLimit(Request request, @Nullable RateReservation reservation,
 			LimitAnswer.@Nullable Permit bypass) {
 
 		void report() {

@@ -59,7 +59,7 @@ public class OwnConnections extends AbstractDataSource {
 
 	private final AtomicBoolean refreshPending = new AtomicBoolean();
 
-	private final AtomicReference<@Nullable Reservation> idle = new AtomicReference<>();
+	private final AtomicReference<@Nullable IdleConnection> idle = new AtomicReference<>();
 
 	protected final PoolCopies copies;
 
@@ -156,7 +156,7 @@ public class OwnConnections extends AbstractDataSource {
 		try {
 			DataSource pool = this.copies.pool();
 			if (reserves) {
-				replace(reservation(this.copies.target().getConnection(), pool));
+				replace(idleConnection(this.copies.target().getConnection(), pool));
 			}
 			else if (pool != null) {
 				this.copies.releaseIfOutdated(pool);
@@ -172,7 +172,7 @@ public class OwnConnections extends AbstractDataSource {
 	}
 
 	private Connection reserve(@Nullable DataSource pool) throws SQLException {
-		Reservation reserved = this.idle.getAndSet(null);
+		IdleConnection reserved = this.idle.getAndSet(null);
 		Connection connection = (reserved != null) ? reserved.end() : null;
 		if (reserved != null && reserved.pool() == pool && isValid(reserved.connection())) {
 			return reserved.connection();
@@ -220,7 +220,7 @@ public class OwnConnections extends AbstractDataSource {
 	}
 
 	private void keep(Connection connection, @Nullable DataSource pool) {
-		Reservation returned = reservation(connection, pool);
+		IdleConnection returned = idleConnection(connection, pool);
 		// A connection that was reserved in the meantime may have a newer login.
 		if (!this.idle.compareAndSet(null, returned)) {
 			JdbcUtils.closeConnection(returned.end());
@@ -228,14 +228,14 @@ public class OwnConnections extends AbstractDataSource {
 		releaseIfClosed();
 	}
 
-	private Reservation reservation(Connection connection, @Nullable DataSource pool) {
+	private IdleConnection idleConnection(Connection connection, @Nullable DataSource pool) {
 		Registration timer = (this.idleTimeout != null)
 				? DelayedTasks.schedule(Schedulers.fallback(), this.idleTimeout, () -> replace(null)) : null;
-		return new Reservation(connection, pool, timer);
+		return new IdleConnection(connection, pool, timer);
 	}
 
-	private void replace(@Nullable Reservation next) {
-		Reservation last = this.idle.getAndSet(next);
+	private void replace(@Nullable IdleConnection next) {
+		IdleConnection last = this.idle.getAndSet(next);
 		if (last != null) {
 			JdbcUtils.closeConnection(last.end());
 		}
@@ -270,7 +270,7 @@ public class OwnConnections extends AbstractDataSource {
 		release();
 	}
 
-	private record Reservation(Connection connection, @Nullable DataSource pool, @Nullable Registration timer) {
+	private record IdleConnection(Connection connection, @Nullable DataSource pool, @Nullable Registration timer) {
 
 		Connection end() {
 			if (this.timer != null) {
