@@ -170,7 +170,8 @@ public final class ExactlyOnce {
 			Reading known = this.reading;
 			if (known == null || now - known.readAt() > LOW_WATERMARK_CACHE_NANOS) {
 				known = new Reading(
-						onOwnConnection("Reading the horizon of '" + this.name + "'", this.table::lowWatermarks), now);
+						onOwnConnection("Reading the low watermark of '" + this.name + "'", this.table::lowWatermarks),
+						now);
 				this.reading = known;
 			}
 			return known.lowWatermarks();
@@ -186,9 +187,13 @@ public final class ExactlyOnce {
 				}
 			}
 			catch (RuntimeException ex) {
-				if (!StartupDelay.explains(ex)) {
-					logger.warn("Old completion records of '" + this.name
-							+ "' could not be deleted; this will be retried in an hour: " + ex);
+				String message = "Old completion records of '" + this.name
+						+ "' could not be deleted; this will be retried in an hour: " + ex;
+				if (StartupDelay.explains(ex)) {
+					logger.debug(message);
+				}
+				else {
+					logger.warn(message);
 				}
 			}
 		}
