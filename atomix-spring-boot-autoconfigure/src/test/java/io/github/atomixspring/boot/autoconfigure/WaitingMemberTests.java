@@ -26,6 +26,7 @@ import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import static org.awaitility.Awaitility.await;
  * Tests what an application logs while its fixed member waits for the others.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full-length")
 class WaitingMemberTests {
 
 	@Test

@@ -70,8 +70,8 @@ class LockedTests {
 	void throwsWhenTheLockIsNotAcquiredInTime() {
 		run((work) -> {
 			try (LockHandle other = hold("locked")) {
-				assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(work::impatient)
-					.withMessageContaining("Work.impatient")
+				assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(work::withShortWait)
+					.withMessageContaining("Work.withShortWait")
 					.withMessageContaining("'locked'")
 					.withMessageEndingWith("not free within 50ms");
 				assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(work::atOnce)
@@ -95,7 +95,7 @@ class LockedTests {
 	void waitsForTheLock() {
 		run((work) -> {
 			LockHandle other = hold("locked");
-			CompletableFuture<Long> waiting = CompletableFuture.supplyAsync(work::patient);
+			CompletableFuture<Long> waiting = CompletableFuture.supplyAsync(work::withLongWait);
 			await().until(() -> this.atomix.lock("locked").queueLength() == 1);
 			assertThat(waiting).isNotDone();
 			other.close();
@@ -221,7 +221,7 @@ class LockedTests {
 		run((work) -> {
 			FutureTask<Boolean> task = new FutureTask<>(() -> {
 				try {
-					work.patient();
+					work.withLongWait();
 					return false;
 				}
 				catch (LockNotAcquiredException ex) {
@@ -343,7 +343,7 @@ class LockedTests {
 		}
 
 		@Locked(lock = "locked", maxWait = "${wait}")
-		void impatient() {
+		void withShortWait() {
 		}
 
 		@Locked(lock = "locked", maxWait = "0")
@@ -357,7 +357,7 @@ class LockedTests {
 		}
 
 		@Locked(lock = "locked", maxWait = "1m")
-		long patient() {
+		long withLongWait() {
 			return HeldLock.current().orElseThrow().fencingToken();
 		}
 

@@ -232,7 +232,7 @@ class LockedTransactionTests {
 				assertThat(stock.later(CompletableFuture.completedFuture("b")).join()).isEqualTo("b");
 				assertThat(stock.take(1).isHeld()).isTrue();
 				stock.later(late);
-				assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(stock::impatient);
+				assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(stock::withShortWait);
 			});
 			assertThat(isLocked("stock")).isTrue();
 			late.complete("c");
@@ -404,7 +404,7 @@ class LockedTransactionTests {
 		}
 
 		@Locked(lock = "stock", maxWait = "0")
-		void impatient() {
+		void withShortWait() {
 		}
 
 		@Locked("stock")

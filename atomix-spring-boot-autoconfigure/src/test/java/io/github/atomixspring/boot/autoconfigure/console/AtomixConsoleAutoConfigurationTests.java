@@ -83,6 +83,8 @@ import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.core.userdetails.MapReactiveUserDetailsService;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
+import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
+import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
@@ -102,6 +104,9 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith({ SingleMember.class, OutputCaptureExtension.class })
 @Tag("full-length")
 class AtomixConsoleAutoConfigurationTests {
+
+	// The default strength would take most of the time of these tests.
+	private static final PasswordEncoder PASSWORDS = new BCryptPasswordEncoder(4);
 
 	private static final String ENABLED = "atomix.console.enabled=true";
 
@@ -293,8 +298,8 @@ class AtomixConsoleAutoConfigurationTests {
 	}
 
 	private static List<UserDetails> users() {
-		return List.of(User.withUsername("vera").password("{noop}secret").roles("VIEWER").build(),
-				User.withUsername("otto").password("{noop}secret").roles("OPERATOR").build());
+		return List.of(User.withUsername("vera").password(PASSWORDS.encode("secret")).roles("VIEWER").build(),
+				User.withUsername("otto").password(PASSWORDS.encode("secret")).roles("OPERATOR").build());
 	}
 
 	private HttpResponse<String> get(String path, String... headers) throws Exception {
@@ -327,6 +332,7 @@ class AtomixConsoleAutoConfigurationTests {
 
 	private static <R extends AbstractApplicationContextRunner<R, ?, ?>> R withNode(R runner) {
 		return runner.withConfiguration(AutoConfigurations.of(AtomixConsoleAutoConfiguration.class))
+			.withBean(PasswordEncoder.class, () -> PASSWORDS)
 			.withInitializer((context) -> context.getBeanFactory().registerSingleton("atomix", SingleMember.atomix()));
 	}
 
