@@ -214,7 +214,7 @@ final class SessionLiveness {
 
 	private void leaseMayEnd() {
 		checkLease(this.section.leaseTime());
-		if (this.announced.is(SessionState.CONNECTED)) {
+		if (reliesOnLease()) {
 			awaitLeaseEnd();
 		}
 	}
@@ -225,8 +225,13 @@ final class SessionLiveness {
 		this.leaseEnd.set(this.section.now() + this.lease.deadline() - this.section.leaseTime());
 	}
 
+	// A session that the cluster has closed stays CONNECTED until its stop has ended.
+	private boolean reliesOnLease() {
+		return isOpen() && this.announced.is(SessionState.CONNECTED);
+	}
+
 	private void checkLease(long now) {
-		if (this.announced.is(SessionState.CONNECTED) && !this.lease.isValid(now)) {
+		if (reliesOnLease() && !this.lease.isValid(now)) {
 			logger.warn("Session {} of instance '{}' suspended: the cluster has not confirmed it in time", this.session,
 					this.config.node());
 			this.announced.enter(this.session, SessionState.SUSPENDED);

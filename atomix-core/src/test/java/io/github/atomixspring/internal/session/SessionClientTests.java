@@ -1138,6 +1138,19 @@ class SessionClientTests {
 	}
 
 	@Test
+	void closedSessionIsNotSuspendedWhileItsStopEnds() {
+		connect();
+		this.log.clear();
+		CompletableFuture<Void> closed = this.session.beginStop(true);
+		settle();
+		assertThat(closed).isCompleted();
+		pass(TIMEOUT);
+		this.session.finishStop(false);
+		settle();
+		assertThat(this.log).containsExactly("0 CLOSED");
+	}
+
+	@Test
 	void asynchronousStopGivesUpAtTheCloseTimeout() {
 		connectWithLongCloseTimeout();
 		this.network.dropAll();
