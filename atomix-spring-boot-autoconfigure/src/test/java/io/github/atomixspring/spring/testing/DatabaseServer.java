@@ -138,7 +138,7 @@ public final class DatabaseServer implements AutoCloseable {
 		}
 		String data = mariaDbDirectory();
 		assertThat(start("nobody", "/usr/bin/mariadb-install-db", "--no-defaults", "--datadir=" + data,
-				"--auth-root-authentication-method=normal", "--skip-test-db")
+				"--tmpdir=" + data, "--auth-root-authentication-method=normal", "--skip-test-db")
 			.waitFor()).isZero();
 		return startMariaDb(data, "--skip-name-resolve", "&user=root");
 	}
@@ -156,7 +156,8 @@ public final class DatabaseServer implements AutoCloseable {
 	}
 
 	private String startMariaDb(String data, String option, String login) throws IOException {
-		start("nobody", "/usr/sbin/mariadbd", "--no-defaults", option, "--datadir=" + data,
+		// A starting server deletes the temporary tables of others in its tmpdir.
+		start("nobody", "/usr/sbin/mariadbd", "--no-defaults", option, "--datadir=" + data, "--tmpdir=" + data,
 				"--socket=" + data + "/socket", "--bind-address=127.0.0.1", "--port=" + this.port);
 		return awaitConnection("jdbc:mariadb://127.0.0.1:" + this.port + "/test?createDatabaseIfNotExist=true" + login);
 	}
