@@ -262,6 +262,7 @@ class AtomixConsoleAutoConfigurationTests {
 			.web((web == ManagedMvc.class) ? WebApplicationType.SERVLET : WebApplicationType.REACTIVE)
 			.registerShutdownHook(false)
 			.initializers((parent) -> parent.getBeanFactory().registerSingleton("atomix", SingleMember.atomix()))
+			.initializers((parent) -> parent.getBeanFactory().registerSingleton("passwords", PASSWORDS))
 			.properties(ENABLED, OPERATIONS, MANAGEMENT_PORT, "spring.application.name=orders", "server.port=0",
 					"server.address=127.0.0.1", "server.servlet.context-path=/shop", "spring.webflux.base-path=/shop",
 					"management.server.port=0", "management.server.address=127.0.0.1",
