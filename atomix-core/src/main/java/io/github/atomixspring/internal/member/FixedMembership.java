@@ -182,10 +182,11 @@ final class FixedMembership implements Membership {
 			this.context.view().set(NodeState.FAILED, this.foreign.problem());
 			return;
 		}
-		showPhase(metadata);
 		if (metadata.clusterId() != null) {
 			serve(server);
 		}
+		// Only now, or a member whose restarts keep failing would seem to run in between.
+		showPhase(metadata);
 	}
 
 	private void showPhase(NodeMetadata metadata) {

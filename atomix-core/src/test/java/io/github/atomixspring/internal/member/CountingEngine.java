@@ -68,6 +68,9 @@ final class CountingEngine extends Engine {
 
 	volatile @Nullable String failOnLoad;
 
+	volatile Runnable beforeServe = () -> {
+	};
+
 	volatile @Nullable Error errorOnServe;
 
 	/**
@@ -91,6 +94,7 @@ final class CountingEngine extends Engine {
 
 	@Override
 	public void serve(RaftServer.Division served, String clusterId, LeadershipCheck check) {
+		this.beforeServe.run();
 		Error error = this.errorOnServe;
 		if (error != null) {
 			throw error;

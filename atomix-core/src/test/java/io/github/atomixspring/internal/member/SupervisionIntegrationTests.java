@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.testing.LogWatch;
@@ -197,6 +198,8 @@ class SupervisionIntegrationTests {
 			cluster.awaitLeader();
 			ClusterFormationIntegrationTests.submit(cluster, "n1", "a");
 			CountingEngine engine = TestMembers.engine(cluster.member("n1"));
+			List<NodeState> whileRebuilt = new CopyOnWriteArrayList<>();
+			engine.beforeServe = () -> whileRebuilt.add(cluster.status("n1").state());
 			// Not where Ratis calls the engine: it would make an exception of it.
 			engine.errorOnServe = new OutOfMemoryError("unable to create native thread");
 			TestMembers.division(cluster.member("n1")).close();
@@ -206,6 +209,7 @@ class SupervisionIntegrationTests {
 				.until(() -> cluster.status("n1").problem(), (problem) -> String.valueOf(problem)
 					.contains("java.lang.OutOfMemoryError: unable to create native thread"));
 			assertThat(cluster.status("n1").state()).isEqualTo(NodeState.FAILED);
+			assertThat(whileRebuilt).containsOnly(NodeState.FAILED);
 			// It waits longer each time, and is not rebuilt with each look at it.
 			assertThat(log.lines()).anyMatch(
 					(line) -> line.contains("cannot be restarted") && line.contains("unable to create native thread"));
