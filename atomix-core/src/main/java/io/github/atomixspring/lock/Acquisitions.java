@@ -161,11 +161,27 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	/**
+	 * Returns whether a grant is lost. If only the clock shows that, the grant is given
+	 * back before anything that the caller begins next.
+	 */
+	boolean checkLost(Grant grant) {
+		if (grant.state() != Grant.State.HELD || !hasExpired(grant)) {
+			return grant.state() == Grant.State.LOST;
+		}
+		this.mailbox.execute(() -> loseIfHeld(grant, reasonByTheClock(grant)));
+		return true;
+	}
+
+	/**
 	 * The holder may have seen the loss by the clock, before the timer or the event that
 	 * reports it has reached the mailbox.
 	 */
+	private boolean hasExpired(Grant grant) {
+		return !grant.isWithinLease(this.clock.getAsLong()) || this.session.state() == SessionState.SUSPENDED;
+	}
+
 	private CompletableFuture<Void> releaseUnlessExpired(Grant grant) {
-		if (grant.isWithinLease(this.clock.getAsLong()) && this.session.state() != SessionState.SUSPENDED) {
+		if (!hasExpired(grant)) {
 			return release(grant);
 		}
 		loseAndGiveBack(grant, reasonByTheClock(grant));
@@ -236,11 +252,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		long millis = lease.millis() - Math.max(1, lease.millis() / LEASE_MARGIN);
 		long end = lease.notGrantedBefore() + Duration.ofMillis(millis).toNanos();
 		Duration rest = Duration.ofNanos(Math.max(0, end - this.clock.getAsLong()));
-		grant.limit(end, this.mailbox.schedule(rest, () -> {
-			if (grant.state() == Grant.State.HELD) {
-				loseAndGiveBack(grant, "its lease has expired");
-			}
-		}));
+		grant.limit(end, this.mailbox.schedule(rest, () -> loseIfHeld(grant, "its lease has expired")));
 	}
 
 	@Override
@@ -273,6 +285,12 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		this.held.remove(grant.number());
 		grant.end(Grant.State.LOST, reason);
 		this.lossHandler.accept(grant);
+	}
+
+	private void loseIfHeld(Grant grant, String reason) {
+		if (grant.state() == Grant.State.HELD) {
+			loseAndGiveBack(grant, reason);
+		}
 	}
 
 	private void loseAndGiveBack(Grant grant, String reason) {

@@ -169,7 +169,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 	private boolean reenter() {
 		checkOpen();
 		ThreadHold hold = this.holds.get(Thread.currentThread());
-		if (hold == null || hold.isLost()) {
+		if (hold == null || this.acquisitions.checkLost(hold.grant())) {
 			return false;
 		}
 		hold.enter();
@@ -185,7 +185,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 	@Override
 	public void unlock() {
 		ThreadHold hold = requireHold();
-		if (hold.isLost()) {
+		if (this.acquisitions.checkLost(hold.grant())) {
 			this.holds.remove(Thread.currentThread());
 			mailbox().execute(this::retainIfUsed);
 			throw this.acquisitions.lost(hold.grant());

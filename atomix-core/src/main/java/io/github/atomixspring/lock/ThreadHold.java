@@ -43,10 +43,6 @@ final class ThreadHold {
 		return this.grant;
 	}
 
-	boolean isLost() {
-		return this.grant.state() == Grant.State.LOST;
-	}
-
 	void enter() {
 		if (this.entries == Integer.MAX_VALUE) {
 			throw new IllegalMonitorStateException("The lock was entered too often by one thread");

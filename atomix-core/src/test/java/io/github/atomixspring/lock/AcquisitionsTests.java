@@ -127,6 +127,17 @@ class AcquisitionsTests {
 	}
 
 	@Test
+	void checkGivesBackAnExpiredGrantOnce() {
+		Grant grant = this.node.lock(LEASE);
+		assertThat(this.node.acquisitions.checkLost(grant)).isFalse();
+		this.node.pause = Duration.ofMillis(3800);
+		assertThat(this.node.acquisitions.checkLost(grant)).isTrue();
+		assertThat(this.node.acquisitions.checkLost(grant)).isTrue();
+		this.node.assertLost(grant);
+		assertThat(state().held()).isFalse();
+	}
+
+	@Test
 	void releaseJustBeforeTheEndOfTheLeaseSucceeds() {
 		Grant grant = this.node.lock(LEASE);
 		this.node.pause = Duration.ofMillis(3799);

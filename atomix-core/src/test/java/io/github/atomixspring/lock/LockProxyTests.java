@@ -66,9 +66,12 @@ class LockProxyTests {
 
 	private final List<Long> losses = new CopyOnWriteArrayList<>();
 
+	/** How far the clock is ahead of the timers, as after a pause of the process. */
+	private volatile long pause;
+
 	private DistributedLock create(FakeSession node) {
 		LockProxy proxy = new LockProxy(node, "a", () -> {
-		}, this.cluster::nanoTime);
+		}, () -> this.cluster.nanoTime() + this.pause);
 		proxy.open();
 		return proxy;
 	}
@@ -116,6 +119,26 @@ class LockProxyTests {
 		assertThat(this.lock.isHeldByCurrentThread()).isTrue();
 		this.lock.unlock();
 		assertThat(this.lock.isLocked()).isFalse();
+	}
+
+	@Test
+	void expiredLeaseIsNotReenteredEvenIfItsTimerIsLate() throws Exception {
+		assertThat(this.lock.tryLock(Duration.ZERO, Duration.ofSeconds(4))).isTrue();
+		long expired = this.lock.fencingToken();
+		this.pause = Duration.ofSeconds(4).toNanos();
+		assertThat(this.lock.tryLock()).isTrue();
+		assertThat(this.lock.fencingToken()).isGreaterThan(expired);
+		this.lock.unlock();
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(this.lock::unlock);
+	}
+
+	@Test
+	void innerUnlockReportsAnExpiredLeaseEvenIfItsTimerIsLate() throws Exception {
+		assertThat(this.lock.tryLock(Duration.ZERO, Duration.ofSeconds(4))).isTrue();
+		this.lock.lock();
+		this.pause = Duration.ofSeconds(4).toNanos();
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(this.lock::unlock);
+		assertThat(this.other.tryLock()).isTrue();
 	}
 
 	@Test
