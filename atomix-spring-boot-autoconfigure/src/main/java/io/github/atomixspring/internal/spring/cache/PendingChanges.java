@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.spring.cache;
 
+import java.lang.ref.SoftReference;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 import io.github.atomixspring.internal.spring.cache.CacheStore.Claim;
@@ -64,7 +66,7 @@ public final class PendingChanges<K, E> {
 	 * The values of the changes, the least recently used first. A future may add one on
 	 * another thread.
 	 */
-	private final Map<Change<E>, E> values = new LinkedHashMap<>(16, 0.75f, true);
+	private final Map<Change<E>, Supplier<@Nullable E>> values = new LinkedHashMap<>(16, 0.75f, true);
 
 	/** The keys that it has loaded for everybody, each with the savepoint before it. */
 	private final Map<K, @Nullable Object> loaded = new HashMap<>();
@@ -139,14 +141,15 @@ public final class PendingChanges<K, E> {
 
 	// A change that loses its value remains as an eviction.
 	private synchronized void keep(Change<E> change, E value) {
-		this.values.put(change, value);
+		this.values.put(change, this.limits.softValues() ? new SoftReference<>(value)::get : () -> value);
 		if (this.values.size() > this.limits.maxValues()) {
 			this.values.remove(this.values.keySet().iterator().next());
 		}
 	}
 
 	private synchronized @Nullable E valueOf(Change<E> change) {
-		return this.values.get(change);
+		Supplier<@Nullable E> value = this.values.get(change);
+		return (value != null) ? value.get() : null;
 	}
 
 	/**
@@ -253,9 +256,10 @@ public final class PendingChanges<K, E> {
 	 * @param <E> the type of the entries
 	 * @param limitsKeys whether the changed keys have to fit into one message
 	 * @param maxValues how many values a transaction keeps
+	 * @param softValues whether so many values might not fit into the heap
 	 * @param weigher estimates the bytes of an entry
 	 */
-	public record Limits<E>(boolean limitsKeys, long maxValues, ToIntFunction<E> weigher) {
+	public record Limits<E>(boolean limitsKeys, long maxValues, boolean softValues, ToIntFunction<E> weigher) {
 	}
 
 	/**

@@ -123,7 +123,7 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	// The size of an object is unknown, so only the number of values is limited.
 	@Override
 	public Limits<ValueWrapper> limits() {
-		return new Limits<>(true, this.entries.maxPendingValues(), (entry) -> 0);
+		return new Limits<>(true, this.entries.maxPendingValues(), !this.entries.hasMaximumSize(), (entry) -> 0);
 	}
 
 	@Override

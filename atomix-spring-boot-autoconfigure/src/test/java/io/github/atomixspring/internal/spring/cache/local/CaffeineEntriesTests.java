@@ -17,12 +17,18 @@
 package io.github.atomixspring.internal.spring.cache.local;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.github.atomixspring.internal.spring.cache.PendingChanges;
+import io.github.atomixspring.spring.testing.ChildJvm;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.cache.Cache.ValueWrapper;
 import org.springframework.cache.caffeine.CaffeineCache;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link CaffeineEntries}.
@@ -40,6 +46,38 @@ class CaffeineEntriesTests {
 					.build());
 		cache.put("first", "content");
 		assertThat(new CaffeineEntries(cache, cache.getNativeCache()).maxPendingValues()).isEqualTo(kept);
+	}
+
+	@Test
+	@Tag("slow")
+	void transactionCanLoadMoreThanTheHeapHoldsIfItsCacheCan() throws Exception {
+		try (ChildJvm process = new ChildJvm("96m", LargeValues.class)) {
+			assertThat(process.awaitExit()).isZero();
+		}
+	}
+
+	public static final class LargeValues {
+
+		private LargeValues() {
+		}
+
+		public static void main(String[] args) {
+			load(Caffeine.newBuilder().maximumSize(20));
+			load(Caffeine.newBuilder().softValues());
+			load(Caffeine.newBuilder().maximumWeight(20_000_000).weigher((key, value) -> ((byte[]) value).length));
+		}
+
+		private static void load(Caffeine<Object, Object> caffeine) {
+			LocalStore store = new LocalStore("files", new CaffeineCache("files", caffeine.build()), mock(), mock(),
+					mock());
+			PendingChanges<Object, ValueWrapper> changes = new PendingChanges<>(store.limits());
+			changes.clear();
+			for (int key = 0; key < 200; key++) {
+				changes.beginLoad(key).put(store.encode(new byte[1_000_000]), false);
+			}
+			assertThat(changes.entry(199)).isNotNull();
+		}
+
 	}
 
 }
