@@ -22,6 +22,7 @@ import java.util.List;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.registry.RegistryOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Scripted scenarios in the simulator. All checks of the random runs apply to them, so a
  * scenario that begins no new history has also kept each answered write.
  */
+@Tag("full-length")
 class ScenarioTests extends AbstractScenarioTests {
 
 	@Test

@@ -29,6 +29,7 @@ import java.util.TreeSet;
 
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.primitive.PrimitiveType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.dataformat.cbor.CBORMapper;
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that every message survives its way over the wire, from an older and to a newer
  * version too.
  */
+@Tag("full-length")
 class MessagesTests {
 
 	private final CBORMapper mapper = new CBORMapper();

@@ -21,6 +21,7 @@ import java.util.Optional;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.annotation.Primitive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -43,6 +44,7 @@ import static org.mockito.Mockito.never;
 /**
  * Tests for beans that take the place of what {@link Primitive @Primitive} injects.
  */
+@Tag("full-length")
 class ReplacedPrimitivesTests {
 
 	private final TestAtomix node = TestAtomix.create();
