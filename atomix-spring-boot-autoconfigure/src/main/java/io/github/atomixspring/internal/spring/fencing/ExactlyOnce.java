@@ -169,9 +169,8 @@ public final class ExactlyOnce {
 			long now = ExactlyOnce.this.scheduler.nanoTime();
 			Reading known = this.reading;
 			if (known == null || now - known.readAt() > LOW_WATERMARK_CACHE_NANOS) {
-				known = new Reading(
-						onOwnConnection("Reading the low watermark of '" + this.name + "'", this.table::lowWatermarks),
-						now);
+				known = new Reading(onOwnConnection("Reading the completion records of '" + this.name + "'",
+						this.table::lowWatermarks), now);
 				this.reading = known;
 			}
 			return known.lowWatermarks();
