@@ -71,7 +71,7 @@ final class OutageTolerance {
 		if (!(this.node instanceof AtomixReplica replica)) {
 			return this.hasConnected;
 		}
-		if (this.hasConnected && replica.status().state() == NodeState.RUNNING) {
+		if (!this.hasJoined && this.hasConnected && replica.status().state() == NodeState.RUNNING) {
 			this.hasJoined = true;
 		}
 		// The other instances can serve the requests of one that is cut off.
