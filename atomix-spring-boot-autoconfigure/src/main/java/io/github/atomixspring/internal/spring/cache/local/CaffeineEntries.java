@@ -71,11 +71,6 @@ class CaffeineEntries extends LocalEntries {
 			.orElseGet(super::maxPendingValues);
 	}
 
-	@Override
-	boolean hasMaximumSize() {
-		return this.caffeine.policy().eviction().filter((limit) -> !limit.isWeighted()).isPresent();
-	}
-
 	// The cached values tell what a typical one weighs.
 	private long estimateCapacity(long maxWeight, long weight) {
 		return (weight > 0) ? Math.min((long) ((double) maxWeight / weight * this.caffeine.estimatedSize()),

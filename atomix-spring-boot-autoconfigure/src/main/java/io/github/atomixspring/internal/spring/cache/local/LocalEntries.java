@@ -104,13 +104,6 @@ class LocalEntries {
 		return MAX_PENDING_VALUES;
 	}
 
-	/**
-	 * Returns whether the application has said how many values fit into its heap.
-	 */
-	boolean hasMaximumSize() {
-		return false;
-	}
-
 	boolean isLoading(Object key) {
 		return false;
 	}

@@ -120,10 +120,11 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 		return entry;
 	}
 
-	// The size of an object is unknown, so only the number of values is limited.
+	// The size of an object is unknown, so only the number of values is limited. They
+	// might not fit into the heap, since the cache can have soft or weak values itself.
 	@Override
 	public Limits<ValueWrapper> limits() {
-		return new Limits<>(true, this.entries.maxPendingValues(), !this.entries.hasMaximumSize(), (entry) -> 0);
+		return new Limits<>(true, this.entries.maxPendingValues(), true, (entry) -> 0);
 	}
 
 	@Override

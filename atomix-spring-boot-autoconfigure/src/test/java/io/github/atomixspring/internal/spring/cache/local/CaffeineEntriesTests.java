@@ -64,6 +64,7 @@ class CaffeineEntriesTests {
 		public static void main(String[] args) {
 			load(Caffeine.newBuilder().maximumSize(20));
 			load(Caffeine.newBuilder().softValues());
+			load(Caffeine.newBuilder().softValues().maximumSize(10_000));
 			load(Caffeine.newBuilder().maximumWeight(20_000_000).weigher((key, value) -> ((byte[]) value).length));
 		}
 
