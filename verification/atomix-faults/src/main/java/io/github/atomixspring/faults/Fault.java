@@ -368,7 +368,7 @@ enum Fault {
 			// Not what it said before: it may have got more meanwhile.
 			long last = strike.awaitNews(follower).lastIndex();
 			// Whichever of them leads afterwards.
-			boolean purged = Clock.await(PURGE, () -> logStart(others) > last + 1);
+			boolean purged = Clock.await(PURGE, () -> logStart(others) > last + INFLIGHT_ENTRIES);
 			long start = logStart(others);
 			strike.prove(purged, "the logs of %s began at %d, %s had %d".formatted(others, start, follower, last));
 			strike.unblock();
@@ -598,6 +598,12 @@ enum Fault {
 	};
 
 	private static final Duration PURGE = Duration.ofSeconds(40);
+
+	/**
+	 * Far more entries than a leader sends without a reply under these workloads. TCP
+	 * delivers those after a short partition, which could spare a follower the snapshot.
+	 */
+	private static final int INFLIGHT_ENTRIES = 200;
 
 	private static final Duration AGE = Duration.ofSeconds(5);
 
