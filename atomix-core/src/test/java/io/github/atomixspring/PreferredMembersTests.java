@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.cluster.Member;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests of the members that an {@link AtomixClient} tries first, with members that hang
  * up.
  */
+@Tag("full-length")
 class PreferredMembersTests {
 
 	private static final int MEMBERS = 6;

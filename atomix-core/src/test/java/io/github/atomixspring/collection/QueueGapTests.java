@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.proxy.ShakyNode;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.testing.Iterations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * while nodes take elements, wait for them and run out of time. No element comes twice,
  * and for each one that is lost somebody was told that an outcome is unknown.
  */
+@Tag("full-length")
 class QueueGapTests {
 
 	private static final int RUNS = Iterations.of(2000);

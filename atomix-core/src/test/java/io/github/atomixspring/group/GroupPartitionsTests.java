@@ -27,6 +27,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -89,6 +90,7 @@ class GroupPartitionsTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void slowListenerIsToldTheDifferenceToWhatItKnows() throws Exception {
 		FakeSession threaded = this.cluster.connect("n3").withCallbackExecutor((task) -> new Thread(task).start());
 		this.other.join("a");

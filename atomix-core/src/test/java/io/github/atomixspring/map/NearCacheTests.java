@@ -46,6 +46,7 @@ import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Versioned;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -326,6 +327,7 @@ class NearCacheTests {
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { 3, 100 })
+	@Tag("full-length")
 	void neverGoesBackInTime(int limit) throws Exception {
 		ExecutorService pool = Executors.newCachedThreadPool();
 		try {

@@ -27,6 +27,7 @@ import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -44,6 +45,7 @@ import static org.awaitility.Awaitility.await;
  * and of the limits of a listener in {@code docs/details/tasks.md}.
  */
 @ExtendWith(SingleMember.class)
+@Tag("full-length")
 class OrderedTasksSnippetsTests {
 
 	@Test

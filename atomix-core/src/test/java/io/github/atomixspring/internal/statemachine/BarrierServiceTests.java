@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -76,6 +77,7 @@ class BarrierServiceTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void behavesLikeTheModel() {
 		Random random = new Random(31);
 		List<Long> sessions = new ArrayList<>(List.of(this.session));
@@ -191,6 +193,7 @@ class BarrierServiceTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void waitersHaveALimit() {
 		create(this.session, Integer.toString(Integer.MAX_VALUE));
 		for (int i = 0; i < Waiters.LIMIT; i++) {

@@ -40,6 +40,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -99,6 +100,7 @@ class BusServiceTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void behavesLikeTheModel() {
 		Random random = new Random(31);
 		for (int i = 0; i < 4; i++) {

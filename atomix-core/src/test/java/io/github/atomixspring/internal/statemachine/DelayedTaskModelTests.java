@@ -36,6 +36,7 @@ import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -70,6 +71,7 @@ class DelayedTaskModelTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
+	@Tag("full-length")
 	void behavesLikeTheModel(long seed) {
 		Random random = new Random(seed);
 		this.log.submit(this.producer,

@@ -36,6 +36,7 @@ import io.github.atomixspring.internal.protocol.TaskControlMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -73,6 +74,7 @@ class OrderedTaskModelTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
+	@Tag("full-length")
 	void behavesLikeTheModel(long seed) {
 		this.random.setSeed(seed);
 		for (int i = 0; i < Iterations.of(20_000); i++) {

@@ -569,6 +569,7 @@ class QueueServiceTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("full-length")
 	void behavesLikeTheModel(boolean collecting) {
 		Random random = new Random(29);
 		if (collecting) {

@@ -82,6 +82,7 @@ class SemaphoreServiceTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void behavesLikeTheModel() {
 		Random random = new Random(23);
 		List<Long> sessions = new ArrayList<>(List.of(this.session));

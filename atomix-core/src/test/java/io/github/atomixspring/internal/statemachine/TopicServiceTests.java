@@ -36,6 +36,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TopicMessages;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -91,6 +92,7 @@ class TopicServiceTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void behavesLikeTheModel() {
 		Random random = new Random(23);
 		for (int i = 0; i < 4; i++) {

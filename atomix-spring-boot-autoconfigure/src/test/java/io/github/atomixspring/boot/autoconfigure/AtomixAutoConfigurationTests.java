@@ -41,6 +41,7 @@ import io.github.atomixspring.spring.event.LeadershipRevokedEvent;
 import io.github.atomixspring.spring.health.AtomixClusterHealthIndicator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -129,6 +130,7 @@ class AtomixAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void contextCanBeStoppedAndStartedAgain() {
 		this.contextRunner.withUserConfiguration(Prices.class, Work.class).run((context) -> {
 			Prices prices = context.getBean(Prices.class);
@@ -147,6 +149,7 @@ class AtomixAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void contextCanBePausedAndRestarted() {
 		this.contextRunner.withUserConfiguration(Prices.class).run((context) -> {
 			Prices prices = context.getBean(Prices.class);
@@ -175,6 +178,7 @@ class AtomixAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void waitingForOthersIsToldAndCanBeEnded(CapturedOutput output) {
 		// The id tells its threads from those of the node that other test classes share.
 		int port = FreePort.find();

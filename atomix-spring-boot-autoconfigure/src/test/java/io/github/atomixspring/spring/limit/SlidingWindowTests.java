@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.map.DistributedMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -74,6 +75,7 @@ class SlidingWindowTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void floodOfNamesEndsAtTheBudgetAndLeavesKnownNamesAlone(CapturedOutput output) {
 		RateLimiter limiter = limiter(30, NameBudget.WhenFull.REJECT);
 		assertThat(permitted(limiter, "known", 1)).isOne();

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.test.autoconfigure.json.JsonTest;
@@ -48,6 +49,7 @@ class AutoConfigureAtomixTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void contextsThatLiveAtTheSameTimeDoNotCollide() {
 		TestContext one = testContext(One.class);
 		TestContext other = testContext(Other.class);
@@ -74,6 +76,7 @@ class AutoConfigureAtomixTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void contextThatWasPausedGoesOn() {
 		TestContext one = testContext(One.class);
 		atomix(one).atomicLong("count").set(1);
@@ -87,6 +90,7 @@ class AutoConfigureAtomixTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void electionTimeoutIsShortUnlessItIsConfigured() {
 		TestContext one = testContext(One.class);
 		TestContext slow = testContext(Slow.class);

@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the API has all that {@code public-api.txt} lists: what programs use stays.
  * With {@code -Dapi.update} the test writes the file, which then lists what was added.
  */
+@Tag("full-length")
 class PublicApiTests {
 
 	private static final Path FILE = Path.of("src/test/resources/public-api.txt");

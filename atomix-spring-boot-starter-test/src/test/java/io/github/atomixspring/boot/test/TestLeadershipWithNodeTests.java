@@ -24,6 +24,7 @@ import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.election.Leadership;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -40,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @AutoConfigureAtomix
 @AutoConfigureTestLeadership
 @Import(TestLeadershipWithNodeTests.Work.class)
+@Tag("full-length")
 class TestLeadershipWithNodeTests {
 
 	@Test

@@ -26,6 +26,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.leader.LogAppender;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,6 +67,7 @@ class AppendRequestsTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void entriesInQuickSuccessionTellOfCommitsOncePerInterval() throws IOException {
 		assertThat(entries().getLeaderCommit()).isEqualTo(-1);
 		this.committed = 5;

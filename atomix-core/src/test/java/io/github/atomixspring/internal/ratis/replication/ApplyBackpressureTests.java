@@ -22,6 +22,7 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -51,6 +52,7 @@ class ApplyBackpressureTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void entriesWaitUntilEnoughIsApplied() {
 		given(this.division.getRaftLog().getLastCommittedIndex()).willReturn((long) ENTRIES);
 		assertThat(this.backpressure.awaitRoom(this.division, request(ENTRIES + 1))).isFalse();

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.spring.cache.CoherentCacheManager;
 import io.github.atomixspring.spring.testing.OneMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
@@ -42,6 +43,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for {@link AtomixCachesEndpointAutoConfiguration}.
  */
+@Tag("full-length")
 class AtomixCachesEndpointAutoConfigurationTests {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);

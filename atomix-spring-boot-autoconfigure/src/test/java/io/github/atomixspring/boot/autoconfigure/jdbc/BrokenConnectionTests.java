@@ -29,6 +29,7 @@ import io.github.atomixspring.registry.RegistryException;
 import io.github.atomixspring.spring.testing.Cable;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.h2.jdbc.JdbcConnection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.core.io.ClassPathResource;
@@ -42,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests broken connections that HikariCP does not recognize by their SQL state, such as
  * those of H2.
  */
+@Tag("full-length")
 class BrokenConnectionTests {
 
 	@Test

@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.runtime.StoppableThread;
 import io.github.atomixspring.internal.spring.work.Conclusion.Kind;
 import io.github.atomixspring.primitive.AtomixException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -156,6 +157,7 @@ class GivenUpWorkTests {
 	}
 
 	@Test
+	@Tag("full-length")
 	void workThatBlocksAfterALateCommitIsInterrupted() {
 		timeOutInTheCommit();
 		Conclusion conclusion = run(() -> {
