@@ -79,8 +79,10 @@ final class RegistryAlarm {
 			.formatted(this.host, RAISED, warnings, CLEARED, recoveries));
 	}
 
+	// The voter shares its log with the suite's own clients, which report the outage too.
 	private long logged(String text) throws IOException {
-		return this.host.log().lines().skip(this.linesBefore).filter((line) -> line.contains(text)).count();
+		String message = "'%s' %s".formatted(this.host, text);
+		return this.host.log().lines().skip(this.linesBefore).filter((line) -> line.contains(message)).count();
 	}
 
 }
