@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.internal.net.session.ClientConnector;
 import io.github.atomixspring.internal.net.session.KnownClusterId;
 import io.github.atomixspring.internal.net.session.LocalReader;
+import io.github.atomixspring.internal.net.tls.KeyRole;
 import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.registry.ClientTransport;
 import io.github.atomixspring.internal.registry.RegistryConnector;
@@ -233,10 +234,11 @@ public final class AtomixClient extends AbstractNode {
 			checkRatisVersion();
 			String node = (this.nodeId != null) ? this.nodeId : "client-" + Scheduler.system("client").randomUuid();
 			ClusterRegistry found = this.registry;
+			TlsConfig configured = configuredTls(KeyRole.CLIENT, found != null, false);
 			if (found != null) {
 				checkRegistry(false, this.preferredMembers);
 				Scheduler scheduler = Scheduler.system(node);
-				ClientTransport transport = new ClientTransport(found, clusterName(), node, tlsForAnyHost(),
+				ClientTransport transport = new ClientTransport(found, clusterName(), node, configured,
 						(tls) -> Transports.links(node, 0, tls), scheduler);
 				return configure(new AtomixClient(session(node, scheduler),
 						new RegistryConnector(found.toString(), () -> AsyncStore.of(found, "registry", node, scheduler),
@@ -246,7 +248,7 @@ public final class AtomixClient extends AbstractNode {
 			List<Member> preferred = MemberRules.BUILDER.checkClient(members(), this.preferredMembers);
 			ServerConfig.checkPartitions(partitions());
 			MemberRules.BUILDER.checkHosts(MemberRules.MEMBERS, members());
-			return configure(new AtomixClient(session(node, Scheduler.system(node)), members(), preferred, tls()));
+			return configure(new AtomixClient(session(node, Scheduler.system(node)), members(), preferred, configured));
 		}
 
 	}

@@ -986,7 +986,7 @@ public final class AtomixReplica extends AbstractNode {
 					: Objects.requireNonNullElse(this.storageDirectory, Path.of("data", "atomix"));
 			String bind = (this.bindHost != null) ? this.bindHost : self.host();
 			clusterName(ServerConfig.storedName(clusterName(), directory));
-			TlsConfig tls = (registryConfig != null) ? tlsForAnyHost() : tls();
+			TlsConfig tls = configuredTls(KeyRole.MEMBER, registryConfig != null, this.insecure);
 			AutomaticTls automaticTls = null;
 			if (registryConfig != null && tls == null && !this.insecure && AutomaticTls.isNeededFor(bind)) {
 				automaticTls = new AutomaticTls(registryConfig.registry(), clusterName(), self.id(), KeyRole.MEMBER,

@@ -49,8 +49,8 @@ class ClientConfiguration {
 		NodeSettings settings = NodeSettings.forClient(properties,
 				(registry != null) ? null : connectionDetails.getMembers(), name);
 		AtomixClient.Builder builder = ClientSettings.builder(properties, settings, registry)
-			.callbackExecutor(threads.callbackExecutor())
-			.tls(tls.create(connectionDetails));
+			.callbackExecutor(threads.callbackExecutor());
+		tls.apply(builder, connectionDetails, registry != null);
 		PropertyMapper map = PropertyMapper.get();
 		map.from(connectionDetails::getClusterName).to(builder::clusterName);
 		map.from(connectionDetails::getPartitions).to(builder::partitions);

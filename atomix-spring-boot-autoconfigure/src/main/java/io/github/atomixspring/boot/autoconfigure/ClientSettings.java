@@ -77,9 +77,11 @@ public final class ClientSettings {
 		NodeSettings settings = NodeSettings.forClient(properties, (registry != null) ? null : details.getMembers(),
 				DEFAULT_NAME);
 		// The id of the node belongs to the node of the application.
-		return builder(properties, settings, registry).nodeId(uniqueName(application) + "-" + purpose)
-			.operationTimeout(timeout)
-			.tls(tls.create(details));
+		AtomixClient.Builder builder = builder(properties, settings, registry)
+			.nodeId(uniqueName(application) + "-" + purpose)
+			.operationTimeout(timeout);
+		tls.apply(builder, details, registry != null);
+		return builder;
 	}
 
 	/**

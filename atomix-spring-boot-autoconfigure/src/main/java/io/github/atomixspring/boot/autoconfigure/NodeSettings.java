@@ -61,7 +61,10 @@ record NodeSettings(String id, List<Member> members) {
 		check(properties);
 		checkSingle(properties.getCluster(), members);
 		Member self = (members.isEmpty()) ? single(properties.getNode()) : self(properties.getNode(), members);
-		checkExposure(properties, "instance '" + self.id() + "'", NODE_ADDRESS, self.host(), tls, "");
+		BindHost bind = BindHost.of(properties, NODE_ADDRESS, self.host());
+		RULES.checkExposure("instance '" + self.id() + "'", bind.property(), bind.host(),
+				tls || properties.getSecurity().isInsecure(), (properties.getSsl().isTurnedOff())
+						? ". For a secret or a bundle to apply, remove atomix.ssl.enabled=false" : "");
 		return new NodeSettings(self.id(), (members.isEmpty()) ? List.of(self) : members);
 	}
 
@@ -92,9 +95,9 @@ record NodeSettings(String id, List<Member> members) {
 		checkStillSo(properties, AtomixProperties.Mode.REPLICA);
 		RULES.checkClusterName(properties.getCluster().getName().strip());
 		check(properties);
-		checkExposure(properties, "this instance", RegistrySettings.HOST, properties.getRegistry().getHost(),
-				tls || allowsAutomaticTls(properties),
-				". For automatic TLS, leave out atomix.ssl.enabled, atomix.security.members and atomix.security.clients");
+		BindHost bind = BindHost.of(properties, RegistrySettings.HOST, properties.getRegistry().getHost());
+		RULES.checkExposureWithRegistry(bind.property(), bind.host(),
+				tls || allowsAutomaticTls(properties) || properties.getSecurity().isInsecure());
 		String id = properties.getNode().getId();
 		return (id != null) ? single(properties.getNode()).id() : null;
 	}
@@ -159,18 +162,6 @@ record NodeSettings(String id, List<Member> members) {
 						+ "=" + value + ", or start the application without " + "spring.aot.enabled");
 	}
 
-	private static void checkExposure(AtomixProperties properties, String node, String hostProperty,
-			@Nullable String ownHost, boolean tls, String hint) {
-		String bindHost = properties.getNode().getBindHost();
-		String property = (bindHost != null) ? "atomix.node.bind-host" : hostProperty;
-		String host = (bindHost != null) ? bindHost : ownHost;
-		if (host != null) {
-			host = host.trim();
-			RULES.checkText(property, host);
-		}
-		RULES.checkExposure(node, property, host, tls || properties.getSecurity().isInsecure(), hint);
-	}
-
 	static Member single(AtomixProperties.Node node) {
 		String address = (StringUtils.hasText(node.getAddress())) ? node.getAddress().trim() : DEFAULT_ADDRESS;
 		String id = (node.getId() != null) ? node.getId().trim() : DEFAULT_ID;
@@ -215,6 +206,27 @@ record NodeSettings(String id, List<Member> members) {
 			.orElseThrow(() -> new InvalidConfigurationException(NODE_ADDRESS, address,
 					"none of " + MemberRules.describe(members) + " has this address",
 					"Correct atomix.node.address, or set atomix.node.id to the id of this member"));
+	}
+
+	/**
+	 * The host on which a replica listens.
+	 *
+	 * @param property the property that names it
+	 * @param host the host, or null for the address of the machine
+	 */
+	private record BindHost(String property, @Nullable String host) {
+
+		static BindHost of(AtomixProperties properties, String hostProperty, @Nullable String ownHost) {
+			String bindHost = properties.getNode().getBindHost();
+			String property = (bindHost != null) ? "atomix.node.bind-host" : hostProperty;
+			String host = (bindHost != null) ? bindHost : ownHost;
+			if (host != null) {
+				host = host.trim();
+				RULES.checkText(property, host);
+			}
+			return new BindHost(property, host);
+		}
+
 	}
 
 }

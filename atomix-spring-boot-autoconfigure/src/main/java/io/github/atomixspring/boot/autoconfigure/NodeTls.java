@@ -18,9 +18,11 @@ package io.github.atomixspring.boot.autoconfigure;
 
 import java.util.List;
 
+import io.github.atomixspring.NodeBuilder;
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
+import io.github.atomixspring.internal.settings.SecretRules;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +34,16 @@ import org.springframework.boot.ssl.SslOptions;
 import org.springframework.util.StringUtils;
 
 /**
- * Makes the TLS of a node from an SSL bundle, and keeps it up to date with that.
+ * Makes the TLS of a node from a secret or an SSL bundle, and keeps it up to date with
+ * the bundle.
  */
 final class NodeTls {
 
 	private static final Log logger = LogFactory.getLog(NodeTls.class);
 
 	private static final String BUNDLE = "atomix.ssl.bundle";
+
+	private static final SecretRules SECRET_RULES = new SecretRules(InvalidConfigurationException::new);
 
 	private final AtomixProperties properties;
 
@@ -55,14 +60,46 @@ final class NodeTls {
 	}
 
 	/**
-	 * Returns the TLS of the node. Connection details without a bundle leave the choice
+	 * Gives a builder the secrets or the certificates of the node.
+	 * @param registry whether the node has a registry
+	 * @return whether the node has either
+	 * @throws InvalidConfigurationException if they cannot be used
+	 */
+	boolean apply(NodeBuilder<?> builder, AtomixConnectionDetails details, boolean registry) {
+		AtomixProperties.Security security = this.properties.getSecurity();
+		AtomixProperties.Ssl ssl = this.properties.getSsl();
+		SslBundle supplied = (details instanceof PropertiesAtomixConnectionDetails) ? null : details.getSslBundle();
+		if (security.getSecret() != null) {
+			// Also with TLS turned off, so that no member with a secret is ever exposed.
+			SECRET_RULES.checkNotInsecure(security.isInsecure());
+		}
+		if (ssl.isTurnedOff() || SECRET_RULES.check(security.getSecret(), security.getPreviousSecret()).isEmpty()) {
+			TlsConfig tls = create(supplied);
+			builder.tls(tls);
+			return tls != null;
+		}
+		SECRET_RULES.checkConflicts(supplied != null || StringUtils.hasText(ssl.getBundle()), registry);
+		checkNoNames("atomix.security.members", security.getMembers());
+		checkNoNames("atomix.security.clients", security.getClients());
+		builder.secret(security.getSecret()).previousSecret(security.getPreviousSecret());
+		return true;
+	}
+
+	private static void checkNoNames(String property, List<String> names) {
+		if (!names.isEmpty()) {
+			throw SECRET_RULES.conflict(property,
+					"those names only apply to your own certificates, and whoever has the secret is admitted");
+		}
+	}
+
+	/**
+	 * Returns the TLS of a bundle. Connection details without a bundle leave the choice
 	 * to the properties, so that details that only tell the members turn nothing off.
 	 * @return the configuration, or null for plain text
 	 * @throws InvalidConfigurationException if there is no such bundle, or if it cannot
 	 * be used
 	 */
-	@Nullable TlsConfig create(AtomixConnectionDetails details) {
-		SslBundle supplied = (details instanceof PropertiesAtomixConnectionDetails) ? null : details.getSslBundle();
+	private @Nullable TlsConfig create(@Nullable SslBundle supplied) {
 		if (supplied != null) {
 			return configure(supplied, credentials(supplied));
 		}
@@ -77,11 +114,11 @@ final class NodeTls {
 
 	/**
 	 * Returns the bundle that the properties name.
-	 * @return the bundle, or null if they turn TLS off
+	 * @return the bundle, or null if they turn TLS off or have a secret
 	 * @throws InvalidConfigurationException if there is no such bundle
 	 */
 	@Nullable SslBundle namedBundle() {
-		if (!this.properties.getSsl().isEnabled()) {
+		if (!this.properties.getSsl().isEnabled() || this.properties.getSecurity().getSecret() != null) {
 			return null;
 		}
 		if (!StringUtils.hasText(this.properties.getSsl().getBundle())) {

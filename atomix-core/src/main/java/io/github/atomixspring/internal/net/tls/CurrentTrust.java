@@ -44,7 +44,11 @@ public final class CurrentTrust extends X509ExtendedTrustManager {
 	}
 
 	private X509ExtendedTrustManager trustFor(X509Certificate[] chain) throws UntrustedKeyException {
-		if (KeyRole.of(chain[0]) != null && TlsMode.of(this.tls) != TlsMode.AUTOMATIC) {
+		TlsMode mode = TlsMode.of(this.tls);
+		if (mode != TlsMode.SECRET && SecretTrust.isClaimedBy(chain[0])) {
+			throw new UntrustedKeyException("it has a secret, and this instance has none" + TlsMode.SAME_SECRET, false);
+		}
+		if (KeyRole.of(chain[0]) != null && mode == TlsMode.CONFIGURED) {
 			throw new UntrustedKeyException(
 					"it uses automatic TLS, and this instance has a certificate of its own" + TlsMode.SAME_BUNDLE,
 					false);

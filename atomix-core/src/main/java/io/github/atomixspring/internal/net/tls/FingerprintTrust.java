@@ -16,18 +16,13 @@
 
 package io.github.atomixspring.internal.net.tls;
 
-import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.X509ExtendedTrustManager;
-
 /**
  * Trusts a certificate if its fingerprint is published for the role that it claims.
- * {@link CurrentTrust} and the port then check that the role is sufficient.
  */
-final class FingerprintTrust extends X509ExtendedTrustManager {
+final class FingerprintTrust extends NodeKeyTrust {
 
 	private final KeyDirectory directory;
 
@@ -35,7 +30,8 @@ final class FingerprintTrust extends X509ExtendedTrustManager {
 		this.directory = directory;
 	}
 
-	private void check(X509Certificate certificate) throws CertificateException {
+	@Override
+	void check(X509Certificate certificate) throws CertificateException {
 		KeyRole role = KeyRole.of(certificate);
 		if (role == null) {
 			throw new UntrustedKeyException(
@@ -43,41 +39,6 @@ final class FingerprintTrust extends X509ExtendedTrustManager {
 					false);
 		}
 		this.directory.check(role, NodeKey.fingerprint(certificate));
-	}
-
-	@Override
-	public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-		check(chain[0]);
-	}
-
-	@Override
-	public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-		check(chain[0]);
-	}
-
-	@Override
-	public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-		check(chain[0]);
-	}
-
-	@Override
-	public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-		check(chain[0]);
-	}
-
-	@Override
-	public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-		check(chain[0]);
-	}
-
-	@Override
-	public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-		check(chain[0]);
-	}
-
-	@Override
-	public X509Certificate[] getAcceptedIssuers() {
-		return new X509Certificate[0];
 	}
 
 }

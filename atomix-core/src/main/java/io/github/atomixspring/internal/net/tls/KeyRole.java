@@ -24,8 +24,8 @@ import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the key of a node with automatic TLS may be used for. The role is in the subject
- * of the certificate, and so is covered by its fingerprint.
+ * What a {@link NodeKey} may be used for. The role is in the subject of the certificate,
+ * and so is covered by its fingerprint or by its proof of the secret.
  */
 public enum KeyRole {
 
@@ -41,7 +41,7 @@ public enum KeyRole {
 
 	/**
 	 * Returns the role that a certificate claims.
-	 * @return the role, or null if the certificate is not one of automatic TLS
+	 * @return the role, or null if the certificate is not that of a {@link NodeKey}
 	 */
 	static @Nullable KeyRole of(X509Certificate certificate) {
 		for (KeyRole role : values()) {

@@ -22,17 +22,20 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Principal;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Function;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
+import javax.security.auth.x500.X500Principal;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.TlsConfig;
@@ -41,8 +44,8 @@ import io.github.atomixspring.internal.digest.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key that a node with automatic TLS generates for itself. It exists only in the
- * memory of the process.
+ * The key that a node with automatic TLS or a secret generates for itself. It exists only
+ * in the memory of the process.
  */
 public final class NodeKey extends X509ExtendedKeyManager {
 
@@ -50,7 +53,9 @@ public final class NodeKey extends X509ExtendedKeyManager {
 
 	private static final String ALIAS = "node";
 
-	private final KeyDirectory directory;
+	private final NodeKeyTrust trust;
+
+	private final @Nullable KeyDirectory directory;
 
 	private final PrivateKey key;
 
@@ -59,18 +64,24 @@ public final class NodeKey extends X509ExtendedKeyManager {
 	private final String fingerprint;
 
 	/**
-	 * Generates a key.
+	 * Generates a key for automatic TLS.
 	 * @param directory knows the keys of the other nodes
 	 * @throws ClusterConfigurationException if the JVM has no elliptic curves
 	 */
 	public NodeKey(KeyRole role, KeyDirectory directory) {
+		this(role, new FingerprintTrust(directory), directory, (key) -> role.subject());
+	}
+
+	private NodeKey(KeyRole role, NodeKeyTrust trust, @Nullable KeyDirectory directory,
+			Function<PublicKey, X500Principal> issuer) {
+		this.trust = trust;
 		this.directory = directory;
 		try {
 			KeyPairGenerator generator = KeyPairGenerator.getInstance(TYPE);
 			generator.initialize(new ECGenParameterSpec("secp256r1"));
 			KeyPair pair = generator.generateKeyPair();
 			this.key = pair.getPrivate();
-			this.certificate = SelfSignedCertificate.of(pair, role.subject());
+			this.certificate = SelfSignedCertificate.of(pair, role.subject(), issuer.apply(pair.getPublic()));
 			this.fingerprint = fingerprint(this.certificate);
 		}
 		catch (GeneralSecurityException ex) {
@@ -78,6 +89,16 @@ public final class NodeKey extends X509ExtendedKeyManager {
 					+ " a P-256 key and its certificate (" + ex.getMessage() + "): add the module jdk.crypto.ec to the"
 					+ " Java runtime, or give all instances an SSL bundle (atomix.ssl.bundle)", ex);
 		}
+	}
+
+	/**
+	 * Generates a key that is accepted by the nodes of a cluster that have one of the
+	 * secrets.
+	 * @throws ClusterConfigurationException if the JVM has no elliptic curves
+	 */
+	public static NodeKey withSecrets(KeyRole role, String cluster, List<String> secrets) {
+		SecretTrust trust = new SecretTrust(cluster, secrets);
+		return new NodeKey(role, trust, null, (key) -> trust.issuer(role.subject(), key));
 	}
 
 	static String fingerprint(X509Certificate certificate) throws CertificateEncodingException {
@@ -92,12 +113,10 @@ public final class NodeKey extends X509ExtendedKeyManager {
 	}
 
 	/**
-	 * Returns TLS that shows this key, and trusts the keys in the directory.
+	 * Returns TLS that shows this key, and trusts the keys of the cluster.
 	 */
 	public TlsConfig toConfig() {
-		return TlsConfig
-			.of(TlsCredentials.of(new KeyManager[] { this },
-					new TrustManager[] { new FingerprintTrust(this.directory) }))
+		return TlsConfig.of(TlsCredentials.of(new KeyManager[] { this }, new TrustManager[] { this.trust }))
 			.withMembers(List.of(KeyRole.MEMBER.commonName()))
 			.withAnyHost();
 	}
@@ -117,7 +136,7 @@ public final class NodeKey extends X509ExtendedKeyManager {
 	// A caller that does not trust this key never shows its own, so the trust manager
 	// alone would not notice that the key has to be published again.
 	private @Nullable String announce(@Nullable String alias, @Nullable SSLEngine engine) {
-		if (alias != null && engine != null) {
+		if (alias != null && engine != null && this.directory != null) {
 			this.directory.refresh();
 		}
 		return alias;

@@ -49,6 +49,15 @@ public final class PeerProblem {
 	private static final String KEY_REFUSED = "it does not accept the key of this instance: it has yet to read the key,"
 			+ " cannot reach the registry, or uses another registry, as when this instance runs on a copy of the database";
 
+	static final String OTHER_SECRET = "it does not have the secret and the cluster name of this instance: give all members"
+			+ " and clients the same atomix.security.secret and atomix.cluster.name. While you change the secret, keep"
+			+ " the old one in atomix.security.previous-secret";
+
+	/**
+	 * The remedy for a node without TLS whose peer has it.
+	 */
+	public static final String TLS_MISSING = ". Check whether this instance lacks atomix.security.secret or atomix.ssl.bundle";
+
 	/**
 	 * How many causes of a failure are examined, since they may form a cycle.
 	 */
@@ -94,13 +103,18 @@ public final class PeerProblem {
 		if (tls == TlsMode.NONE) {
 			// A server that waits for a handshake cannot be told from one that is killed.
 			return (cause instanceof TlsMismatchException)
-					? "it closed the connection: it was just stopped, or it uses TLS and this instance does not" : null;
+					? "it closed the connection: it was just stopped, or it uses TLS and this instance does not"
+							+ TLS_MISSING
+					: null;
 		}
 		if (cause instanceof TlsMismatchException) {
-			return "it does not use TLS, but this instance does" + ((tls == TlsMode.AUTOMATIC)
-					? ". Its TLS is automatic: set atomix.security.insecure on all members or on none, and do not mix"
-							+ " loopback with other addresses. To change that, stop all members first"
-					: "");
+			return "it does not use TLS, but this instance does" + switch (tls) {
+				case AUTOMATIC ->
+					". Its TLS is automatic: set atomix.security.insecure on all members or on none, and do not mix"
+							+ " loopback with other addresses. To change that, stop all members first";
+				case SECRET -> TlsMode.SAME_SECRET;
+				default -> "";
+			};
 		}
 		if (cause instanceof UntrustedKeyException) {
 			return text;
@@ -127,7 +141,8 @@ public final class PeerProblem {
 			return describeAlert(alert.group(1), tls);
 		}
 		if (text.contains("mpty client certificate chain")) {
-			return "it presented no certificate signed by a CA that this instance trusts";
+			return (tls == TlsMode.SECRET) ? OTHER_SECRET
+					: "it presented no certificate signed by a CA that this instance trusts";
 		}
 		boolean left = text.contains(GAVE_UP) || text.toLowerCase(Locale.ROOT).contains("clos");
 		return (left) ? null : "the TLS handshake failed (" + text + ")";
@@ -136,6 +151,9 @@ public final class PeerProblem {
 	private static String describeAlert(String alert, TlsMode tls) {
 		if (!alert.contains("certificate") && !alert.contains("unknown_ca") && !alert.contains("access_denied")) {
 			return "it aborted the TLS handshake (" + alert + ")";
+		}
+		if (tls == TlsMode.SECRET) {
+			return OTHER_SECRET;
 		}
 		return (tls == TlsMode.AUTOMATIC) ? KEY_REFUSED
 				: "it does not accept the certificate of this instance (" + alert + ")";

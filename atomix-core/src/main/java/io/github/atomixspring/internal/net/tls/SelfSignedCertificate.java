@@ -53,12 +53,13 @@ final class SelfSignedCertificate {
 	 * times, so that the clocks of the nodes do not matter.
 	 * @param keys an EC key pair
 	 */
-	static X509Certificate of(KeyPair keys, X500Principal subject) throws GeneralSecurityException {
+	static X509Certificate of(KeyPair keys, X500Principal subject, X500Principal issuer)
+			throws GeneralSecurityException {
 		byte[] algorithm = HexFormat.of().parseHex(ECDSA_WITH_SHA_256);
 		byte[] serialNumber = encode(INTEGER, new byte[] { 1 });
 		byte[] validity = encode(SEQUENCE, encode(UTC_TIME, "700101000000Z".getBytes(StandardCharsets.US_ASCII)),
 				encode(GENERALIZED_TIME, "99991231235959Z".getBytes(StandardCharsets.US_ASCII)));
-		byte[] signed = encode(SEQUENCE, serialNumber, algorithm, subject.getEncoded(), validity, subject.getEncoded(),
+		byte[] signed = encode(SEQUENCE, serialNumber, algorithm, issuer.getEncoded(), validity, subject.getEncoded(),
 				keys.getPublic().getEncoded());
 		Signature signer = Signature.getInstance("SHA256withECDSA");
 		signer.initSign(keys.getPrivate());

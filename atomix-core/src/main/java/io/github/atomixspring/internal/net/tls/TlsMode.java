@@ -35,9 +35,17 @@ public enum TlsMode {
 	CONFIGURED,
 
 	/**
-	 * TLS with a {@link NodeKey}.
+	 * TLS with a {@link NodeKey} that is published in the registry.
 	 */
-	AUTOMATIC;
+	AUTOMATIC,
+
+	/**
+	 * TLS with a {@link NodeKey} that proves knowledge of a shared secret.
+	 */
+	SECRET;
+
+	static final String SAME_SECRET = ": set atomix.security.secret on all members and clients, or on none. To turn it on"
+			+ " or off, stop all instances first";
 
 	static final String SAME_BUNDLE = ": set atomix.ssl.bundle on all instances or on none. To change that, stop all instances"
 			+ " first";
@@ -45,6 +53,9 @@ public enum TlsMode {
 	public static TlsMode of(@Nullable TlsConfig tls) {
 		if (tls == null) {
 			return NONE;
+		}
+		if (tls.credentials().trustManager() instanceof SecretTrust) {
+			return SECRET;
 		}
 		return (tls.credentials().keyManager() instanceof NodeKey) ? AUTOMATIC : CONFIGURED;
 	}

@@ -19,7 +19,7 @@ package io.github.atomixspring.internal.net.tls;
 import java.security.cert.CertificateException;
 
 /**
- * Ends a handshake in which at least one node uses automatic TLS. The message is a
+ * Ends a handshake in which at least one node has a {@link NodeKey}. The message is a
  * {@link PeerProblem}.
  */
 public final class UntrustedKeyException extends CertificateException {

@@ -20,6 +20,7 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.net.server.Acceptor;
 import io.github.atomixspring.internal.net.server.PendingConnections;
 import io.github.atomixspring.internal.net.server.Refusals;
+import io.github.atomixspring.internal.net.tls.PeerProblem;
 import io.github.atomixspring.internal.net.tls.TlsMode;
 import io.github.atomixspring.primitive.Registration;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
@@ -172,7 +173,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 			if (message instanceof ByteBuf bytes && bytes.getByte(bytes.readerIndex()) == Acceptor.TLS_HANDSHAKE) {
 				bytes.release();
 				PortNegotiator.this.refusals.refused(context.channel().remoteAddress(),
-						"it uses TLS, but this instance does not");
+						"it uses TLS, but this instance does not" + PeerProblem.TLS_MISSING);
 				context.close();
 				return;
 			}
