@@ -51,6 +51,10 @@ public class ReplicaConnector implements Connector {
 
 	private volatile boolean waitingForMembers;
 
+	private volatile boolean foundLeader;
+
+	private String clusterId = "";
+
 	public ReplicaConnector(ServingEngine engine, Supplier<Optional<LeaderFinder>> finder, Dialer links,
 			ProblemKind.Provider member) {
 		this.engine = engine;
@@ -63,6 +67,7 @@ public class ReplicaConnector implements Connector {
 	public Link connect(LinkHandler handler) {
 		Optional<LeaderFinder> gossip = this.finder.get();
 		String leader = leader(gossip);
+		this.foundLeader = leader != null;
 		this.waitingForMembers = gossip.isEmpty() && leader == null && !this.engine.isLeading();
 		if (leader == null) {
 			// The gateway of this member serves, or it redirects and closes the link.
@@ -111,6 +116,14 @@ public class ReplicaConnector implements Connector {
 	@Override
 	public boolean isWaitingForMembers() {
 		return this.waitingForMembers;
+	}
+
+	@Override
+	public boolean expectsLeader() {
+		String before = this.clusterId;
+		this.clusterId = this.engine.clusterId();
+		return this.foundLeader || !before.equals(this.clusterId)
+				|| (this.engine.leaderAddress() != null && !this.engine.isPaused());
 	}
 
 	@Override

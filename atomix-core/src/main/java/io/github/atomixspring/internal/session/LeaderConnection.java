@@ -59,12 +59,9 @@ final class LeaderConnection {
 
 	private final LinkProblem problem;
 
-	private @Nullable SessionLink link;
+	private final OutageClock outage;
 
-	/**
-	 * When the session was last on a link, or when the first one was opened.
-	 */
-	private long readyAt;
+	private @Nullable SessionLink link;
 
 	/**
 	 * Takes what arrives; null while no link is wanted.
@@ -76,6 +73,7 @@ final class LeaderConnection {
 		this.config = config;
 		this.connector = connector;
 		this.handshake = handshake;
+		this.outage = new OutageClock(config.operationTimeout());
 		this.backoff = new ReconnectBackoff(config.scheduler()::random);
 		this.problem = new LinkProblem(config, connector.isMember());
 	}
@@ -87,8 +85,9 @@ final class LeaderConnection {
 	void start(Consumer<ServerFrame> receiver) {
 		this.receiver = receiver;
 		this.backoff.reset();
-		this.readyAt = this.section.now();
-		this.problem.started(this.readyAt);
+		long now = this.section.now();
+		this.outage.start(now);
+		this.problem.started(now);
 		connect();
 	}
 
@@ -117,11 +116,21 @@ final class LeaderConnection {
 	}
 
 	/**
-	 * Returns for how long the session has been on no link.
+	 * Returns for how long the session has been on no link, by the {@link OutageClock}.
 	 * @return the nanoseconds, zero if it is on one
 	 */
 	long outage() {
-		return isReady() ? 0 : this.section.now() - this.readyAt;
+		if (isReady()) {
+			return 0;
+		}
+		lookForLeader();
+		return this.outage.elapsed(this.section.now());
+	}
+
+	private void lookForLeader() {
+		if (this.connector.expectsLeader()) {
+			this.outage.leaderSeen(this.section.now());
+		}
 	}
 
 	/**
@@ -134,6 +143,7 @@ final class LeaderConnection {
 		}
 		current.enter(stage);
 		if (stage == SessionLink.Stage.OPENING) {
+			this.outage.leaderSeen(this.section.now());
 			watch(current);
 		}
 		else if (stage == SessionLink.Stage.READY) {
@@ -219,6 +229,9 @@ final class LeaderConnection {
 	 * @param leader the address of the leader, or null if there is none
 	 */
 	void redirect(@Nullable String leader) {
+		if (leader != null) {
+			this.outage.leaderSeen(this.section.now());
+		}
 		this.section.send(() -> this.connector.redirect(leader));
 		problem((leader != null) ? "this instance has not reached the Raft leader at " + leader + " yet"
 				: "there is no leader");
@@ -258,6 +271,7 @@ final class LeaderConnection {
 	}
 
 	private void connect() {
+		lookForLeader();
 		SessionLink created = new SessionLink(this.connector, this);
 		this.link = created;
 		ClientFrame hello = this.handshake.hello();
@@ -292,7 +306,7 @@ final class LeaderConnection {
 	private void detach() {
 		SessionLink old = this.link;
 		if (isReady()) {
-			this.readyAt = this.section.now();
+			this.outage.start(this.section.now());
 		}
 		this.link = null;
 		if (old != null) {

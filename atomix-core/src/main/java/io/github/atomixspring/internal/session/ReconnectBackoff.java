@@ -74,7 +74,9 @@ final class ReconnectBackoff {
 	 * @return the delay in nanoseconds
 	 */
 	long leaderless() {
-		this.failures = Math.max(this.failures, 1);
+		// The others may elect a leader at any moment, so one member that is down must
+		// not delay the next attempt.
+		this.failures = Math.min(Math.max(this.failures, 1), EARLY_FAILURES - 1);
 		return next(MAX_ELECTION_DELAY);
 	}
 

@@ -74,6 +74,8 @@ final class MemoryConnector implements Connector {
 
 	private volatile boolean down;
 
+	private volatile boolean leaderKnown;
+
 	private @Nullable List<Runnable> held;
 
 	private long logDelayNanos;
@@ -101,6 +103,11 @@ final class MemoryConnector implements Connector {
 	@Override
 	public @Nullable TermReport termReport() {
 		return this.terms.get();
+	}
+
+	@Override
+	public boolean expectsLeader() {
+		return this.leaderKnown;
 	}
 
 	@Override
@@ -139,6 +146,10 @@ final class MemoryConnector implements Connector {
 
 	void reportTerms(Supplier<@Nullable TermReport> source) {
 		this.terms = source;
+	}
+
+	void setLeaderKnown(boolean leaderKnown) {
+		this.leaderKnown = leaderKnown;
 	}
 
 	void dropAll() {

@@ -60,6 +60,15 @@ class ReconnectBackoffTests {
 	}
 
 	@Test
+	void oneMemberThatIsDownBesideLeaderlessOnesCausesNoLongDelay() {
+		for (int i = 0; i < 100; i++) {
+			this.backoff.leaderless();
+			assertThat(millis(this.backoff::failed)).isLessThanOrEqualTo(200);
+		}
+		assertThat(millis(this.backoff::failed)).isBetween(500L, 1000L);
+	}
+
+	@Test
 	void refusalIsRespected() {
 		assertThat(millis(this.backoff::refused)).isBetween(500L, 1000L);
 	}

@@ -297,6 +297,50 @@ class SessionClientTests {
 	}
 
 	@Test
+	void callJustAfterTheOwnMemberHasFoundALeaderWaitsForTheConnection() {
+		this.network.setDown(true);
+		this.session.start();
+		pass(Duration.ofSeconds(30));
+		this.network.setLeaderKnown(true);
+		CompletableFuture<Result> first = add(1);
+		pass(Duration.ofSeconds(3));
+		this.network.setDown(false);
+		pass(Duration.ofSeconds(2));
+		assertThat(first).isCompleted();
+	}
+
+	@Test
+	void callOfAClientWaitsWhileANewLeaderOpensItsSession() {
+		this.network.setDown(true);
+		this.session.start();
+		pass(Duration.ofSeconds(30));
+		this.network.delayLog(Duration.ofMillis(1500));
+		this.network.setDown(false);
+		CompletableFuture<Result> first = add(1);
+		pass(Duration.ofSeconds(8));
+		assertThat(first).isCompleted();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void leaderThatCannotBeReachedDoesNotKeepCallsWaiting(boolean comesAndGoes) {
+		connect();
+		this.network.setLeaderKnown(true);
+		this.network.setDown(true);
+		this.network.cut();
+		pass(Duration.ofSeconds(8));
+		for (int i = 0; comesAndGoes && i < 3; i++) {
+			this.network.setLeaderKnown(false);
+			pass(Duration.ofSeconds(5));
+			this.network.setLeaderKnown(true);
+			pass(Duration.ofSeconds(1));
+		}
+		CompletableFuture<Result> call = add(1);
+		pass(Duration.ofMillis(1100));
+		assertThat(failure(call)).isInstanceOf(UnavailableException.class);
+	}
+
+	@Test
 	void observersAreToldOfOperationsAndWaits() {
 		List<String> told = new ArrayList<>();
 		Registration registration = this.session

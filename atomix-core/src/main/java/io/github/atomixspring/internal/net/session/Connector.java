@@ -79,6 +79,15 @@ public interface Connector extends AutoCloseable {
 	}
 
 	/**
+	 * Returns whether the member of this node knows a leader, or has entered a cluster
+	 * since the last call. A link is then about to serve. Called under the lock of the
+	 * session, and does not block.
+	 */
+	default boolean expectsLeader() {
+		return false;
+	}
+
+	/**
 	 * Returns the {@linkplain ProblemKind.Provider#ownProblem() problem} of the member to
 	 * which the session belongs, or null.
 	 */
