@@ -59,6 +59,20 @@ class ReleasedDataIntegrationTests {
 	}
 
 	@ParameterizedTest
+	@MethodSource("released")
+	void aDirectoryIsRestoredLikeABackup(ReleasedData data) throws IOException {
+		List<String> expected = new ArrayList<>(data.answers(true));
+		// This number may have changed after the backup.
+		String visits = data.answers(false)
+			.stream()
+			.filter((line) -> line.startsWith("visits:"))
+			.findFirst()
+			.orElseThrow();
+		expected.replaceAll((line) -> (line.startsWith("visits:")) ? visits : line);
+		assertAnswers(ReleasedNode.read(data.unpack(this.directory), data.digests().size(), true), expected);
+	}
+
+	@ParameterizedTest
 	@MethodSource("io.github.atomixspring.released.ReleasedArchive#all")
 	void aClusterStartsFromItsArchive(ReleasedArchive archive) throws IOException, SQLException {
 		assertAnswers(archive.read(this.directory), Files.readAllLines(archive.answersFile()));

@@ -114,7 +114,10 @@ public final class ReleasedNode implements AutoCloseable {
 	 * @throws IOException if it is not there
 	 */
 	static List<String> read(Path source, int partitions) throws IOException {
-		boolean restored = !Files.isDirectory(source);
+		return read(source, partitions, !Files.isDirectory(source));
+	}
+
+	static List<String> read(Path source, int partitions, boolean restored) throws IOException {
 		Path directory = (restored) ? Files.createTempDirectory(source.getParent(), "restored") : source;
 		try (ReleasedNode node = new ReleasedNode(directory, partitions)) {
 			if (restored) {

@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports what is wrong with the cluster of a fixed member: a missing leader, absent
- * voters, or another cluster of the same name. Used by one thread.
+ * Reports what is wrong with the cluster of a fixed member: a missing leader, absent or
+ * unlisted voters, or another cluster of the same name. Used by one thread.
  */
 final class ClusterHealthMonitor {
 
@@ -54,6 +54,10 @@ final class ClusterHealthMonitor {
 	 * absent for a while in a rolling update.
 	 */
 	private static final long ABSENCE_LOG_DELAY = TimeUnit.SECONDS.toNanos(40);
+
+	private static final String NO_MAJORITY = "a majority must run with its data, so bring the other members back "
+			+ "with their directories. Only if those are lost for good, stop all members, keep the directory of this "
+			+ "one, and restore a copy of it into a new cluster (restore)";
 
 	private final ServerConfig config;
 
@@ -85,6 +89,14 @@ final class ClusterHealthMonitor {
 
 	private final Problem longAbsences;
 
+	private final Problem incompleteList;
+
+	/**
+	 * The voters that the cluster had when this member became ready. The list cannot know
+	 * those that an operator has added since.
+	 */
+	private List<String> votersAtStart = List.of();
+
 	private boolean ready;
 
 	ClusterHealthMonitor(MemberContext context, PeerMonitor peers, SplitClusterDetector splitDetector,
@@ -99,6 +111,7 @@ final class ClusterHealthMonitor {
 		this.removalCheck = removalCheck;
 		this.reporter = reporter;
 		this.longAbsences = Problem.ofNode(logger, this.config.self().id());
+		this.incompleteList = Problem.ofNode(logger, this.config.self().id());
 		this.rollCallTimer = context.interval(ROLL_CALL_INTERVAL);
 		this.splitLogTimer = context.interval(TimeUnit.MINUTES.toNanos(1));
 	}
@@ -123,8 +136,33 @@ final class ClusterHealthMonitor {
 		if (split != null && this.splitLogTimer.isDue()) {
 			logger.error("Instance '{}': {}", this.config.self().id(), split);
 		}
-		this.view.setWarning(new Problems().add(split).add(this.foreign.problem()).add(this.absences).text());
 		checkLeaders(server);
+		this.incompleteList.replace(describeUnlisted());
+		this.view.setWarning(new Problems().add(split)
+			.add(this.foreign.problem())
+			.add(this.absences)
+			// Without a leader, nobody can be removed.
+			.add((first.leader() != null) ? this.incompleteList.text() : null)
+			.text());
+	}
+
+	private @Nullable String describeUnlisted() {
+		List<String> unlisted = this.votersAtStart.stream()
+			.filter((id) -> this.memberList.listed(id).isEmpty() && voters().contains(id))
+			.toList();
+		return (unlisted.isEmpty()) ? null
+				: "The members " + unlisted
+						+ " are not in atomix.cluster.members, but still count toward the majority. "
+						+ "Add them to the list, or remove them from the cluster (remove-member) before you stop them";
+	}
+
+	private List<String> voters() {
+		return this.memberList.members()
+			.stream()
+			.filter((member) -> !member.listener())
+			.map(Member::id)
+			.sorted()
+			.toList();
 	}
 
 	private void reportAbsences(@Nullable String problem) {
@@ -147,6 +185,7 @@ final class ClusterHealthMonitor {
 			resetLeaderTimeout();
 			if (!this.ready) {
 				this.ready = true;
+				this.votersAtStart = voters();
 				logger.info("Instance '{}' at {} is ready in cluster '{}', and keeps its data in {}",
 						this.config.self().id(), this.config.self().address(), this.config.cluster(),
 						this.storage.path());
@@ -189,16 +228,27 @@ final class ClusterHealthMonitor {
 					.append("' is the leader, but has not contacted this instance yet");
 			}
 		}
-		if (missing.isEmpty() && problems.isEmpty()) {
-			problems.append("; one of them has to win an election");
-		}
 		String refusals = this.peers.describeRefusals();
 		if (!refusals.isEmpty()) {
 			problems.append("; ").append(refusals);
 		}
+		if (problems.isEmpty() && !hasMajority(known)) {
+			problems.append("; ").append(NO_MAJORITY);
+		}
+		else if (problems.isEmpty() && missing.isEmpty()) {
+			problems.append("; one of them has to win an election");
+		}
 		this.reporter.waits(NodeState.RUNNING, "Waiting for a leader",
 				"reachable " + reachable + ", missing " + missing + problems,
 				this.ready || misconfigured || !refusals.isEmpty());
+	}
+
+	private boolean hasMajority(Map<String, NodeDescription> known) {
+		List<String> voters = voters();
+		return voters.stream().filter((id) -> {
+			NodeDescription answer = known.get(id);
+			return id.equals(this.config.self().id()) || (answer != null && answer.isIn(NodeMetadata.Phase.FORMED));
+		}).count() > voters.size() / 2;
 	}
 
 }

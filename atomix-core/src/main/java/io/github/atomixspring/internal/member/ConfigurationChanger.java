@@ -130,12 +130,14 @@ final class ConfigurationChanger {
 			Member member) {
 		for (PeerInfo peer : peers) {
 			boolean same = peer.node().equals(member.id());
-			if (same && peer.address().equals(member.address()) && peer.listener() == member.listener()) {
+			String address = this.memberList.current(peer).address();
+			if (same && List.of(address, peer.address()).contains(member.address())
+					&& peer.listener() == member.listener()) {
 				return reply(ChangeReply.done());
 			}
-			if (same || peer.address().equals(member.address())) {
-				return reply(ChangeReply.refused("instance '" + peer.node() + "' is a member already, at "
-						+ peer.address() + ((peer.listener()) ? " and without a vote" : "")
+			if (same || address.equals(member.address())) {
+				return reply(ChangeReply.refused("instance '" + peer.node() + "' is a member already, at " + address
+						+ ((peer.listener()) ? " and without a vote" : "")
 						+ ": remove or promote it, or correct the instance to add, " + member));
 			}
 		}

@@ -32,6 +32,7 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.PendingRejoin;
 import io.github.atomixspring.internal.consensus.RaftGroups;
+import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.net.calls.ChangeReply;
 import io.github.atomixspring.internal.net.calls.ChangeRequest;
@@ -80,6 +81,8 @@ final class FixedMembership implements Membership {
 
 	private final PeerMonitor peers;
 
+	private final PeerLocator locator;
+
 	private final PendingRejoin rejoin;
 
 	private final SplitClusterDetector splitDetector;
@@ -113,6 +116,7 @@ final class FixedMembership implements Membership {
 	FixedMembership(MemberContext context, FeatureLevelUpgrader levels, PeerMonitor peers) {
 		this.context = context;
 		this.peers = peers;
+		this.locator = new PeerLocator(context, context.client()::describe);
 		this.rejoin = new PendingRejoin(context.scheduler()::nanoTime, this.news::fire);
 		this.splitDetector = new SplitClusterDetector(context.config(), context.scheduler()::nanoTime);
 		this.foreign = new ForeignMembers(context);
@@ -145,6 +149,7 @@ final class FixedMembership implements Membership {
 		this.joiner.reset();
 		GroupDirectory.prepareAll(storage);
 		if (storage.metadata().phase() == NodeMetadata.Phase.FORMED && !this.rejoin.isDue()) {
+			this.locator.advance(storage.metadata().peers());
 			Collection<NodeDescription> answers = this.peers.askAll(this.context.view().request(), START_TIMEOUT);
 			this.removalCheck.check(answers);
 			new StaleDirectoryCheck(storage, this.context.memberList(), this.context.client()).check(answers);
@@ -226,6 +231,10 @@ final class FixedMembership implements Membership {
 
 	@Override
 	public boolean advance(Consensus server) throws IOException {
+		RaftStatus first = server.status(0);
+		if (first != null) {
+			this.locator.advance(first.peers());
+		}
 		NodeMetadata.Phase phase = this.context.storage().metadata().phase();
 		switch (phase) {
 			case NEW -> findCluster(server);

@@ -40,10 +40,13 @@ final class MemberAdmission {
 
 	private final String node;
 
+	private final MemberList memberList;
+
 	private final FeatureLevelUpgrader levels;
 
 	MemberAdmission(MemberContext context, FeatureLevelUpgrader levels) {
 		this.node = context.config().self().id();
+		this.memberList = context.memberList();
 		this.levels = levels;
 	}
 
@@ -61,6 +64,7 @@ final class MemberAdmission {
 				() -> this.levels.mark(member, added.id(), this.levels.requiredLevel()).thenCompose((marked) -> {
 					logger.debug("Instance '{}' adds the peer {} of instance '{}' to partition {}{}", this.node,
 							added.id(), added.node(), partition, (added.listener()) ? " as a listener" : "");
+					this.memberList.reached(added, member);
 					return leader.addPeer(partition, added);
 				})));
 	}

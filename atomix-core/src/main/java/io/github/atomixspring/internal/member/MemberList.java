@@ -20,22 +20,32 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.peer.NodeMetadata;
+import io.github.atomixspring.internal.peer.PeerAddresses;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The members of the cluster: those of the Raft configuration, or the configured ones
- * before this member is in a cluster. A configured address overrides the address under
- * which a member was once added. Thread-safe.
+ * before this member is in a cluster. Thread-safe.
+ * <p>
+ * Sessions, replication and health all ask this class where a member is reached. That is
+ * its configured address, unless the {@link PeerLocator} has found the list to be
+ * outdated.
  */
-final class MemberList {
+final class MemberList implements PeerAddresses {
+
+	/**
+	 * The peers that are reached at their address in the log, by node id.
+	 */
+	private final Map<String, String> atLoggedAddress = new ConcurrentHashMap<>();
 
 	private final ServerConfig config;
 
@@ -86,7 +96,10 @@ final class MemberList {
 	List<Member> others() {
 		Map<String, Member> others = new LinkedHashMap<>();
 		members().forEach((member) -> others.put(member.id(), member));
-		this.config.members().forEach((member) -> others.put(member.id(), member));
+		for (Member configured : this.config.members()) {
+			others.merge(configured.id(), configured,
+					(known, listed) -> (known.address().equals(listed.address())) ? listed : known);
+		}
 		others.remove(this.config.self().id());
 		return List.copyOf(others.values());
 	}
@@ -98,23 +111,48 @@ final class MemberList {
 		return others().stream().filter((member) -> member.id().equals(id)).findFirst();
 	}
 
-	/**
-	 * Returns a peer with its configured address, which may change between two starts.
-	 */
-	PeerInfo current(PeerInfo peer) {
-		return new PeerInfo(peer.id(), member(peer).address(), peer.listener());
+	@Override
+	public String addressOf(String peer, String logged) {
+		return listedUnlessOutdated(peer).map(Member::address).orElse(logged);
+	}
+
+	private Optional<Member> listedUnlessOutdated(String peer) {
+		String node = PeerInfo.nodeOf(peer);
+		return (peer.equals(this.atLoggedAddress.get(node))) ? Optional.empty() : listed(node);
 	}
 
 	/**
-	 * Returns a peer as a member, with its configured address and its role in the
-	 * cluster.
+	 * Returns the entry of a node in the configured list, which is empty with a registry.
+	 */
+	Optional<Member> listed(String node) {
+		return this.config.listed().stream().filter((member) -> member.id().equals(node)).findFirst();
+	}
+
+	/**
+	 * Records where a peer has answered.
+	 * @param peer the peer with its address in the log
+	 */
+	void reached(PeerInfo peer, Member member) {
+		if (listed(peer.node()).filter((listed) -> !listed.address().equals(member.address())).isPresent()) {
+			this.atLoggedAddress.put(peer.node(), peer.id());
+		}
+		else {
+			this.atLoggedAddress.remove(peer.node(), peer.id());
+		}
+	}
+
+	/**
+	 * Returns a peer of the log with its present address.
+	 */
+	PeerInfo current(PeerInfo peer) {
+		return new PeerInfo(peer.id(), addressOf(peer.id(), peer.address()), peer.listener());
+	}
+
+	/**
+	 * Returns a peer of the log as a member, with its present address.
 	 */
 	Member member(PeerInfo peer) {
-		Member member = this.config.members()
-			.stream()
-			.filter((configured) -> configured.id().equals(peer.node()))
-			.findFirst()
-			.orElseGet(peer::toMember);
+		Member member = listedUnlessOutdated(peer.id()).orElseGet(peer::toMember);
 		return new Member(member.id(), member.host(), member.port(), peer.listener());
 	}
 

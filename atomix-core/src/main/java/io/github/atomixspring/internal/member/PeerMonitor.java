@@ -262,8 +262,8 @@ final class PeerMonitor {
 		return running + " of " + voters + " members are running: "
 				+ ((spare < 0) ? "too few to accept writes"
 						: (spare == 0) ? "no further member may fail" : "only " + spare + " may fail")
-				+ ". No answer from " + missing + ": start them, or remove them from the cluster (remove-member) "
-				+ "if they are gone permanently";
+				+ ". No answer from " + missing + ((spare < 0) ? ": start them with their directories"
+						: ": start them, or remove them from the cluster (remove-member) if they are gone permanently");
 	}
 
 	/**

@@ -60,6 +60,8 @@ final class PeerRequestHandler implements NodeService.Handler {
 
 	private final StorageDirectory storage;
 
+	private final MemberList memberList;
+
 	private final MemberView view;
 
 	private final FeatureLevelUpgrader levels;
@@ -74,6 +76,7 @@ final class PeerRequestHandler implements NodeService.Handler {
 			PartitionLeaderClient backups) {
 		this.config = context.config();
 		this.storage = context.storage();
+		this.memberList = context.memberList();
 		this.view = context.view();
 		this.membership = membership;
 		this.levels = levels;
@@ -88,8 +91,9 @@ final class PeerRequestHandler implements NodeService.Handler {
 		this.membership.describedTo(request);
 		RaftStatus status = this.view.raftStatus(0);
 		List<PeerInfo> peers = (status != null) ? status.peers() : List.of();
-		return NodeDescription.of(metadata, (peers.isEmpty()) ? metadata.peers() : peers, this.config.listed(),
-				this.view.status(), this.view.heapBudget(), this.levels.offeredLevel());
+		return NodeDescription.of(metadata,
+				((peers.isEmpty()) ? metadata.peers() : peers).stream().map(this.memberList::current).toList(),
+				this.config.listed(), this.view.status(), this.view.heapBudget(), this.levels.offeredLevel());
 	}
 
 	@Override

@@ -79,6 +79,8 @@ final class RunningMember implements Supervised<RaftNode> {
 
 	private final NodeClient client;
 
+	private final MemberList memberList;
+
 	private final MemberView view;
 
 	private final FeatureLevelUpgrader levels;
@@ -123,13 +125,14 @@ final class RunningMember implements Supervised<RaftNode> {
 		this.storage = StorageDirectory.open(config.directory(), config.cluster(), config.self().id(),
 				config.partitions(), config.scheduler()::randomUuid);
 		this.client = Transports.calls(config.self().id(), config.tls(), config.scheduler());
-		MemberList memberList = new MemberList(config, this.storage);
-		this.view = new MemberView(config, engines, this.storage, memberList, this.client, headroom);
-		MemberContext context = new MemberContext(config, engines, this.storage, memberList, this.client, this.view);
+		this.memberList = new MemberList(config, this.storage);
+		this.view = new MemberView(config, engines, this.storage, this.memberList, this.client, headroom);
+		MemberContext context = new MemberContext(config, engines, this.storage, this.memberList, this.client,
+				this.view);
 
 		// How the member takes part in its cluster.
 		this.levels = new FeatureLevelUpgrader(context);
-		this.peers = new PeerMonitor(memberList, this.view, this.client::describe, config.scheduler());
+		this.peers = new PeerMonitor(this.memberList, this.view, this.client::describe, config.scheduler());
 		StateHandoff handoff = engines.get(0).handoff();
 		RegistryNodeConfig registry = config.registry();
 		this.membership = (registry != null) ? new RegistryMembership(context, registry, handoff, this.levels)
@@ -205,8 +208,8 @@ final class RunningMember implements Supervised<RaftNode> {
 	@Override
 	public RaftNode startServer(@Nullable RaftGroups groups, FailureListener failures) throws IOException {
 		return DaemonThreads.withoutThreadLocals(() -> RaftNode.start(this.config, this.storage.metadata().peer(),
-				groups, new PartitionDivisions(this.engines, this.storage, this.headroom, failures), this.services,
-				this.client, this.votes, this.metrics));
+				groups, this.memberList, new PartitionDivisions(this.engines, this.storage, this.headroom, failures),
+				this.services, this.client, this.votes, this.metrics));
 	}
 
 	@Override

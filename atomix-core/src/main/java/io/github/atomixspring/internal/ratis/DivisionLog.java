@@ -25,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.internal.consensus.LeadershipCheck;
 import io.github.atomixspring.internal.gateway.RaftLogAccess;
 import io.github.atomixspring.internal.gateway.StateTask;
-import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.TermReport;
 import io.github.atomixspring.internal.ratis.log.RatisPeers;
 import io.github.atomixspring.internal.ratis.replication.Replication;
@@ -165,7 +164,7 @@ class DivisionLog implements RaftLogAccess {
 	@Nullable String leaderAddress() {
 		RaftPeerId leader = KnownLeader.of(this.division);
 		RaftPeer peer = (leader != null) ? this.division.getRaftConf().getPeer(leader) : null;
-		return (peer != null) ? peer.getAddress() : null;
+		return (peer != null) ? Replication.of(this.division).addressOf(peer) : null;
 	}
 
 	// For a moment after it has stepped down, a member still reports itself as the
@@ -176,8 +175,20 @@ class DivisionLog implements RaftLogAccess {
 		return (leader == null || leader.equals(self)) && this.division.getRaftConf().getPeer(self) != null;
 	}
 
+	/**
+	 * Returns whether the log has entries after an index, and no leader can tell which of
+	 * them are committed.
+	 */
+	boolean awaitsLeaderToApplyAfter(long index) {
+		return KnownLeader.of(this.division) == null && this.division.getRaftLog().getNextIndex() > index + 1;
+	}
+
 	List<String> memberAddresses() {
-		return RatisPeers.listOf(this.division.getRaftConf()).stream().map(PeerInfo::address).toList();
+		return RatisPeers.listOf(this.division.getRaftConf())
+			.stream()
+			.map(RatisPeers::toRaftPeer)
+			.map(Replication.of(this.division)::addressOf)
+			.toList();
 	}
 
 	/**

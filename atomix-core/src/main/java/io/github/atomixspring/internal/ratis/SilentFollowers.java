@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.ratis.log.RatisPeers;
+import io.github.atomixspring.internal.ratis.replication.Replication;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeer;
@@ -120,7 +121,7 @@ final class SilentFollowers {
 			if (this.loggedFor == null && now() - this.since >= SILENCE_TIMEOUT) {
 				this.loggedFor = division;
 				logger.warn("The Raft leader '{}' gets no response from member '{}' at {}", SilentFollowers.this.node,
-						name(), this.peer.getAddress());
+						name(), Replication.of(division).addressOf(this.peer));
 			}
 		}
 

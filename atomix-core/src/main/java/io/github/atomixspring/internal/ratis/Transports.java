@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.net.server.PortServices;
 import io.github.atomixspring.internal.net.session.Dialer;
 import io.github.atomixspring.internal.net.session.Links;
 import io.github.atomixspring.internal.peer.MemberConfig;
+import io.github.atomixspring.internal.peer.PeerAddresses;
 import io.github.atomixspring.internal.ratis.grpc.GrpcCalls;
 import io.github.atomixspring.internal.ratis.grpc.GrpcChannel;
 import io.github.atomixspring.internal.ratis.grpc.GrpcLinks;
@@ -80,8 +81,8 @@ public final class Transports {
 		return new NodeClient(new Greeting(Greeting.REPORTS, 0, node), tls, scheduler, () -> new GrpcCalls(node, tls));
 	}
 
-	public static Replication replication(MemberConfig config, RaftProperties properties) {
-		return new Replication(config, GrpcConfigKeys.Server.leaderOutstandingAppendsMax(properties),
+	public static Replication replication(MemberConfig config, PeerAddresses addresses, RaftProperties properties) {
+		return new Replication(config, addresses, GrpcConfigKeys.Server.leaderOutstandingAppendsMax(properties),
 				(name, follower, listener) -> new GrpcChannel(name, follower, config.tls(), listener));
 	}
 

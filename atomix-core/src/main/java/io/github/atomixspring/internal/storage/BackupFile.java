@@ -94,9 +94,7 @@ public final class BackupFile {
 				if (!partitioned) {
 					SnapshotFile.read(stream, FeatureLevel.LATEST);
 				}
-				throw new IOException("it was taken from a cluster with " + count + " partition(s), but this one "
-						+ "has " + partitions + ", so primitives would be looked up in the wrong partitions. "
-						+ "Restore it into a cluster with atomix.partitions=" + count);
+				throw otherPartitions(count, partitions);
 			}
 			List<ReplicatedState> states = new ArrayList<>();
 			for (int partition = 0; partition < count; partition++) {
@@ -110,6 +108,12 @@ public final class BackupFile {
 		catch (EOFException ex) {
 			throw new IOException("it is truncated", ex);
 		}
+	}
+
+	static IOException otherPartitions(int count, int partitions) {
+		return new IOException("it was taken from a cluster with " + count + " partition(s), but this one has "
+				+ partitions + ", so primitives would be looked up in the wrong partitions. "
+				+ "Restore it into a cluster with atomix.partitions=" + count);
 	}
 
 }

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -74,13 +75,15 @@ public final class StorageDirectory implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(StorageDirectory.class);
 
+	private static final Set<StorageDirectory> opened = ConcurrentHashMap.newKeySet();
+
 	private final Path path;
 
 	private final Supplier<UUID> uuids;
 
 	private FileChannel lockChannel;
 
-	private @Nullable Object lockInode;
+	private volatile @Nullable Object lockInode;
 
 	private volatile NodeMetadata metadata;
 
@@ -120,6 +123,7 @@ public final class StorageDirectory implements AutoCloseable {
 			StorageDirectory result = new StorageDirectory(directory, channel, metadata, uuids);
 			result.lockInode = LockIdentity.inodeOf(directory.resolve(LOCK_FILE));
 			channel = null;
+			opened.add(result);
 			return result;
 		}
 		catch (IOException ex) {
@@ -243,6 +247,16 @@ public final class StorageDirectory implements AutoCloseable {
 	@Override
 	public synchronized void close() {
 		closeQuietly(this.lockChannel);
+		opened.remove(this);
+	}
+
+	/**
+	 * Returns whether a member in this process holds a lock file, without opening the
+	 * file.
+	 */
+	static boolean isLockedByThisProcess(Path file) throws IOException {
+		Object inode = LockIdentity.inodeOf(file.toRealPath());
+		return inode != null && opened.stream().anyMatch((directory) -> inode.equals(directory.lockInode));
 	}
 
 	private static FileChannel lock(Path directory) throws IOException {

@@ -33,7 +33,7 @@ public final class StorageFailures {
 	 */
 	public static final String REPLACE = "Delete the whole directory, but only while a majority of the members is "
 			+ "running without this one: it then rejoins as a replacement. Otherwise keep the directories of all "
-			+ "members, and restore a backup into a new cluster";
+			+ "members, and restore a backup or a copy of an intact directory into a new cluster";
 
 	private StorageFailures() {
 	}

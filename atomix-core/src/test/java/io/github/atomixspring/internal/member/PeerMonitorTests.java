@@ -111,11 +111,11 @@ class PeerMonitorTests {
 		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS - 1)).as("a restart").isNull();
 		assertThat(ask(1)).contains("4 of 5", "only 1", "[e]");
 		this.stopped.add("d");
-		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS)).contains("3 of 5", "no further", "[d, e]");
+		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS)).contains("3 of 5", "no further", "[d, e]", "remove-member");
 		this.stopped.add("c");
 		assertThat(ask(1)).contains("3 of 5");
 		assertThat(this.monitor.describeAbsences(PEERS, "a@1", false)).contains("2 of 5", "too few");
-		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS)).contains("2 of 5", "too few");
+		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS)).contains("2 of 5", "too few").doesNotContain("remove-member");
 		this.stopped.clear();
 		assertThat(ask(1)).isNull();
 	}

@@ -135,14 +135,15 @@ class RaftNodeTests {
 			.build();
 		// Without peers it waits for a leader, whose part the test plays.
 		RaftGroups groups = new RaftGroups(UUID.randomUUID().toString(), 1, List.of());
-		RaftNode node = RaftNode.start(config, "full@1", groups, (group) -> new BaseStateMachine() {
+		RaftNode node = RaftNode.start(config, "full@1", groups, (id, logged) -> logged,
+				(group) -> new BaseStateMachine() {
 
-			@Override
-			public CompletableFuture<Void> flush(long index) {
-				return CompletableFuture.completedFuture(disk.join());
-			}
+					@Override
+					public CompletableFuture<Void> flush(long index) {
+						return CompletableFuture.completedFuture(disk.join());
+					}
 
-		}, NO_SERVICES, NO_PEERS, mock(VoteRecorder.class), new RaftMetrics());
+				}, NO_SERVICES, NO_PEERS, mock(VoteRecorder.class), new RaftMetrics());
 		RaftLog log = node.division().getRaftLog();
 		Thread connection = new Thread(() -> log.append(LongStream.range(0, 10)
 			.mapToObj((index) -> LogEntryProto.newBuilder()
@@ -157,8 +158,8 @@ class RaftNodeTests {
 		disk.completeExceptionally(new IllegalStateException("broken"));
 		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> node.problem() != null);
 		node.close();
-		RaftNode next = RaftNode.start(config, "full@1", groups, (group) -> new BaseStateMachine(), NO_SERVICES,
-				NO_PEERS, mock(VoteRecorder.class), new RaftMetrics());
+		RaftNode next = RaftNode.start(config, "full@1", groups, (id, logged) -> logged,
+				(group) -> new BaseStateMachine(), NO_SERVICES, NO_PEERS, mock(VoteRecorder.class), new RaftMetrics());
 		try {
 			assertThat(next.problem()).isNull();
 			Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> !connection.isAlive());
@@ -200,7 +201,8 @@ class RaftNodeTests {
 		ServerConfig config = TestConfig.of("test", self.id(), List.of(self), this.directory).build();
 		PeerInfo peer = new PeerInfo(id + "@1", "127.0.0.1:" + port);
 		return RaftNode.start(config, peer.id(), new RaftGroups(UUID.randomUUID().toString(), 1, List.of(peer)),
-				(group) -> stateMachine, NO_SERVICES, NO_PEERS, mock(VoteRecorder.class), metrics);
+				(other, logged) -> logged, (group) -> stateMachine, NO_SERVICES, NO_PEERS, mock(VoteRecorder.class),
+				metrics);
 	}
 
 }

@@ -251,8 +251,9 @@ class AtomixOperations {
 			options.add(RestoreOption.CLEAR_CACHES);
 		}
 		await(replica.restore(file, options));
-		return "The cluster was restored from " + file + "; all sessions have ended" + (ClearCachesOption.isSet() ? ""
-				: ". If you use shared caches, clear them: without 'clearCaches', they may be stale");
+		return "Cluster '" + replica.status().cluster() + "' was restored from " + file + "; all sessions have ended"
+				+ (ClearCachesOption.isSet() ? ""
+						: ". If you use shared caches, clear them: without 'clearCaches', they may be stale");
 	}
 
 	private String forceTakeover(AtomixReplica replica)

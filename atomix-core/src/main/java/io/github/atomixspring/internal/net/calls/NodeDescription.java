@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId the id of the member's cluster, or null if it has none yet
  * @param peer the peer id of its incarnation
  * @param phase the name of its {@link NodeMetadata.Phase}
- * @param peers the Raft configuration, as far as the member knows it
+ * @param peers the Raft configuration, as far as the member knows it, with the addresses
+ * at which it reaches the peers
  * @param members its configured members in {@linkplain #describe(List) text form}
  * @param state the name of its {@link NodeState}
  * @param role the name of its {@link Role}

@@ -43,7 +43,8 @@ public final class KnownClusterId {
 		if (welcome.history() == 0) {
 			this.id.compareAndSet(null, welcome.clusterId());
 		}
-		return refusalReason(get(), welcome.clusterId());
+		String reason = refusalReason(get(), welcome.clusterId());
+		return (reason != null) ? reason + ". If the cluster was rebuilt on purpose, restart this client" : null;
 	}
 
 	/**

@@ -17,13 +17,17 @@
 package io.github.atomixspring.internal.ratis.log;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 
+import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.consensus.AppliedState;
 import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
+import io.github.atomixspring.internal.storage.CommitWatermark;
 import io.github.atomixspring.internal.storage.DurableFiles;
 import io.github.atomixspring.internal.storage.SnapshotFile;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -72,6 +76,37 @@ public final class LogReplay {
 		return replay.state;
 	}
 
+	/**
+	 * Returns the state at the end of a log that must be complete. It tolerates what a
+	 * kill leaves behind, as the start of a member does, but changes no file.
+	 * @param directory the directory of the Raft group
+	 * @throws IOException if the log is empty or damaged
+	 * @throws StorageException if it has lost its end
+	 */
+	public static ReplicatedState completeState(Path directory) throws IOException {
+		Path log = directory.resolve(GroupDirectory.LOG);
+		if (!Files.exists(log.resolve(TermRecovery.FILE))) {
+			throw new IOException(log.resolve(TermRecovery.FILE) + " is missing");
+		}
+		LogReplay replay = new LogReplay();
+		try {
+			replay.loadFinishedSnapshot(SnapshotLeftovers.inEffect(directory));
+			replay.applyLog(log);
+		}
+		catch (IOException | IllegalStateException ex) {
+			throw new IOException("the data in " + directory + " is damaged: " + ex.getMessage(), ex);
+		}
+		if (replay.index < 0 || Segment.list(log).stream().anyMatch(replay::provesLaterEntries)) {
+			throw new IOException("the log in " + log + " is empty or truncated");
+		}
+		CommitWatermark.read(directory).check(replay.index);
+		return replay.state;
+	}
+
+	private boolean provesLaterEntries(Segment segment) {
+		return ((segment.last() != Long.MAX_VALUE) ? segment.last() : segment.first() - 1) > this.index;
+	}
+
 	private void takeStateOf(AppliedState machine) {
 		machine.whenApplied(-1, new StateTask() {
 
@@ -90,14 +125,42 @@ public final class LogReplay {
 	}
 
 	private void loadLaterSnapshot(Path snapshots) throws IOException {
-		Path latest = DurableFiles.list(snapshots)
-			.stream()
-			.max(Comparator.comparingLong(SnapshotLeftovers::indexOf))
-			.orElse(null);
-		if (latest != null && SnapshotLeftovers.indexOf(latest) > this.index) {
-			this.state = SnapshotFile.read(latest, FeatureLevel.LATEST);
-			this.index = SnapshotLeftovers.indexOf(latest);
+		List<Path> later = laterSnapshots(snapshots);
+		if (!later.isEmpty()) {
+			load(later.get(0));
 		}
+	}
+
+	private void loadFinishedSnapshot(Path snapshots) throws IOException {
+		for (Path snapshot : laterSnapshots(snapshots)) {
+			try {
+				load(snapshot);
+				return;
+			}
+			catch (IOException ex) {
+				// The digest is written last, so a snapshot that has one was once intact.
+				if (SnapshotLeftovers.hasDigest(snapshot.toFile())) {
+					throw ex;
+				}
+				logger.warn("The incomplete snapshot {} is ignored: {}", snapshot, ex.getMessage());
+			}
+		}
+	}
+
+	/**
+	 * Returns the snapshots beyond the present state, the latest first.
+	 */
+	private List<Path> laterSnapshots(Path snapshots) throws IOException {
+		return DurableFiles.list(snapshots)
+			.stream()
+			.filter((file) -> SnapshotLeftovers.indexOf(file) > this.index)
+			.sorted(Comparator.comparingLong(SnapshotLeftovers::indexOf).reversed())
+			.toList();
+	}
+
+	private void load(Path snapshot) throws IOException {
+		this.state = SnapshotFile.read(snapshot, FeatureLevel.LATEST);
+		this.index = SnapshotLeftovers.indexOf(snapshot);
 	}
 
 	private void applyLog(Path log) throws IOException {

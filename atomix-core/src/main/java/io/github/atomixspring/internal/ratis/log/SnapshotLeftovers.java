@@ -89,21 +89,30 @@ final class SnapshotLeftovers {
 	 */
 	static void putBack(Path group) throws IOException {
 		Path current = group.resolve(DIRECTORY);
-		if (latest(current) >= 0) {
-			return;
-		}
-		Path newest = null;
-		for (Path movedAside : movedAside(group)) {
-			if (latest(movedAside) >= 0 && (newest == null || latest(movedAside) > latest(newest))) {
-				newest = movedAside;
-			}
-		}
-		if (newest != null) {
+		Path newest = inEffect(group);
+		if (!newest.equals(current)) {
 			FileUtils.deleteFully(current.toFile());
 			DurableFiles.move(newest, current);
 			logger.info("The previous snapshots were restored in {}, because their replacement was not completed",
 					current);
 		}
+	}
+
+	/**
+	 * Returns the directory with the snapshots that the log continues, which an
+	 * interrupted installation may have moved aside.
+	 * @param group the directory of the Raft group
+	 */
+	static Path inEffect(Path group) throws IOException {
+		Path newest = group.resolve(DIRECTORY);
+		if (latest(newest) < 0) {
+			for (Path movedAside : movedAside(group)) {
+				if (latest(movedAside) > latest(newest)) {
+					newest = movedAside;
+				}
+			}
+		}
+		return newest;
 	}
 
 	/**
@@ -167,7 +176,7 @@ final class SnapshotLeftovers {
 		return latest;
 	}
 
-	private static boolean hasDigest(File snapshot) {
+	static boolean hasDigest(File snapshot) {
 		try {
 			return MD5FileUtil.readStoredMd5ForFile(snapshot) != null;
 		}

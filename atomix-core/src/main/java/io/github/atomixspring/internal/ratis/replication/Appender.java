@@ -174,7 +174,8 @@ final class Appender extends LogAppenderBase {
 			logger.warn(
 					"Member '{}' sends the log to {} over HTTP/2, which is slower: if a proxy or service mesh is in"
 							+ " between, have it treat that port as plain TCP",
-					PeerInfo.nodeOf(getServer().getId().toString()), getFollower().getPeer().getAddress());
+					PeerInfo.nodeOf(getServer().getId().toString()),
+					this.replication.addressOf(getFollower().getPeer()));
 		}
 		return retry;
 	}

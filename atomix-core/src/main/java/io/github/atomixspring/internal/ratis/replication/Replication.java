@@ -28,12 +28,11 @@ import io.github.atomixspring.internal.net.Greeting;
 import io.github.atomixspring.internal.net.calls.TermClient;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
 import io.github.atomixspring.internal.peer.MemberConfig;
+import io.github.atomixspring.internal.peer.PeerAddresses;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.problem.Problems;
-import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
@@ -44,11 +43,11 @@ public final class Replication {
 
 	private final Map<Follower, WireChannel> channels = new ConcurrentHashMap<>();
 
-	private final Map<RaftPeerId, String> addresses = new ConcurrentHashMap<>();
-
 	private final Set<Appender> appenders = ConcurrentHashMap.newKeySet();
 
 	private final String node;
+
+	private final PeerAddresses addresses;
 
 	private final @Nullable TlsConfig tls;
 
@@ -60,7 +59,9 @@ public final class Replication {
 
 	private volatile boolean closed;
 
-	public Replication(MemberConfig config, int maxInflightAppends, FollowerChannel.Fallback fallback) {
+	public Replication(MemberConfig config, PeerAddresses addresses, int maxInflightAppends,
+			FollowerChannel.Fallback fallback) {
+		this.addresses = addresses;
 		this.maxInflightAppends = Math.max(1, maxInflightAppends);
 		this.fallback = fallback;
 		this.node = config.self().id();
@@ -72,14 +73,6 @@ public final class Replication {
 	 */
 	public static Replication of(RaftServer.Division division) {
 		return RatisTransport.of(division.getRaftServer()).replication();
-	}
-
-	/**
-	 * Records the current addresses of the peers of a group. They take precedence over
-	 * the addresses in the log's configuration entries.
-	 */
-	public void add(RaftGroup group) {
-		group.getPeers().forEach((peer) -> this.addresses.put(peer.getId(), peer.getAddress()));
 	}
 
 	/**
@@ -196,7 +189,7 @@ public final class Replication {
 	}
 
 	public String addressOf(RaftPeer peer) {
-		return this.addresses.getOrDefault(peer.getId(), peer.getAddress());
+		return this.addresses.addressOf(peer.getId().toString(), peer.getAddress());
 	}
 
 	private String name(RaftPeer peer) {

@@ -450,7 +450,7 @@ class FollowerGuardIntegrationTests {
 			Replication replication = Transports.replication(
 					TestConfig.of("test", "leader", List.of(new Member("leader", "127.0.0.1", 1)), Path.of("unused"))
 						.build(),
-					new RaftProperties());
+					(id, logged) -> logged, new RaftProperties());
 			this.term = term;
 			this.channel = (transport == Transport.WIRE)
 					? replication.openWire(division.getGroup().getGroupId(), division.getPeer(), this)

@@ -67,7 +67,7 @@ class ReplicationTests {
 	private static Replication replication() {
 		Member self = new Member("n1", "127.0.0.1", 1);
 		return Transports.replication(TestConfig.of("test", "n1", List.of(self), Path.of("unused")).build(),
-				new RaftProperties());
+				(id, logged) -> logged, new RaftProperties());
 	}
 
 	@Test
