@@ -17,8 +17,10 @@
 package io.github.atomixspring.spring.cache;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -51,10 +53,15 @@ class ReleasedCachesTests {
 	private final AtomixReplica node = this.cluster.node();
 
 	static Stream<Path> backups() throws IOException {
-		return ReleasedJobs.all()
-			.stream()
-			.map((release) -> release.resolve(ReleasedCaches.BACKUP))
-			.filter(Files::exists);
+		return kept(ReleasedCaches.BACKUP);
+	}
+
+	static Stream<Path> backupsWithDigests() throws IOException {
+		return kept(ReleasedCachedValues.BACKUP);
+	}
+
+	private static Stream<Path> kept(String file) throws IOException {
+		return ReleasedJobs.all().stream().map((release) -> release.resolve(file)).filter(Files::exists);
 	}
 
 	@ParameterizedTest
@@ -77,6 +84,28 @@ class ReleasedCachesTests {
 	@MethodSource("backups")
 	void restoreCanLeaveTheEntriesOut(Path backup) {
 		assertOnlyCachesAreEmpty(restore(backup, RestoreOption.CLEAR_CACHES));
+	}
+
+	@ParameterizedTest
+	@MethodSource("backupsWithDigests")
+	void valuesHaveADigestAndAreReadBecauseItStillMatches(Path backup) {
+		restore(backup);
+		CacheManager manager = ReleasedCachedValues.manager(this.node);
+		ReleasedCachedValues.VALUES.forEach((name, value) -> {
+			assertThat(manager.getCache(name).get(ReleasedCachedValues.KEY, Object.class)).as(name).isEqualTo(value);
+			changeDigest(name);
+			assertThat(manager.getCache(name).get(ReleasedCachedValues.KEY)).as(name).isNull();
+		});
+	}
+
+	private void changeDigest(String cache) {
+		Map<byte[], byte[]> stored = this.node.map(AtomixCacheManager.DEFAULT_PREFIX + cache, byte[].class,
+				byte[].class);
+		Map.Entry<byte[], byte[]> entry = stored.entrySet().iterator().next();
+		String text = new String(entry.getValue(), StandardCharsets.ISO_8859_1);
+		String digest = "\r[ \n\r]{23}";
+		assertThat(text).as(cache).containsPattern(digest);
+		stored.put(entry.getKey(), text.replaceFirst(digest, "\r".repeat(24)).getBytes(StandardCharsets.ISO_8859_1));
 	}
 
 	private CacheManager restore(Path backup, RestoreOption... options) {

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.work.ReleasedCompletions;
 import io.github.atomixspring.internal.spring.work.ReleasedPartialWork;
+import io.github.atomixspring.spring.cache.ReleasedCachedValues;
 import io.github.atomixspring.spring.cache.ReleasedCaches;
 import io.github.atomixspring.spring.testing.ChildJvm;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -44,7 +45,7 @@ class KeepReleasedJobsTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { ReleasedJobs.class, ReleasedWork.class, ReleasedCompletions.class,
-			ReleasedPartialWork.class, ReleasedCaches.class })
+			ReleasedPartialWork.class, ReleasedCaches.class, ReleasedCachedValues.class })
 	void theReleaseWritesThemAndAnswers(Class<?> application) throws IOException {
 		Stream<String> release = Stream.of(System.getProperty("keep.from"), System.getProperty("keep.spring"));
 		String classPath = Stream.concat(release, ChildJvm.classPathWithoutAtomix())
