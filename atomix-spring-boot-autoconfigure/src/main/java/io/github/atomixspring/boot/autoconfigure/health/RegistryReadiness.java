@@ -22,12 +22,13 @@ import io.github.atomixspring.Atomix;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointProperties;
 
 /**
  * Makes a node with a registry part of the readiness of its application, unless that has
- * configured the group itself. A rolling update must not stop an old instance before the
- * new one takes part, or the cluster would lose its locks.
+ * chosen the members of the group itself. A rolling update must not stop an old instance
+ * before the new one takes part, or the cluster would lose its locks.
  */
 class RegistryReadiness implements BeanPostProcessor {
 
@@ -42,11 +43,21 @@ class RegistryReadiness implements BeanPostProcessor {
 		if (bean instanceof HealthEndpointProperties properties
 				&& this.beans.containsBean("readinessStateHealthIndicator")
 				&& this.beans.getBean(Atomix.class).registryStatus().isPresent()) {
-			HealthEndpointProperties.Group readiness = new HealthEndpointProperties.Group();
-			readiness.setInclude(Set.of("readinessState", "atomix"));
-			properties.getGroup().putIfAbsent("readiness", readiness);
+			include(properties, SpringBootVersion.getVersion());
 		}
 		return bean;
+	}
+
+	static void include(HealthEndpointProperties properties, String bootVersion) {
+		// Before Spring Boot 4.2, a configured group without members has all indicators.
+		if (properties.getGroup().containsKey("readiness") && bootVersion.matches("4\\.[01]\\..*")) {
+			return;
+		}
+		HealthEndpointProperties.Group readiness = properties.getGroup()
+			.computeIfAbsent("readiness", (name) -> new HealthEndpointProperties.Group());
+		if (readiness.getInclude() == null && readiness.getExclude() == null) {
+			readiness.setInclude(Set.of("readinessState", "atomix"));
+		}
 	}
 
 }
