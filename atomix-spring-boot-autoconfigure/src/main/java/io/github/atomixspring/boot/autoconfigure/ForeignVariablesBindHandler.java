@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.atomixspring.internal.spring.diagnostics.EmptySections;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,16 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 	 */
 	public ForeignVariablesBindHandler(BindHandler parent) {
 		super(parent);
+	}
+
+	@Override
+	public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+		Bindable<T> section = EmptySections.skipValue(name, target, context);
+		if (section != target && context.getDepth() > 0) {
+			// The empty value would otherwise be reported as unbound.
+			super.onSuccess(name, target, context, "");
+		}
+		return super.onStart(name, section, context);
 	}
 
 	@Override

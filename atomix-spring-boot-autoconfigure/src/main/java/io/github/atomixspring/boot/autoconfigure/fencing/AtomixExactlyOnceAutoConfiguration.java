@@ -32,6 +32,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.BindableRuntimeHintsRegistrar;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
@@ -57,8 +58,9 @@ public final class AtomixExactlyOnceAutoConfiguration {
 	@Lazy
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	ExactlyOnceMethods atomixExactlyOnceMethods(Environment environment, ListableBeanFactory beans, Atomix atomix) {
-		FenceSettings settings = new FenceSettings(
-				Binder.get(environment).bindOrCreate("atomix.fencing", AtomixFencingProperties.class), beans);
+		FenceSettings settings = new FenceSettings(Binder.get(environment)
+			.bindOrCreate("atomix.fencing", Bindable.of(AtomixFencingProperties.class)
+				.withBindRestrictions(Bindable.BindRestriction.NO_DIRECT_PROPERTY)), beans);
 		return new ExactlyOnceMethods(beans, (dataSource) -> settings.open(dataSource, FenceDatabase::new),
 				settings.retention(), Schedulers.of(atomix));
 	}

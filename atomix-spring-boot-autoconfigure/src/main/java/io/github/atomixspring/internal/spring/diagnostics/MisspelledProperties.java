@@ -89,7 +89,10 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 
 	private static final Pattern NUMBER_WITHOUT_UNIT = Pattern.compile("\\s*[1-9]\\d*\\s*");
 
-	private static final Pattern SECRET = Pattern.compile("jdbc[.:]|pass|pwd|secret", Pattern.CASE_INSENSITIVE);
+	private static final Pattern SECRET = Pattern.compile("jdbc[.:]|pass|pwd|secret|security",
+			Pattern.CASE_INSENSITIVE);
+
+	private static final ConfigurationPropertyName SECURITY = ConfigurationPropertyName.of("atomix.security");
 
 	private final ConfigurableEnvironment environment;
 
@@ -149,6 +152,7 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 			.keySet()
 			.stream()
 			.filter((name) -> sources.stream().anyMatch((source) -> source.getConfigurationProperty(name) != null))
+			.filter((name) -> !known.isGroup(name))
 			.map(Object::toString)
 			.toList();
 		IneffectiveProperties ineffective = new IneffectiveProperties(this.environment, known, set);
@@ -175,6 +179,16 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 						rejected.add(property);
 					}
 				});
+		}
+		if (isBound.test(this.root)
+				&& sources.stream().allMatch((source) -> properties(source, SECURITY).findAny().isEmpty())) {
+			// The binder would reject a secret in the place of this group, and print it.
+			sources.stream()
+				.map((source) -> source.getConfigurationProperty(SECURITY))
+				.filter(Objects::nonNull)
+				.findFirst()
+				.filter((property) -> isUnknown(property, known))
+				.ifPresent(rejected::add);
 		}
 		if (!rejected.isEmpty()) {
 			throw failure(rejected, known);
@@ -217,15 +231,21 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 			.map((name) -> advice(name, known))
 			.collect(Collectors.joining(". "));
 		String guess = similarTo(first.getName(), known).map((meant) -> " (did you mean '" + meant + "'?)").orElse("");
-		RuntimeException failure = this.violation.of(first.getName().toString(), shownValue(first),
+		RuntimeException failure = this.violation.of(first.getName().toString(), shownValue(first, known),
 				"there is no such property" + guess, action);
-		failure.initCause(new UnboundConfigurationPropertiesException(unknown));
+		failure.initCause(new UnboundConfigurationPropertiesException(unknown.stream()
+			.map((property) -> new ConfigurationProperty(property.getName(), shownValue(property, known),
+					property.getOrigin()))
+			.collect(Collectors.toCollection(TreeSet::new))));
 		return failure;
 	}
 
-	// Any misspelled name beside a URL or a password may hold one of them.
-	private static Object shownValue(ConfigurationProperty property) {
-		return (SECRET.matcher(property.getName() + "=" + property.getValue()).find()) ? "******" : property.getValue();
+	// Any unknown name may hold a secret, unless it resembles a harmless property.
+	private static Object shownValue(ConfigurationProperty property, PropertyNames known) {
+		boolean harmless = similarTo(property.getName(), known)
+			.filter((meant) -> !SECRET.matcher(meant + " " + property.getName() + "=" + property.getValue()).find())
+			.isPresent();
+		return harmless ? property.getValue() : "******";
 	}
 
 	private Optional<String> checkValue(String name, Class<?> type, ConfigurationProperty property) {

@@ -250,7 +250,7 @@ public final class PropertyNames {
 			}
 			Class<?> type = target.getType().toClass();
 			PropertyNames.this.types.put(name, type);
-			return (isMap(type) || isOwnClass(type)) ? target : null;
+			return (isMap(type) || isOwnClass(type)) ? EmptySections.skipValue(name, target, context) : null;
 		}
 
 		@Override

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.spring.diagnostics;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
@@ -25,6 +26,7 @@ import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesCheckAutoConfig
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
+import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,12 +35,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.OverridingClassLoader;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -132,6 +136,57 @@ class UnknownPropertiesTests {
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
 				.hasMessageContaining("where the cluster is"));
+	}
+
+	@Test
+	void emptySectionsAreIgnored(CapturedOutput output) {
+		withAllSectionsEmpty().withPropertyValues("atomix.locks.jobs=")
+			.run((context) -> assertThat(context).hasBean("jobs"));
+		assertThat(output).doesNotContain("no effect", "apply to no cache");
+	}
+
+	@Test
+	void emptySectionsHideNothingThatAnotherFileSets(CapturedOutput output) {
+		withAllSectionsEmpty().withPropertyValues("atomix.session.timeout=20s", "atomix.work.start=ready",
+				"atomix.jobs.auto-startup=false", "atomix.semaphores.printers=", "atomix.semaphores.printers.permits=2")
+			.run((context) -> {
+				assertThat(context).hasBean("printers");
+				assertThat(context.getBean(AtomixProperties.class).getSession().getTimeout()).hasSeconds(20);
+				assertThat(context.getBean(AtomixJobsProperties.class).isAutoStartup()).isFalse();
+			});
+		assertThat(output).doesNotContain("no effect");
+		withAllSectionsEmpty().withPropertyValues("atomix.work.strt=ready")
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("'atomix.work.start'"));
+	}
+
+	private ApplicationContextRunner withAllSectionsEmpty() {
+		PropertyNames known = new PropertyNames(AtomixProperties.class, List.of());
+		Map<String, Object> sections = known.types()
+			.keySet()
+			.stream()
+			.filter(known::isGroup)
+			.collect(Collectors.toMap(Object::toString, (name) -> ""));
+		assertThat(sections).containsKeys("atomix", "atomix.session", "atomix.registry.jdbc", "atomix.maps");
+		return this.contextRunner.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class))
+			.withInitializer((context) -> context.getEnvironment()
+				.getPropertySources()
+				.addFirst(new MapPropertySource("profile", sections)));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "security.secrt", "secret", "secrt", "securty.secrt", "security.previous",
+			"previous-secrt", "cluster.key", "security.secret.value", "security" })
+	void misspelledSecretIsNotShown(String name, CapturedOutput output) {
+		this.contextRunner.withPropertyValues("atomix." + name + "=k7Qz9w").run((context) -> {
+			assertThat(context).getFailure()
+				.isInstanceOf(InvalidConfigurationException.class)
+				.hasMessageContaining("'atomix." + name + "'")
+				.hasMessageNotContaining("k7Qz9w")
+				.cause()
+				.isInstanceOfSatisfying(UnboundConfigurationPropertiesException.class,
+						(cause) -> assertThat(cause.getUnboundProperties()).asString().doesNotContain("k7Qz9w"));
+		});
+		assertThat(output).doesNotContain("k7Qz9w");
 	}
 
 	@Test
