@@ -33,8 +33,12 @@ class PaymentWebhook {
 		this.seenPayments = seenPayments;
 	}
 
-	boolean isFirstDelivery(String paymentId) {
-		return this.seenPayments.add(paymentId, Duration.ofHours(1));
+	// Call this outside a transaction. The booking commits its own.
+	void receive(String paymentId, Runnable booking) {
+		if (!this.seenPayments.contains(paymentId)) {
+			booking.run();
+			this.seenPayments.add(paymentId, Duration.ofHours(1));
+		}
 	}
 
 }

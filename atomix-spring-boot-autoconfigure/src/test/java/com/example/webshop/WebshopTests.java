@@ -18,6 +18,7 @@ package com.example.webshop;
 
 import java.math.BigDecimal;
 import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -217,7 +218,13 @@ class WebshopTests {
 	void otherPrimitivesWorkAsShown() throws Exception {
 		Atomix atomix = SingleMember.atomix();
 		PaymentWebhook webhook = new PaymentWebhook(atomix.set("seen-payments", String.class));
-		assertThat(List.of(webhook.isFirstDelivery("p1"), webhook.isFirstDelivery("p1"))).containsExactly(true, false);
+		assertThatExceptionOfType(IllegalStateException.class).isThrownBy(() -> webhook.receive("p1", () -> {
+			throw new IllegalStateException("The booking was rolled back");
+		}));
+		List<String> booked = new ArrayList<>();
+		webhook.receive("p1", () -> booked.add("retry"));
+		webhook.receive("p1", () -> booked.add("duplicate"));
+		assertThat(booked).containsExactly("retry");
 		DistributedSemaphore printers = atomix.semaphore("label-printers", 3);
 		new LabelPrinting(printers).print(() -> assertThat(printers.availablePermits()).isEqualTo(2));
 		assertThat(printers.availablePermits()).isEqualTo(3);
