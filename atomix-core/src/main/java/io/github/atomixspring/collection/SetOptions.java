@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
  * @param <E> the type of the elements
  * @param codec the codec of the elements
  * @param timeToLive the time to live of elements added without one, or null for no limit.
- * Either all nodes have one or none, and each writes with its own
+ * Each node writes with its own. It can only be
+ * {@linkplain io.github.atomixspring.primitive.ConfigurationMismatchException added
+ * later} through properties
  * @param readConsistency the default consistency of reads
  * @since 0.1.0
  */

@@ -34,7 +34,9 @@ import org.jspecify.annotations.Nullable;
  * @param keyCodec the codec of the keys
  * @param valueCodec the codec of the values
  * @param timeToLive the time to live of entries that are written without one, or null for
- * no limit. Either all nodes have one or none, and each writes with its own
+ * no limit. Each node writes with its own. It can only be
+ * {@linkplain io.github.atomixspring.primitive.ConfigurationMismatchException added
+ * later} through properties
  * @param readConsistency the default consistency of reads
  * @param nearCacheEntries the maximum number of entries that this node caches locally for
  * {@link ReadConsistency#SEQUENTIAL} reads; zero for no near cache

@@ -30,6 +30,11 @@ package io.github.atomixspring.primitive;
  * differs in one of these gets a {@code ConfigurationMismatchException}, which names both
  * configurations. Use a new name for the primitive, or call {@code destroy()}, which
  * deletes its data, once no instance with the old options is left.
+ * <p>
+ * There is one exception: the properties of a Spring application can add a
+ * {@code time-to-live} to a map, a set or the metadata store that was created without
+ * one, and can remove it again. It only applies to what those instances write. In code,
+ * pass a time to live with each write instead.
  *
  * @since 0.1.0
  */

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.proxy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -26,8 +27,10 @@ import io.github.atomixspring.internal.protocol.Limits;
 import io.github.atomixspring.internal.protocol.Mismatch;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
+import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,7 +75,11 @@ final class OwnLimits {
 	 * @return the failure, or null if the primitive can be used
 	 */
 	@Nullable Throwable created(@Nullable Result result, @Nullable Throwable failure) {
+		Declaration declaration = this.primitive.declaration();
 		if (failure == null) {
+			if (declaration != null) {
+				declaration.accepted();
+			}
 			if (result instanceof Result.Flag || !this.chosen.equals(Limits.chosenIn(this.create))) {
 				announce();
 			}
@@ -80,8 +87,19 @@ final class OwnLimits {
 		}
 		List<Setting> existing = (AtomixException.unwrap(failure) instanceof ConfigurationMismatchException mismatch)
 				? Mismatch.existing(String.valueOf(mismatch.getMessage())) : null;
-		if (existing == null || !Limits.areCompatible(existing, this.create.configuration())) {
+		if (existing == null) {
 			return failure;
+		}
+		if (declaration != null && addsTimeToLive(existing)) {
+			logger.info(
+					"The {} was created without a time to live. '{}' only applies to entries that were written since it was set",
+					this.primitive, declaration.property(Setting.TIME_TO_LIVE));
+			return null;
+		}
+		if (!Limits.areCompatible(existing, this.create.configuration())) {
+			String remedy = (declaration != null) ? declaration.refused(existing, this.create.configuration())
+					: "Use the existing configuration, or " + Declaration.RENAME;
+			return new ConfigurationMismatchException(AtomixException.unwrap(failure).getMessage() + ". " + remedy);
 		}
 		if (isEmpty()) {
 			report(existing);
@@ -92,6 +110,15 @@ final class OwnLimits {
 			announce();
 		}
 		return null;
+	}
+
+	/**
+	 * Returns whether this node only adds a time to live that each of its writes carries.
+	 * The cluster keeps its configuration, so nodes without one are not affected.
+	 */
+	private boolean addsTimeToLive(List<Setting> existing) {
+		return existing.isEmpty() && isEmpty()
+				&& this.create.configuration().stream().allMatch((own) -> own.name().equals(Setting.TIME_TO_LIVE));
 	}
 
 	private void announce() {
@@ -124,7 +151,14 @@ final class OwnLimits {
 
 	private void report(List<Setting> settings) {
 		List<Setting> existing = Limits.shared(this.create.target(), settings);
-		if (!existing.containsAll(this.chosen)) {
+		Declaration declaration = this.primitive.declaration();
+		String byDefault = Long.toString(
+				(this.primitive.type() != PrimitiveType.QUEUE) ? TaskMessages.DEFAULT_CAPACITY : Integer.MAX_VALUE);
+		String capacity = capacityIn(existing).orElse(byDefault);
+		if (declaration != null && capacityIn(this.chosen).isEmpty() && !capacity.equals(byDefault)) {
+			declaration.keepsCapacity(capacity, byDefault);
+		}
+		else if (!existing.containsAll(this.chosen)) {
 			logger.info("The {} keeps {} while an instance with that configuration runs. This instance has {}",
 					this.primitive, describe(existing), describe(this.chosen));
 		}
@@ -132,6 +166,10 @@ final class OwnLimits {
 			logger.info("The {} has {}, as another instance or an earlier version has configured it."
 					+ " To change that, configure the value that you want", this.primitive, describe(existing));
 		}
+	}
+
+	private static Optional<String> capacityIn(List<Setting> limits) {
+		return limits.stream().filter((limit) -> limit.name().equals(Setting.CAPACITY)).map(Setting::value).findFirst();
 	}
 
 	private static String describe(List<Setting> settings) {

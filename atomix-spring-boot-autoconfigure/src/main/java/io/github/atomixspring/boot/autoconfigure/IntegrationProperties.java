@@ -155,8 +155,8 @@ public class IntegrationProperties {
 		private String map = "integration-metadata";
 
 		/**
-		 * Time after its last write at which an entry is removed. Must be set on all
-		 * instances or on none. By default entries never expire.
+		 * Time after its last write at which an entry is removed. If it is added later,
+		 * older entries stay. By default entries never expire.
 		 */
 		private @Nullable Duration timeToLive;
 

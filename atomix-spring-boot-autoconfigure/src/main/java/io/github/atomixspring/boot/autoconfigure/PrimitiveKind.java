@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,7 @@ record PrimitiveKind<P extends DeclaredPrimitive, O>(Class<? extends Distributed
 	 */
 	Function<Atomix, DistributedPrimitive> prepare(PrimitiveSpec<P> spec) {
 		O checked = this.options.apply(spec);
-		return (atomix) -> this.source.get(atomix, spec.name(), checked);
+		return (atomix) -> Declarations.declare(atomix, spec.path(), this.source.get(atomix, spec.name(), checked));
 	}
 
 	/**

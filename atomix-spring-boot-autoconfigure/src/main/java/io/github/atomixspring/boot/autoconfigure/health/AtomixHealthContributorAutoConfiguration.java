@@ -100,6 +100,9 @@ import org.springframework.context.annotation.Configuration;
  * last such call.
  * <li>A limit with {@code failOpen} lets calls through. The warning goes away a minute
  * after the last such call.
+ * <li>The options or types of an injected primitive do not fit what the cluster has. The
+ * warning goes away within 30 seconds once they fit. A warning about a capacity stays
+ * until you set its property.
  * <li>Another application is in the cluster. The warning goes away when its last instance
  * has left.
  * <li>A task listener ignores its timeout, or a leadership callback blocks. The warning
