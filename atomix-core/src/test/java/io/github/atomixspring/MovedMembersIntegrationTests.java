@@ -123,6 +123,23 @@ class MovedMembersIntegrationTests {
 	}
 
 	@Test
+	void memberWithTheOldListLearnsOfAMoveFromAnother() {
+		start(THREE);
+		lead("n2");
+		this.replicas.move("n3", "n6");
+		for (String id : List.of("n1", "n3")) {
+			this.replicas.stop(id);
+			start(id);
+		}
+		lead("n3");
+		assertThat(lead("n2").status().members()).contains(this.replicas.member("n3"));
+		this.replicas.stop("n3");
+		this.replicas.wipe("n3");
+		start("n3");
+		lead("n3");
+	}
+
+	@Test
 	void listThatLacksAVoterIsReportedUntilTheVoterIsRemoved() {
 		start(THREE);
 		lead("n2");

@@ -149,7 +149,7 @@ final class FixedMembership implements Membership {
 		this.joiner.reset();
 		GroupDirectory.prepareAll(storage);
 		if (storage.metadata().phase() == NodeMetadata.Phase.FORMED && !this.rejoin.isDue()) {
-			this.locator.advance(storage.metadata().peers());
+			this.locator.advance(storage.metadata().peers(), List.of());
 			Collection<NodeDescription> answers = this.peers.askAll(this.context.view().request(), START_TIMEOUT);
 			this.removalCheck.check(answers);
 			new StaleDirectoryCheck(storage, this.context.memberList(), this.context.client()).check(answers);
@@ -233,7 +233,7 @@ final class FixedMembership implements Membership {
 	public boolean advance(Consensus server) throws IOException {
 		RaftStatus first = server.status(0);
 		if (first != null) {
-			this.locator.advance(first.peers());
+			this.locator.advance(first.peers(), this.peers.answers());
 		}
 		NodeMetadata.Phase phase = this.context.storage().metadata().phase();
 		switch (phase) {

@@ -53,6 +53,8 @@ final class JoinHandler {
 
 	private final StorageDirectory storage;
 
+	private final MemberList memberList;
+
 	private final NodeClient client;
 
 	private final MemberView view;
@@ -66,6 +68,7 @@ final class JoinHandler {
 	JoinHandler(MemberContext context, FeatureLevelUpgrader levels, MemberAdmission admission, PendingRejoin rejoin) {
 		this.config = context.config();
 		this.storage = context.storage();
+		this.memberList = context.memberList();
 		this.client = context.client();
 		this.view = context.view();
 		this.levels = levels;
@@ -130,6 +133,10 @@ final class JoinHandler {
 	 * unknown
 	 */
 	private @Nullable Member find(JoinRequest request, @Nullable PeerInfo former) {
+		if (former != null && this.memberList.current(former).address().equals(request.address())) {
+			// The list of this member may predate a move.
+			return this.memberList.member(former);
+		}
 		Member configured = this.config.others()
 			.stream()
 			.filter((other) -> other.id().equals(request.node()))

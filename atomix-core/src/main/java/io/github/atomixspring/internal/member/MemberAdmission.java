@@ -64,7 +64,7 @@ final class MemberAdmission {
 				() -> this.levels.mark(member, added.id(), this.levels.requiredLevel()).thenCompose((marked) -> {
 					logger.debug("Instance '{}' adds the peer {} of instance '{}' to partition {}{}", this.node,
 							added.id(), added.node(), partition, (added.listener()) ? " as a listener" : "");
-					this.memberList.reached(added, member);
+					this.memberList.reached(added, member.address());
 					return leader.addPeer(partition, added);
 				})));
 	}

@@ -37,15 +37,15 @@ import org.jspecify.annotations.Nullable;
  * before this member is in a cluster. Thread-safe.
  * <p>
  * Sessions, replication and health all ask this class where a member is reached. That is
- * its configured address, unless the {@link PeerLocator} has found the list to be
- * outdated.
+ * its configured address, or else its address in the Raft log, unless the
+ * {@link PeerLocator} has found it elsewhere.
  */
 final class MemberList implements PeerAddresses {
 
 	/**
-	 * The peers that are reached at their address in the log, by node id.
+	 * The peers that have answered at another address than expected, by node id.
 	 */
-	private final Map<String, String> atLoggedAddress = new ConcurrentHashMap<>();
+	private final Map<String, PeerInfo> relocated = new ConcurrentHashMap<>();
 
 	private final ServerConfig config;
 
@@ -113,12 +113,16 @@ final class MemberList implements PeerAddresses {
 
 	@Override
 	public String addressOf(String peer, String logged) {
-		return listedUnlessOutdated(peer).map(Member::address).orElse(logged);
+		String node = PeerInfo.nodeOf(peer);
+		PeerInfo found = this.relocated.get(node);
+		return (found != null && found.id().equals(peer)) ? found.address() : expectedAddress(node, logged);
 	}
 
-	private Optional<Member> listedUnlessOutdated(String peer) {
-		String node = PeerInfo.nodeOf(peer);
-		return (peer.equals(this.atLoggedAddress.get(node))) ? Optional.empty() : listed(node);
+	/**
+	 * Returns the address of a node by this member's own list and log.
+	 */
+	String expectedAddress(String node, String logged) {
+		return listed(node).map(Member::address).orElse(logged);
 	}
 
 	/**
@@ -132,12 +136,12 @@ final class MemberList implements PeerAddresses {
 	 * Records where a peer has answered.
 	 * @param peer the peer with its address in the log
 	 */
-	void reached(PeerInfo peer, Member member) {
-		if (listed(peer.node()).filter((listed) -> !listed.address().equals(member.address())).isPresent()) {
-			this.atLoggedAddress.put(peer.node(), peer.id());
+	void reached(PeerInfo peer, String address) {
+		if (address.equals(expectedAddress(peer.node(), peer.address()))) {
+			this.relocated.remove(peer.node());
 		}
 		else {
-			this.atLoggedAddress.remove(peer.node(), peer.id());
+			this.relocated.put(peer.node(), new PeerInfo(peer.id(), address));
 		}
 	}
 
@@ -152,7 +156,9 @@ final class MemberList implements PeerAddresses {
 	 * Returns a peer of the log as a member, with its present address.
 	 */
 	Member member(PeerInfo peer) {
-		Member member = listedUnlessOutdated(peer.id()).orElseGet(peer::toMember);
+		PeerInfo current = current(peer);
+		Member member = listed(peer.node()).filter((listed) -> listed.address().equals(current.address()))
+			.orElseGet(current::toMember);
 		return new Member(member.id(), member.host(), member.port(), peer.listener());
 	}
 

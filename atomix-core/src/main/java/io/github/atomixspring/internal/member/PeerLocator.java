@@ -17,21 +17,22 @@
 package io.github.atomixspring.internal.member;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.PeerInfo;
 
 /**
- * Finds the peers whose configured address differs from the one in the Raft log. Either
- * address may be the newer one: the member may have moved, or it may have been added
- * again elsewhere since the list was written. Used by one thread.
+ * Finds the peers about whose address this member's list, the Raft log and the other
+ * members disagree. Any of them may be right: the peer may have moved since it was added,
+ * and the list may be outdated. Used by one thread.
  */
 final class PeerLocator {
 
@@ -54,32 +55,51 @@ final class PeerLocator {
 	}
 
 	/**
-	 * Asks the peers that have two addresses, without waiting for them.
+	 * Asks the peers that have several addresses, without waiting for them.
 	 * @param peers the Raft configuration
+	 * @param others the recent answers of other members
 	 */
-	void advance(List<PeerInfo> peers) {
+	void advance(List<PeerInfo> peers, Collection<NodeDescription> others) {
 		for (PeerInfo peer : peers) {
-			Member listed = this.context.memberList().listed(peer.node()).orElse(null);
-			if (listed != null && !listed.equals(this.context.config().self())
-					&& !listed.address().equals(peer.address()) && this.asked.add(peer.id())) {
-				ask(peer, listed, (answer) -> true)
-					.thenCompose((found) -> (found) ? CompletableFuture.completedFuture(true)
-							: ask(peer, peer.toMember(), this::expectsThisMemberHere))
-					.thenCompose((found) -> this.context.scheduler().delay(PAUSE))
+			List<String> addresses = addresses(peer, others);
+			if (addresses.size() > 1 && !peer.node().equals(this.context.config().self().id())
+					&& this.asked.add(peer.id())) {
+				ask(peer, addresses, 0).thenCompose((done) -> this.context.scheduler().delay(PAUSE))
 					.whenComplete((paused, failure) -> this.asked.remove(peer.id()));
 			}
 		}
 	}
 
-	private CompletableFuture<Boolean> ask(PeerInfo peer, Member member, Predicate<NodeDescription> condition) {
-		return this.describer.describe(member, this.context.view().requestWithoutMembers(), TIMEOUT)
-			.handle((answer, failure) -> {
-				// The roll call reports a peer that answers at neither address.
-				boolean found = failure == null && answer.peer().equals(peer.id()) && condition.test(answer);
-				if (found) {
-					this.context.memberList().reached(peer, member);
+	/**
+	 * Returns where a peer may be, beginning with the address that this member expects.
+	 */
+	private List<String> addresses(PeerInfo peer, Collection<NodeDescription> others) {
+		MemberList members = this.context.memberList();
+		Stream<String> own = Stream.of(members.expectedAddress(peer.node(), peer.address()),
+				members.current(peer).address(), peer.address());
+		Stream<String> reported = others.stream()
+			.flatMap((answer) -> answer.peers().stream())
+			.filter((other) -> other.id().equals(peer.id()))
+			.map(PeerInfo::address);
+		return Stream.concat(own, reported).distinct().toList();
+	}
+
+	private CompletableFuture<Void> ask(PeerInfo peer, List<String> addresses, int attempt) {
+		if (attempt == addresses.size()) {
+			// The roll call reports a peer that answers nowhere.
+			return CompletableFuture.completedFuture(null);
+		}
+		String address = addresses.get(attempt);
+		return this.describer
+			.describe(new PeerInfo(peer.id(), address).toMember(), this.context.view().requestWithoutMembers(), TIMEOUT)
+			.handle((answer, failure) -> failure == null && answer.peer().equals(peer.id())
+					&& (attempt == 0 || expectsThisMemberHere(answer)))
+			.thenCompose((found) -> {
+				if (!found) {
+					return ask(peer, addresses, attempt + 1);
 				}
-				return found;
+				this.context.memberList().reached(peer, address);
+				return CompletableFuture.completedFuture(null);
 			});
 	}
 

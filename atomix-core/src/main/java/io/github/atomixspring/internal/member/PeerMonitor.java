@@ -116,6 +116,13 @@ final class PeerMonitor {
 		return result;
 	}
 
+	/**
+	 * Returns the answers that have been collected, without asking again.
+	 */
+	List<NodeDescription> answers() {
+		return this.answers.values().stream().map(Answer::description).toList();
+	}
+
 	private void forgetAllBut(List<Member> members) {
 		List<String> ids = members.stream().map(Member::id).toList();
 		Stream.of(this.calls, this.answers, this.refusals).forEach((known) -> known.keySet().retainAll(ids));

@@ -90,7 +90,7 @@ class PeerLocatorTests {
 	}
 
 	private String locate(PeerInfo peer) {
-		this.locator.advance(List.of(peer));
+		this.locator.advance(List.of(peer), List.of());
 		this.time.runFor(Duration.ofSeconds(1));
 		return this.members.current(peer).address();
 	}
