@@ -55,7 +55,8 @@ import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests handshakes in which one end or both have Bouncy Castle's provider of TLS.
+ * Tests handshakes on both transports, with the JDK's and Bouncy Castle's providers of
+ * TLS.
  */
 @Tag("slow")
 @ParameterizedClass
@@ -88,6 +89,7 @@ class TlsProvidersTests {
 		List<Arguments> connections = new ArrayList<>();
 		for (boolean grpc : List.of(false, true)) {
 			for (String protocol : List.of("TLSv1.2", "TLSv1.3")) {
+				connections.add(Arguments.of(grpc, protocol, Provider.JDK, Provider.JDK));
 				connections.add(Arguments.of(grpc, protocol, Provider.BOUNCY_CASTLE, Provider.BOUNCY_CASTLE));
 				connections.add(Arguments.of(grpc, protocol, Provider.BOUNCY_CASTLE, Provider.JDK));
 				connections.add(Arguments.of(grpc, protocol, Provider.JDK, Provider.BOUNCY_CASTLE));
@@ -114,6 +116,60 @@ class TlsProvidersTests {
 		KeyDirectory behind = behind();
 		connect(() -> automatic(behind), () -> automatic(mock()));
 		assertRefusedAsExpected();
+	}
+
+	@Test
+	void oneCommonSecretIsEnough() throws Exception {
+		Supplier<TlsConfig> both = () -> Impostor.node(KeyRole.MEMBER, Impostor.SECRET, Impostor.RETIRED);
+		for (TlsConfig other : List.of(Impostor.node(KeyRole.MEMBER, Impostor.RETIRED), withSecret(),
+				Impostor.honest())) {
+			connect(both, () -> other);
+			assertConnected();
+			connect(() -> other, both);
+			assertConnected();
+		}
+	}
+
+	@Test
+	void peerWithoutAProofOfTheSecretIsRefusedInBothDirections() throws Exception {
+		TlsConfig member = withSecret();
+		for (Impostor impostor : Impostor.values()) {
+			TlsConfig tls = impostor.tls();
+			connect(() -> tls, () -> member);
+			assertRefusedForTheSecret(impostor, this.server);
+			connect(() -> member, () -> tls);
+			assertRefusedForTheSecret(impostor, this.client);
+		}
+	}
+
+	private void assertRefusedForTheSecret(Impostor impostor, End refusing) {
+		assertThat(refusing.failure).as(impostor.name()).hasRootCauseInstanceOf(UntrustedKeyException.class);
+		for (End end : List.of(this.client, this.server)) {
+			assertThat(PeerProblem.describe(end.failure, TlsMode.SECRET)).as(impostor.name())
+				.contains("atomix.security.secret");
+			assertThat(PeerProblem.isExpected(end.failure, TlsMode.SECRET)).isFalse();
+		}
+	}
+
+	@Test
+	void clientWithTheSecretCannotAnswerAsAMember() throws Exception {
+		Supplier<TlsConfig> app = () -> Impostor.node(KeyRole.CLIENT, Impostor.SECRET);
+		connect(app, TlsProvidersTests::withSecret);
+		assertConnected();
+		connect(TlsProvidersTests::withSecret, app);
+		assertThat(PeerProblem.describe(this.client.failure, TlsMode.SECRET)).contains("atomix-client", "member names");
+	}
+
+	@Test
+	void nodeWithAnotherKindOfTlsIsToldOfTheSecret() {
+		for (TlsConfig other : List.of(automatic(mock()), TlsConfig.of(authority.issue("client")))) {
+			connect(() -> other, TlsProvidersTests::withSecret);
+			assertThat(PeerProblem.describe(this.client.failure, TlsMode.of(other))).contains("atomix.security.secret");
+		}
+	}
+
+	private static TlsConfig withSecret() {
+		return Impostor.node(KeyRole.MEMBER, Impostor.SECRET);
 	}
 
 	@Test
