@@ -1,4 +1,7 @@
 # Three members of an Atomix cluster. See docs/setups/fixed-members.md.
+#
+# Create their secret first. Clients need it too:
+#   kubectl create secret generic atomix --from-literal=secret="$(openssl rand -base64 32)"
 
 # Gives each member a name: atomix-0.atomix and so on.
 apiVersion: v1
@@ -31,7 +34,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: atomix
 ---
-# There is no encryption and no authentication: only members and clients reach the port.
+# Only members and clients reach the port.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -144,8 +147,18 @@ spec:
               value: atomix-0=atomix-0.atomix:5679,atomix-1=atomix-1.atomix:5679,atomix-2=atomix-2.atomix:5679
             - name: ATOMIX_NODE_BINDHOST
               value: 0.0.0.0
-            - name: ATOMIX_SECURITY_INSECURE
-              value: "true"
+            - name: ATOMIX_SECURITY_SECRET
+              valueFrom:
+                secretKeyRef:
+                  name: atomix
+                  key: secret
+            # This key only exists while you change the secret. See docs/production/tls.md.
+            - name: ATOMIX_SECURITY_PREVIOUSSECRET
+              valueFrom:
+                secretKeyRef:
+                  name: atomix
+                  key: previous-secret
+                  optional: true
             # Below the mount point, so that it is the member's own.
             - name: ATOMIX_STORAGE_DIRECTORY
               value: /var/lib/atomix/data

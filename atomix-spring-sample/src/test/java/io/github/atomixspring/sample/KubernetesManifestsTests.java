@@ -31,6 +31,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.SecretKeySelector;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -78,7 +79,7 @@ class KubernetesManifestsTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', value = { "podManagementPolicy: Parallel | podManagmentPolicy: Parallel",
-			"value: \"true\" | value: true", "replicas: 3 | replicas: \"3\"", "replicas: 3 | replicas: three",
+			"value: ready | value: true", "replicas: 3 | replicas: \"3\"", "replicas: 3 | replicas: three",
 			"runAsNonRoot: true | runAsNonRoot: true, runAsNonRot: true", "kind: StatefulSet | kind: StatefulSett",
 			"serviceName: atomix | serviceName: atomix\\n  serviceName: other",
 			"publishNotReadyAddresses: true | publishNotReadyAddresses: maybe",
@@ -127,7 +128,9 @@ class KubernetesManifestsTests {
 			assertThat(properties.getCluster().getMembers()).map(Member::parse).isEqualTo(expected);
 			assertThat(properties.getNode().getId()).isEqualTo(member.id());
 			assertThat(properties.getNode().getBindHost()).isEqualTo("0.0.0.0");
-			assertThat(properties.getSecurity().isInsecure()).isTrue();
+			assertThat(properties.getSecurity().isInsecure()).isFalse();
+			assertThat(properties.getSecurity().getSecret()).isEqualTo("required atomix/secret");
+			assertThat(properties.getSecurity().getPreviousSecret()).isEqualTo("optional atomix/previous-secret");
 		}
 		assertThat(this.manifests.the(Service.class).getSpec().getPorts()).singleElement().satisfies((port) -> {
 			assertThat(port.getPort()).isEqualTo(port("raft"));
@@ -226,7 +229,12 @@ class KubernetesManifestsTests {
 		Map<String, String> variables = new HashMap<>();
 		for (EnvVar variable : this.container.getEnv()) {
 			String value = variable.getValue();
-			if (variable.getValueFrom() != null) {
+			if (variable.getValueFrom() != null && variable.getValueFrom().getSecretKeyRef() != null) {
+				SecretKeySelector secret = variable.getValueFrom().getSecretKeyRef();
+				value = ((Boolean.TRUE.equals(secret.getOptional())) ? "optional " : "required ") + secret.getName()
+						+ "/" + secret.getKey();
+			}
+			else if (variable.getValueFrom() != null) {
 				assertThat(variable.getValueFrom().getFieldRef().getFieldPath()).isEqualTo("metadata.name");
 				value = pod;
 			}

@@ -62,7 +62,9 @@ class SystemdUnitTests {
 		List<Member> members = properties.getCluster().getMembers().stream().map(Member::parse).toList();
 		assertThat(members).hasSize(3).extracting(Member::id).contains(properties.getNode().getId());
 		assertThat(properties.getNode().getBindHost()).isEqualTo("0.0.0.0");
-		assertThat(properties.getSecurity().isInsecure()).isTrue();
+		assertThat(properties.getSecurity().isInsecure()).isFalse();
+		assertThat(properties.getSecurity().getSecret()).as("there is no default secret").isEmpty();
+		assertThat(properties.getSecurity().getPreviousSecret()).isEmpty();
 		// The web server stays on loopback.
 		assertThat(environment.get("server.address", String.class, "")).isEqualTo("127.0.0.1");
 	}
