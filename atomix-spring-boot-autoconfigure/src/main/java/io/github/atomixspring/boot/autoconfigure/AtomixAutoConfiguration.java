@@ -64,7 +64,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * <p>
  * If the application gets SIGTERM while it starts, Spring finishes the start, and then
  * shuts down in order. Only if a bean has been waiting for one operation for more than 15
- * s, such as for a lock, does the process exit at once, as if it had been killed.
+ * s, such as for a lock, does the process exit at once, as if it had been killed. The
+ * wait of {@code atomix.cluster.startup-timeout} ends at once, and fails the start.
  * <p>
  * You can stop and start an application context, or pause and restart it, any number of
  * times. Injected primitives keep working afterward, and their listeners come back.
@@ -101,9 +102,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * file is written without those classes.
  * <p>
  * The configuration must still be valid. With fixed members, pass an id from the member
- * list. If the configuration names certificates, provide throwaway ones. Check the exit
- * code, because a failed run leaves an incomplete file. Warnings marked {@code [cds]}
- * name classes that the JVM skips, and are harmless.
+ * list. If the configuration names a secret or certificates, provide throwaway ones.
+ * Check the exit code, because a failed run leaves an incomplete file. Warnings marked
+ * {@code [cds]} name classes that the JVM skips, and are harmless.
  *
  * @since 0.1.0
  */

@@ -17,14 +17,21 @@
 package io.github.atomixspring.boot.autoconfigure;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.spring.node.MissingCluster;
 import io.github.atomixspring.internal.spring.node.ReplicaHolder;
 import io.github.atomixspring.internal.spring.node.StartupWait;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
+import io.github.atomixspring.session.SessionState;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -43,20 +50,24 @@ import org.springframework.util.ObjectUtils;
  * Starts the node when it is made and stops it when it is destroyed, so that beans can
  * use it from their initialization to their destruction. In between it stops and starts
  * with the context, before and after everything of the application that may use it. A
- * start opens the port and does not wait for fixed members; with a registry there is a
+ * start opens the port and, for a replica with a registry, includes a
  * {@link StartupWait}. The auto-configured replica does both in the background, until the
- * first bean asks its {@link ReplicaHolder} for it.
+ * first bean asks its {@link ReplicaHolder} for it. Fixed members and clients only wait
+ * if they are configured to, and never in the background, where the wait would hold up a
+ * start that has already failed.
  * <p>
  * That is for the one node of an application. Of several, the one that is injected starts
  * before other beans are made, and stops with the context.
  */
-class AtomixLifecycle
-		implements SmartLifecycle, DestructionAwareBeanPostProcessor, BeanFactoryInitializer<ListableBeanFactory> {
+class AtomixLifecycle implements SmartLifecycle, DestructionAwareBeanPostProcessor,
+		BeanFactoryInitializer<ListableBeanFactory>, MissingCluster {
 
 	/**
 	 * Far before schedulers, listeners and web servers.
 	 */
 	static final int PHASE = Integer.MIN_VALUE / 2;
+
+	private static final Log logger = LogFactory.getLog(AtomixLifecycle.class);
 
 	private final ObjectProvider<Atomix> atomix;
 
@@ -65,6 +76,13 @@ class AtomixLifecycle
 	private volatile boolean stopsWhenDestroyed;
 
 	private volatile boolean startedInBackground;
+
+	/**
+	 * The node, if it is a fixed member or a client.
+	 */
+	private volatile @Nullable Atomix memberOrClient;
+
+	private volatile @Nullable String missingWhenDestroyed;
 
 	AtomixLifecycle(ObjectProvider<Atomix> atomix, ConfigurableApplicationContext context) {
 		this.atomix = atomix;
@@ -79,7 +97,44 @@ class AtomixLifecycle
 				startOrClose(node, this::registryProperties);
 			}
 		}
+		if (bean instanceof Atomix node && isOnlyNode()) {
+			awaitCluster(node);
+		}
 		return bean;
+	}
+
+	private void awaitCluster(Atomix node) {
+		if (!(node instanceof AtomixReplica || node instanceof AtomixClient) || !node.isRunning()) {
+			return;
+		}
+		Duration timeout = this.context.getBean(AtomixProperties.class).getCluster().getStartupTimeout();
+		if (node instanceof AtomixReplica && node.registryStatus().isPresent()) {
+			if (!timeout.isZero()) {
+				logger.warn("Property 'atomix.cluster.startup-timeout' has no effect on a replica with a registry: "
+						+ "remove it, or set 'atomix.registry.startup-timeout' instead");
+			}
+			return;
+		}
+		this.memberOrClient = node;
+		try {
+			if (!timeout.isZero()) {
+				StartupWait.require(node, timeout);
+			}
+		}
+		catch (RuntimeException ex) {
+			// A bean whose initialization fails is not destroyed.
+			node.close();
+			throw ex;
+		}
+	}
+
+	@Override
+	public @Nullable String describeMissingCluster() {
+		Atomix node = this.memberOrClient;
+		if (node == null || !node.isRunning()) {
+			return this.missingWhenDestroyed;
+		}
+		return (node.session().state() != SessionState.CONNECTED) ? MissingCluster.describe(node) : null;
 	}
 
 	private RegistryProperties registryProperties() {
@@ -140,6 +195,7 @@ class AtomixLifecycle
 		}
 		else if (!node.isRunning()) {
 			node.start();
+			awaitCluster(node);
 		}
 	}
 
@@ -195,12 +251,16 @@ class AtomixLifecycle
 
 	@Override
 	public boolean requiresDestruction(Object bean) {
-		return bean instanceof Atomix && !this.startedInBackground;
+		return bean instanceof Atomix && (!this.startedInBackground || bean == this.memberOrClient);
 	}
 
 	@Override
 	public void postProcessBeforeDestruction(Object bean, String beanName) {
-		if (this.stopsWhenDestroyed) {
+		// Only a context that could not start destroys its beans without being closed.
+		if (bean == this.memberOrClient && !this.context.isClosed()) {
+			this.missingWhenDestroyed = describeMissingCluster();
+		}
+		if (this.stopsWhenDestroyed && !this.startedInBackground) {
 			((Atomix) bean).stop();
 		}
 	}

@@ -126,6 +126,7 @@ record NodeSettings(String id, List<Member> members) {
 
 	private static void check(AtomixProperties properties) {
 		RULES.checkText("atomix.cluster.name", properties.getCluster().getName());
+		checkStartupTimeout("atomix.cluster.startup-timeout", properties.getCluster().getStartupTimeout());
 		AtomixProperties.Session session = properties.getSession();
 		RULES.checkPositive("atomix.session.timeout", session.getTimeout());
 		RULES.checkPositive("atomix.session.operation-timeout", session.getOperationTimeout());
@@ -140,6 +141,13 @@ record NodeSettings(String id, List<Member> members) {
 		RULES.checkLimits(raft.getSnapshotThreshold(), properties.getStorage().getMinFreeSpace().toBytes(),
 				properties.getMemory().getMaxHeapUse());
 		RULES.checkRaftProperties(raft.getProperties());
+	}
+
+	static void checkStartupTimeout(String property, @Nullable Duration timeout) {
+		if (timeout != null && timeout.isNegative()) {
+			throw new InvalidConfigurationException(property, SettingRules.describe(timeout), "it must not be negative",
+					"Use a duration with a unit, such as 40s, or 0 not to wait");
+		}
 	}
 
 	/**

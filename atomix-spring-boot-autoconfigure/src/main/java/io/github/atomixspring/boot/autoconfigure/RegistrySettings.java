@@ -124,11 +124,7 @@ final class RegistrySettings {
 	 * @throws InvalidConfigurationException if a rule is broken
 	 */
 	static RegistryOptions options(RegistryProperties properties) {
-		Duration startup = properties.getStartupTimeout();
-		if (startup != null && startup.isNegative()) {
-			throw new InvalidConfigurationException("atomix.registry.startup-timeout", SettingRules.describe(startup),
-					"it must not be negative", "Use a duration with a unit, such as 40s, or 0 not to wait");
-		}
+		NodeSettings.checkStartupTimeout("atomix.registry.startup-timeout", properties.getStartupTimeout());
 		RegistryOptions options = RegistryOptions.defaults().withOnOutage(properties.getOnOutage());
 		if (properties.getHost() != null) {
 			NodeSettings.RULES.checkText(HOST, properties.getHost());

@@ -122,7 +122,7 @@ public final class ReplicaHolder implements DisposableBean {
 		this.replica.close();
 	}
 
-	private static boolean isProcessExiting() {
+	static boolean isProcessExiting() {
 		try {
 			Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
 			return false;

@@ -20,9 +20,11 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.settings.SettingRules;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistrySetupException;
@@ -32,15 +34,16 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import static org.awaitility.Awaitility.await;
+
 /**
- * Holds up the start of an application until its replica has found a cluster by its
- * registry.
+ * Holds up the start of an application until its node has found its cluster.
  * <p>
- * After all nodes were killed, that takes a lease, which is longer than an operation
- * waits. A bean that uses the cluster while it is initialized would fail the start, and
- * with a registry that has no clock each later start as well: no process would live to
- * see the lease end. Unlike fixed members, such a replica needs nobody who starts after
- * it.
+ * A replica with a registry waits by default. After all nodes were killed, it needs a
+ * lease, which is longer than an operation waits. A bean that uses the cluster while it
+ * is initialized would fail the start, and with a registry that has no clock each later
+ * start as well: no process would live to see the lease end. Unlike fixed members, such a
+ * replica needs nobody who starts after it.
  */
 public final class StartupWait {
 
@@ -78,6 +81,31 @@ public final class StartupWait {
 				logger.warn("The application is starting although instance '" + status.node() + "' is not connected to "
 						+ "a cluster yet: " + Objects.toString(status.problem(), "it is " + status.state()));
 				return;
+			}
+			LockSupport.parkNanos(INTERVAL.toNanos());
+		}
+	}
+
+	/**
+	 * Waits until the session of a fixed member or a client is connected.
+	 * @param node a node that was started
+	 * @throws StartupWaitException if the time is over, the process is told to exit, or
+	 * the thread is interrupted
+	 */
+	public static void require(Atomix node, Duration timeout) {
+		String limit = SettingRules.describe(timeout) + " (atomix.cluster.startup-timeout)";
+		logger.info("The application waits for its cluster for up to " + limit);
+		Scheduler scheduler = Schedulers.of(node);
+		long start = scheduler.nanoTime();
+		while (node.session().state() != SessionState.CONNECTED) {
+			// On Ctrl+C, Spring does not interrupt the start, but waits for its end.
+			if (ReplicaHolder.isProcessExiting() || Thread.currentThread().isInterrupted()) {
+				throw new StartupWaitException("The application was stopped while it waited for its Atomix cluster. "
+						+ MissingCluster.describe(node));
+			}
+			if (timeout.minusNanos(scheduler.nanoTime() - start).isNegative()) {
+				throw new StartupWaitException("The application could not connect to its Atomix cluster within " + limit
+						+ ". " + MissingCluster.describe(node));
 			}
 			LockSupport.parkNanos(INTERVAL.toNanos());
 		}
