@@ -121,6 +121,8 @@ class AtomixSecretTests {
 			"atomix.security.previous-secret=" + VALUE + " | Set atomix.security.secret",
 			SECRET + " atomix.security.previous-secret=" + PRIVATE + " | 32 characters",
 			SECRET + " atomix.security.previous-secret=${NOT_SET} | placeholder",
+			"atomix.security.key=" + PRIVATE + " | no such property",
+			"atomix.securty.secert=" + VALUE + " | no such property",
 			SECRET + " atomix.ssl.bundle=cluster | either atomix.ssl.bundle",
 			SECRET + " atomix.security.insecure=true | either atomix.security.insecure",
 			SECRET + " atomix.security.insecure=true atomix.mode=client | either atomix.security.insecure",
