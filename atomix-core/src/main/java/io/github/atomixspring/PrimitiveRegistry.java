@@ -41,6 +41,7 @@ import io.github.atomixspring.group.Groups;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Names;
+import io.github.atomixspring.internal.proxy.SharedPrimitive;
 import io.github.atomixspring.internal.settings.Arguments;
 import io.github.atomixspring.internal.text.Texts;
 import io.github.atomixspring.lock.DistributedLock;
@@ -206,8 +207,10 @@ final class PrimitiveRegistry {
 				this.instances.remove(id, instance);
 			}
 			else if (instance.options.equals(options)) {
-				// The type is part of the id, and equal options have equal codecs.
-				return (P) primitive;
+				if (!(primitive instanceof SharedPrimitive shared) || shared.obtain()) {
+					// The type is part of the id, and equal options have equal codecs.
+					return (P) primitive;
+				}
 			}
 			else {
 				throw new IllegalArgumentException(type + " '" + name + "' is in use on this instance with "
@@ -261,7 +264,10 @@ final class PrimitiveRegistry {
 		this.closed.set(true);
 		for (Instance instance : this.instances.values()) {
 			DistributedPrimitive primitive = instance.primitive.get();
-			if (primitive != null) {
+			if (primitive instanceof SharedPrimitive shared) {
+				shared.closeForAll();
+			}
+			else if (primitive != null) {
 				primitive.close();
 			}
 		}

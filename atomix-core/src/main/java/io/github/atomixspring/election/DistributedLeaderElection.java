@@ -37,8 +37,9 @@ import io.github.atomixspring.primitive.Registration;
  * <li>After {@code anoint}, the old leader goes to the end of the queue.
  * <li>Candidates enter again in each new session until they resign or are evicted, or the
  * election is destroyed.
- * <li>{@code close()} removes the candidates that were entered through this object, and
- * {@code destroy()} removes all candidates of all instances.
+ * <li>{@link #close()} removes the candidates that the calling thread has entered, or all
+ * of this instance if that thread has never campaigned. It leaves the candidate of
+ * {@code @LeaderOnly} alone. {@code destroy()} removes all candidates of all instances.
  * </ul>
  * <p>
  * If the instance reconnects with the same session before another leader is elected, the

@@ -23,14 +23,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.bridge.ManagedElection;
 import io.github.atomixspring.internal.bridge.TermAwareElection;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.ListenerSet;
 import io.github.atomixspring.internal.proxy.Names;
+import io.github.atomixspring.internal.proxy.SharedPrimitive;
+import io.github.atomixspring.internal.proxy.ThreadUse;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -46,7 +48,8 @@ import org.jspecify.annotations.Nullable;
  * no event came between question and answer: only then it is certain that the answer is
  * not older than an event.
  */
-final class ElectionProxy extends AbstractPrimitive implements DistributedLeaderElection, TermAwareElection {
+final class ElectionProxy extends SharedPrimitive
+		implements DistributedLeaderElection, TermAwareElection, ManagedElection {
 
 	private static final Duration PAUSE = Duration.ofMillis(250);
 
@@ -78,13 +81,15 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 
 	private boolean reading;
 
+	private volatile boolean keptOpen;
+
 	/**
 	 * Creates an election.
 	 * @param session the session of the node
 	 * @param onClose called when the instance is closed
 	 */
 	ElectionProxy(PrimitiveSession session, String name, Runnable onClose) {
-		super(session, PrimitiveType.ELECTION, name, onClose);
+		super(session, PrimitiveType.ELECTION, name, null, onClose);
 		this.candidacies = new Candidacies(session, id(), mailbox(), this::entered);
 		this.feed = new EventFeed<>(session, id(), mailbox(), this::resync);
 		this.calls = new ElectionCalls(operations(), this);
@@ -160,10 +165,11 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	 */
 	CompletableFuture<Registration> register(LeadershipObserver observer) {
 		Objects.requireNonNull(observer, "'observer' must not be null");
+		ThreadUse use = use();
 		return ifOpen(
 				() -> this.feed.add(new ObserverState(observer), this::closedException).thenApply((registration) -> {
 					mailbox().execute(this::readIfNeeded);
-					return registration;
+					return use.addListener(registration);
 				}));
 	}
 
@@ -177,8 +183,14 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	 * @param candidate the name
 	 */
 	CompletableFuture<Leadership> enter(String candidate) {
+		Thread thread = Thread.currentThread();
+		ThreadUse use = use();
+		use.attempt();
 		check(candidate);
-		return inMailbox(() -> this.candidacies.campaign(candidate));
+		return inMailbox(() -> {
+			use.arrived();
+			return this.candidacies.campaign(candidate, thread);
+		});
 	}
 
 	/**
@@ -360,6 +372,35 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 					(observation) -> observation.observer()
 						.onEvent(new LeadershipEvent(name(), LeadershipEvent.Type.RESYNC, leadership)));
 		}
+	}
+
+	@Override
+	public void keepOpen() {
+		this.keptOpen = true;
+	}
+
+	@Override
+	protected boolean isKeptOpen() {
+		return this.keptOpen;
+	}
+
+	@Override
+	protected void releaseOwn(ThreadUse use) {
+		Thread thread = Thread.currentThread();
+		mailbox().execute(() -> {
+			this.candidacies.resignAll(thread);
+			forgetUnlessWanted();
+		});
+	}
+
+	@Override
+	protected boolean isAcquired() {
+		return !this.candidacies.isEmpty();
+	}
+
+	@Override
+	protected boolean isUsed() {
+		return isAcquired() || !this.feed.listeners().isEmpty();
 	}
 
 	@Override

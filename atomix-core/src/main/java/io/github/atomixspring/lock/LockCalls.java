@@ -75,11 +75,13 @@ final class LockCalls implements AsyncDistributedLock {
 	}
 
 	private CompletableFuture<LockHandle> require(Wait<Grant> acquisition) {
-		return this.lock.acquisitions().waits().expose(acquisition, (grant) -> handle(grant.orElseThrow()));
+		return this.lock.acquisitions()
+			.waits()
+			.expose(this.lock.own(acquisition), (grant) -> handle(grant.orElseThrow()));
 	}
 
 	private CompletableFuture<Optional<LockHandle>> expose(Wait<Grant> acquisition) {
-		return this.lock.acquisitions().waits().expose(acquisition, (grant) -> grant.map(this::handle));
+		return this.lock.acquisitions().waits().expose(this.lock.own(acquisition), (grant) -> grant.map(this::handle));
 	}
 
 	private LockHandle handle(Grant grant) {

@@ -28,28 +28,38 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.bridge.ManagedLock;
 import io.github.atomixspring.internal.protocol.Event;
-import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.ListenerSet;
+import io.github.atomixspring.internal.proxy.SharedPrimitive;
+import io.github.atomixspring.internal.proxy.ThreadUse;
 import io.github.atomixspring.internal.proxy.Wait;
+import io.github.atomixspring.internal.task.CallerContext;
+import io.github.atomixspring.internal.task.CallerLocks;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A {@link DistributedLock} over the session of its node. Each thread has an acquisition
  * of its own, so that the threads of a node stand in one line with those of the others.
  */
-final class LockProxy extends AbstractPrimitive implements DistributedLock {
+final class LockProxy extends SharedPrimitive implements DistributedLock, ManagedLock {
+
+	private static final Logger logger = LoggerFactory.getLogger(LockProxy.class);
 
 	private final Map<Thread, ThreadHold> holds = new ConcurrentHashMap<>();
 
 	private final Acquisitions acquisitions;
 
 	private final ListenerSet<LockLostListener> listeners;
+
+	private final CallerLocks callerLocks;
 
 	private final LockCalls calls;
 
@@ -62,7 +72,8 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 	 * @param clock the monotonic clock in nanoseconds
 	 */
 	LockProxy(PrimitiveSession session, String name, Runnable onClose, LongSupplier clock) {
-		super(session, PrimitiveType.LOCK, name, onClose);
+		super(session, PrimitiveType.LOCK, name, null, onClose);
+		this.callerLocks = CallerContext.of(session).locks();
 		this.listeners = new ListenerSet<>(session, "lock '" + name + "'");
 		this.acquisitions = new Acquisitions(session, id(), mailbox(), clock,
 				(grant) -> this.listeners.forEach((listener) -> listener.onLost(name, grant.token())));
@@ -81,22 +92,21 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 
 	@Override
 	public void lock() {
-		if (!reenter()) {
+		if (!reenter(attempt())) {
 			enter(this.acquisitions.waits().await(begin(true, 0)));
 		}
 	}
 
 	@Override
 	public void lockInterruptibly() throws InterruptedException {
-		checkInterrupt();
-		if (!reenter()) {
+		if (!reenterInterruptibly()) {
 			enter(this.acquisitions.waits().awaitInterruptibly(begin(true, 0)));
 		}
 	}
 
 	@Override
 	public boolean tryLock() {
-		return reenter() || enter(this.acquisitions.waits().await(begin(false, 0)));
+		return reenter(attempt()) || enter(this.acquisitions.waits().await(begin(false, 0)));
 	}
 
 	@Override
@@ -116,8 +126,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 
 	private boolean tryLock(Duration timeout, long lease) throws InterruptedException {
 		Objects.requireNonNull(timeout, "'timeout' must not be null");
-		checkInterrupt();
-		return reenter() || enter(this.acquisitions.waits().awaitInterruptibly(begin(timeout, lease)));
+		return reenterInterruptibly() || enter(this.acquisitions.waits().awaitInterruptibly(begin(timeout, lease)));
 	}
 
 	/**
@@ -148,6 +157,13 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 		return acquisition;
 	}
 
+	/**
+	 * Notes that the calling thread has begun an acquisition for a handle.
+	 */
+	Wait<Grant> own(Wait<Grant> acquisition) {
+		return own(this.acquisitions.waits(), acquisition, (grant) -> grant.state() == Grant.State.HELD);
+	}
+
 	CompletableFuture<Void> release(Grant grant) {
 		CompletableFuture<Void> released = this.acquisitions.unlock(grant);
 		released.whenComplete((result, ex) -> mailbox().execute(this::retainIfUsed));
@@ -162,28 +178,63 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 		retain(isUsed());
 	}
 
-	private boolean isUsed() {
-		return !this.acquisitions.isIdle() || !this.holds.isEmpty() || !this.listeners.isEmpty();
+	@Override
+	protected boolean isAcquired() {
+		return !this.acquisitions.isIdle();
 	}
 
-	private boolean reenter() {
+	@Override
+	protected boolean isUsed() {
+		return isAcquired() || !this.holds.isEmpty() || !this.listeners.isEmpty();
+	}
+
+	/**
+	 * Notes a blocking attempt, whose thread owns no handle, whatever it has requested
+	 * before.
+	 * @return whether the thread has obtained the lock anew for it
+	 */
+	private boolean attempt() {
+		ThreadUse use = use();
+		boolean newBlock = use.hasJustObtained();
+		use.attempt();
+		use.disownRequests();
+		return newBlock;
+	}
+
+	private boolean reenterInterruptibly() throws InterruptedException {
+		boolean newBlock = attempt();
+		checkInterrupt();
+		return reenter(newBlock);
+	}
+
+	private boolean reenter(boolean newBlock) {
 		checkOpen();
 		ThreadHold hold = this.holds.get(Thread.currentThread());
 		if (hold == null || this.acquisitions.checkLost(hold.grant())) {
 			return false;
 		}
-		hold.enter();
+		hold.enter(newBlock);
+		track(hold.grant());
 		return true;
 	}
 
 	private boolean enter(Optional<Grant> granted) {
 		granted.ifPresent((grant) -> this.holds.compute(Thread.currentThread(),
 				(thread, lost) -> new ThreadHold(grant, (lost != null) ? lost.asRemainder() : null)));
+		granted.ifPresent(this::track);
 		return granted.isPresent();
+	}
+
+	private void track(Grant grant) {
+		if (this.callerLocks.isTracked()) {
+			this.callerLocks.acquired(name(),
+					new CallerLocks.Hold(name(), grant.token(), () -> this.acquisitions.isHeld(grant), null));
+		}
 	}
 
 	@Override
 	public void unlock() {
+		this.callerLocks.unlocking(name());
 		ThreadHold hold = requireHold();
 		if (this.acquisitions.checkLost(hold.grant())) {
 			this.holds.remove(Thread.currentThread());
@@ -191,15 +242,53 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 			throw this.acquisitions.lost(hold.grant());
 		}
 		if (hold.leave()) {
-			ThreadHold remainder = hold.remainder();
-			if (remainder != null) {
-				this.holds.put(Thread.currentThread(), remainder);
-			}
-			else {
-				this.holds.remove(Thread.currentThread());
-			}
-			await(release(hold.grant()));
+			await(end(hold));
 		}
+	}
+
+	private CompletableFuture<Void> end(ThreadHold hold) {
+		this.holds.compute(Thread.currentThread(), (thread, ended) -> hold.remainder());
+		return release(hold.grant());
+	}
+
+	@Override
+	protected void releaseOwn(ThreadUse use) {
+		ThreadHold hold = this.holds.get(Thread.currentThread());
+		if (hold != null) {
+			// atomix.lock(name).close() is not the end of a block.
+			leave(hold, use.hasJustObtained() ? hold.unprotectedEntries() : hold.entriesOfBlock());
+		}
+		else {
+			this.callerLocks.forgetIfLost(name());
+		}
+		this.holds.forEach((thread, abandoned) -> {
+			if (!thread.isAlive() && this.holds.remove(thread, abandoned)) {
+				release(abandoned.grant());
+			}
+		});
+	}
+
+	private void leave(ThreadHold hold, int entries) {
+		if (entries > 1) {
+			logger.warn("close() has released {} nested acquisitions of the {} at once, so the enclosing code may "
+					+ "now run without it. Call unlock() instead", entries, this);
+		}
+		for (int i = 0; i < entries; i++) {
+			this.callerLocks.unlocking(name());
+			if (hold.leave()) {
+				end(hold);
+			}
+		}
+	}
+
+	@Override
+	public void protectFromClose() {
+		Optional.ofNullable(this.holds.get(Thread.currentThread())).ifPresent(ThreadHold::protect);
+	}
+
+	@Override
+	public void endProtection() {
+		Optional.ofNullable(this.holds.get(Thread.currentThread())).ifPresent(ThreadHold::endProtection);
 	}
 
 	@Override
@@ -223,7 +312,16 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 
 	@Override
 	public boolean isHeldByCurrentThread() {
-		checkOpen();
+		boolean held = isHeld();
+		if (!held) {
+			this.callerLocks.forgetIfLost(name());
+			checkOpen();
+		}
+		return held;
+	}
+
+	@Override
+	public boolean isHeld() {
 		ThreadHold hold = this.holds.get(Thread.currentThread());
 		return hold != null && this.acquisitions.isHeld(hold.grant());
 	}
@@ -258,10 +356,10 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 		checkOpen();
 		Registration registration = this.listeners.add(listener);
 		mailbox().execute(this::retainIfUsed);
-		return () -> {
+		return use().addListener(() -> {
 			registration.close();
 			mailbox().execute(this::retainIfUsed);
-		};
+		});
 	}
 
 	@Override

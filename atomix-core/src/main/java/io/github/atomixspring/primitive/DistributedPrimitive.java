@@ -132,6 +132,12 @@ public interface DistributedPrimitive extends AutoCloseable {
 	 * has no effect; any other use of a closed object throws
 	 * {@link PrimitiveClosedException}. Getting the name again returns a new object.
 	 * <p>
+	 * All threads of an instance share this object. A thread that has tried to acquire a
+	 * lock or a semaphore, or has campaigned in an election, therefore only gives up its
+	 * own holds, waits, candidates and listeners, and the object stays open if other
+	 * threads use it. Any other thread closes it for all, and a warning is logged if they
+	 * lose something.
+	 * <p>
 	 * You rarely need this method, because all primitives are closed at shutdown.
 	 */
 	@Override

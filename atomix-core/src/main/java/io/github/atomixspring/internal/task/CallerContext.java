@@ -24,8 +24,9 @@ import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one node knows of the threads that call it: their database transaction, and the
- * headers for their tasks. The application context of the node provides both.
+ * What one node knows of the threads that call it: their database transaction, the
+ * headers for their tasks, and their locks. The application context of the node provides
+ * the first two.
  */
 public final class CallerContext {
 
@@ -41,6 +42,8 @@ public final class CallerContext {
 			this.defaultTransaction);
 
 	private final AtomicReference<@Nullable Function<String, Map<String, String>>> headers = new AtomicReference<>();
+
+	private final CallerLocks locks = new CallerLocks();
 
 	/**
 	 * Returns the context of the node that a session belongs to, or a new one for a mock.
@@ -74,6 +77,10 @@ public final class CallerContext {
 	public Registration setTransaction(CallerTransaction given) {
 		this.transaction.set(given);
 		return () -> this.transaction.compareAndSet(given, this.defaultTransaction);
+	}
+
+	public CallerLocks locks() {
+		return this.locks;
 	}
 
 	/**

@@ -115,7 +115,7 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 			}
 		}
 		return (guarded.resultKind() == ResultKind.FUTURE) ? new LockGuard(method, name).invoke(invocation)
-				: this.instances.use(name, method, (lock) -> method.invoke(invocation, lock));
+				: method.invoke(invocation, this.instances.get(name));
 	}
 
 }

@@ -25,6 +25,7 @@ import java.util.concurrent.ThreadFactory;
 
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.election.LeadershipEvent;
+import io.github.atomixspring.internal.bridge.ManagedElection;
 import io.github.atomixspring.internal.bridge.TermAwareElection;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
@@ -80,6 +81,9 @@ class Candidacy {
 	Candidacy(Scheduler scheduler, DistributedLeaderElection election, String candidate, TermListener listener) {
 		this.scheduler = scheduler;
 		this.election = election;
+		if (election instanceof ManagedElection managed) {
+			managed.keepOpen();
+		}
 		this.candidate = candidate;
 		this.listener = listener;
 	}

@@ -23,6 +23,7 @@ import java.util.function.BooleanSupplier;
 import io.github.atomixspring.internal.spring.ReleasableHold;
 import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.internal.task.CallerLocks;
 import io.github.atomixspring.primitive.Registration;
 
 import org.springframework.util.Assert;
@@ -31,14 +32,17 @@ import org.springframework.util.Assert;
  * The fencing token of a lock, leadership or task under which a thread works. With
  * {@code atomix.fencing.enabled}, each transaction that the thread begins stores the
  * token in a table, and is rolled back if the table already has a greater one. Annotated
- * methods bind their fences automatically.
+ * methods bind their fences automatically. A {@code DistributedLock} or a lock of the
+ * {@code LockRegistry} only fences transactions with {@code atomix.fencing.manual-locks},
+ * or if you bind it.
  * <p>
  * When a transaction begins and when it commits, Atomix also checks whether this instance
  * still has the lock. If it does not, Atomix throws a {@link StaleTokenException}.
  * <ul>
  * <li>A transaction that the caller began before the lock is fenced starting with the
- * call of the locked method. Data that the transaction read before the lock, or reads at
- * {@code REPEATABLE_READ}, may be stale.
+ * call of the {@code @Locked} method, and not at all by a lock that is taken by hand.
+ * Data that the transaction read before the lock, or reads at {@code REPEATABLE_READ},
+ * may be stale.
  * <li>A {@code REQUIRES_NEW} transaction inside a fenced transaction, or one on a second
  * pool of the same database, is fenced through the outer transaction. The inner
  * transaction commits only if the outer one is still open.
@@ -101,6 +105,21 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 		return fences;
 	}
 
+	/**
+	 * Returns the bound fences, and those of the given locks that are not among them.
+	 */
+	static List<Fence> currentWith(List<CallerLocks.Hold> locks) {
+		List<Fence> fences = current();
+		for (CallerLocks.Hold lock : locks) {
+			if (fences.stream()
+				.noneMatch((bound) -> bound.token == lock.token() && bound.name.equals(lock.name())
+						&& LOCK.equals(bound.kind))) {
+				fences.add(new Fence(LOCK, lock.name(), lock.token(), new ManualHold(lock)));
+			}
+		}
+		return fences;
+	}
+
 	boolean isReleased() {
 		return this.held instanceof ReleasableHold hold && hold.isReleased();
 	}
@@ -112,12 +131,25 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	}
 
 	StaleTokenException stale(String reason) {
-		return new StaleTokenException("The transaction under the " + this + " is rolled back: " + reason);
+		return new StaleTokenException("The transaction under the " + this + " is rolled back: " + reason
+				+ ((this.held instanceof ManualHold)
+						? ". With atomix.fencing.manual-locks=true, all transactions of this thread are "
+								+ "rejected until it calls unlock(), even if a lease has run out"
+						: ""));
 	}
 
 	@Override
 	public String toString() {
 		return this.kind + " '" + this.name + "' with the token " + this.token;
+	}
+
+	private record ManualHold(CallerLocks.Hold lock) implements BooleanSupplier {
+
+		@Override
+		public boolean getAsBoolean() {
+			return this.lock.isIntact();
+		}
+
 	}
 
 }

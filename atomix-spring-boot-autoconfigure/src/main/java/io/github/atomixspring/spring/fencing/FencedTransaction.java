@@ -42,7 +42,7 @@ final class FencedTransaction {
 
 	private final @Nullable FencedTransaction outer = innermost.get();
 
-	private final List<Fence> enclosing = Fence.current();
+	private final List<Fence> enclosing;
 
 	private final Set<List<String>> rows = new HashSet<>();
 
@@ -60,7 +60,8 @@ final class FencedTransaction {
 
 	private @Nullable RuntimeException failure;
 
-	FencedTransaction(Rows database) {
+	FencedTransaction(List<Fence> enclosing, Rows database) {
+		this.enclosing = enclosing;
 		this.database = database;
 		this.connected = database.routing() == null;
 	}

@@ -16,9 +16,12 @@
 
 package io.github.atomixspring.spring.fencing;
 
+import java.util.List;
+
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
+import io.github.atomixspring.internal.task.CallerLocks;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -30,16 +33,17 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Fences the transactions of one manager.
  *
  * @param table the table in its database
+ * @param transactions the listener of the manager
  * @param routing reports statements if the first one chooses the database, or null
  * @param foreignTokens recognizes the tokens of other clusters, or null
  */
-record TransactionFencing(FenceTable table, @Nullable LazyRouting routing,
+record TransactionFencing(FenceTable table, WorkTransactions transactions, @Nullable LazyRouting routing,
 		@Nullable ForeignTokens foreignTokens) implements WorkTransactions.Fencing {
 
 	@Override
 	public void beforeBegin() {
 		// Before the transaction takes what may be the last connection of the pool.
-		if (!Fence.current().isEmpty()) {
+		if (!Fence.current().isEmpty() || !this.transactions.manualLocks().isEmpty()) {
 			this.table.prepare();
 		}
 	}
@@ -49,11 +53,14 @@ record TransactionFencing(FenceTable table, @Nullable LazyRouting routing,
 		if (status.isReadOnly()) {
 			return;
 		}
-		FencedTransaction transaction = new FencedTransaction(new JdbcRows(this.table, this.routing, this.foreignTokens,
-				status, TransactionSynchronizationManager.getResource(this.table.dataSource())));
+		List<CallerLocks.Hold> manualLocks = this.transactions.manualLocks();
+		FencedTransaction transaction = new FencedTransaction(Fence.currentWith(manualLocks),
+				new JdbcRows(this.table, this.routing, this.foreignTokens, status,
+						TransactionSynchronizationManager.getResource(this.table.dataSource())));
 		TransactionSynchronizationManager.registerSynchronization(new Completion(transaction));
 		transaction.begin();
 		LockedEntities.refreshAfterFencing();
+		manualLocks.forEach(CallerLocks.Hold::fenced);
 	}
 
 	@Override

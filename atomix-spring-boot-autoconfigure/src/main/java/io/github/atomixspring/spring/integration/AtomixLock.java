@@ -41,6 +41,11 @@ import org.springframework.integration.support.locks.DistributedLock;
  * throws one of these exceptions, the thread no longer counts as the holder, and the
  * release is retried in the background.
  * <p>
+ * With {@code atomix.fencing.enabled} and {@code atomix.fencing.manual-locks}, a
+ * transaction is fenced if it begins while its thread holds this lock. The thread must
+ * then unlock even after the time to live has expired, or its later transactions are
+ * rejected.
+ * <p>
  * {@link #newCondition()} is not supported.
  *
  * @since 0.1.0

@@ -22,7 +22,6 @@ import java.util.concurrent.Future;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
-import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.Registration;
@@ -45,8 +44,6 @@ final class LockHold {
 	private static final int RENEWALS_PER_TIME_TO_LIVE = 3;
 
 	private final Scheduler scheduler;
-
-	private final DistributedLock lock;
 
 	private final LockHandle handle;
 
@@ -75,9 +72,8 @@ final class LockHold {
 	 */
 	private @Nullable LockHold replaced;
 
-	private LockHold(Scheduler scheduler, DistributedLock lock, LockHandle handle, @Nullable TaskScheduler renewals) {
+	private LockHold(Scheduler scheduler, LockHandle handle, @Nullable TaskScheduler renewals) {
 		this.scheduler = scheduler;
-		this.lock = lock;
 		this.handle = handle;
 		this.renewals = renewals;
 	}
@@ -87,9 +83,9 @@ final class LockHold {
 	 * @param timeToLive the time to live, or null
 	 * @param renewals renews the time to live, or null
 	 */
-	static LockHold begin(Scheduler scheduler, DistributedLock lock, LockHandle handle, @Nullable Duration timeToLive,
+	static LockHold begin(Scheduler scheduler, LockHandle handle, @Nullable Duration timeToLive,
 			@Nullable TaskScheduler renewals) {
-		LockHold hold = new LockHold(scheduler, lock, handle, renewals);
+		LockHold hold = new LockHold(scheduler, handle, renewals);
 		boolean begun = false;
 		try {
 			hold.renew(timeToLive);
@@ -112,10 +108,6 @@ final class LockHold {
 		Assert.isTrue(!timeToLive.isNegative() && !timeToLive.isZero(),
 				() -> "The time to live must be positive, not " + timeToLive);
 		return (timeToLive.compareTo(MAX_TIME_TO_LIVE) > 0) ? MAX_TIME_TO_LIVE : timeToLive;
-	}
-
-	DistributedLock lock() {
-		return this.lock;
 	}
 
 	long fencingToken() {

@@ -116,12 +116,12 @@ class LockedTests {
 	}
 
 	@Test
-	void instanceWithNameFromArgumentsIsClosedUnlessItIsUsed() {
+	void instanceWithNameFromArgumentsStaysOpen() {
 		run((work) -> {
 			DistributedLock unused = this.atomix.lock("eu-order-9-a");
 			work.ship(9, "a");
 			DistributedLock used = this.atomix.lock("eu-order-9-a");
-			assertThat(used).isNotSameAs(unused);
+			assertThat(used).isSameAs(unused);
 			used.lock();
 			assertThatExceptionOfType(LockNotAcquiredException.class)
 				.isThrownBy(() -> inThread(() -> work.ship(9, "a")));

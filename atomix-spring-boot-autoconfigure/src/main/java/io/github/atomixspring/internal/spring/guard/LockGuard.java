@@ -47,7 +47,7 @@ public record LockGuard(LockedMethod method, String name, Acquisition acquisitio
 
 	@Override
 	public Request request(MethodInvocation invocation) {
-		CompletableFuture<Optional<LockHandle>> wait = acquire(this.method.instances().open(this.name, this.method));
+		CompletableFuture<Optional<LockHandle>> wait = acquire(this.method.instances().get(this.name));
 		return new Request(wait.thenApply(this::decide), () -> end(wait));
 	}
 
@@ -70,8 +70,7 @@ public record LockGuard(LockedMethod method, String name, Acquisition acquisitio
 		wait.cancel(true);
 		Optional<LockHandle> granted = (wait.isCompletedExceptionally()) ? Optional.empty() : wait.join();
 		return granted.map((handle) -> this.method.release(this.name, handle))
-			.orElseGet(() -> CompletableFuture.completedFuture(null))
-			.whenComplete((released, ex) -> this.method.instances().close(this.name, this.method));
+			.orElseGet(() -> CompletableFuture.completedFuture(null));
 	}
 
 	@Override

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.bridge.ManagedLock;
 import io.github.atomixspring.internal.bridge.StrictWaits;
 import io.github.atomixspring.internal.spring.guard.LockQueue.Waiter;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
@@ -51,7 +52,7 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  * @param lease the longest time it is held, or null
  * @param joinTransactions fences the transactions of the caller
  * @param entities keeps the JPA entities of the caller current
- * @param instances opens and closes the locks
+ * @param instances has the locks
  * @param queue the calls of all locked methods
  */
 public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Duration maxWait, @Nullable Duration lease,
@@ -151,10 +152,14 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 */
 	boolean acquire(DistributedLock lock, Waiter waiter) throws InterruptedException {
 		try (Registration waiting = this.entities.beforeWait()) {
-			Duration wait = (lock.isHeldByCurrentThread()) ? this.maxWait : waiter.awaitTurn(this.maxWait);
+			boolean reentry = (lock instanceof ManagedLock managed) ? managed.isHeld() : lock.isHeldByCurrentThread();
+			Duration wait = (reentry) ? this.maxWait : waiter.awaitTurn(this.maxWait);
 			boolean held = wait != null && tryLock(lock, wait);
 			if (held) {
 				waiter.hold();
+				if (lock instanceof ManagedLock managed) {
+					managed.protectFromClose();
+				}
 			}
 			return held;
 		}
@@ -202,6 +207,9 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 * @throws LockLostException if it was lost before
 	 */
 	void release(DistributedLock lock) {
+		if (lock instanceof ManagedLock managed) {
+			managed.endProtection();
+		}
 		try {
 			lock.unlock();
 		}

@@ -161,10 +161,9 @@ public final class LockedTransaction implements TransactionSynchronization {
 
 	private @Nullable ThreadLock acquireByThread(LockedMethod method, String name, Waiter waiter)
 			throws InterruptedException {
-		DistributedLock lock = null;
 		ThreadLock acquired = null;
 		try {
-			lock = this.instances.open(name, method);
+			DistributedLock lock = this.instances.get(name);
 			if (method.acquire(lock, waiter)) {
 				acquired = hold(method, lock, waiter);
 			}
@@ -173,9 +172,6 @@ public final class LockedTransaction implements TransactionSynchronization {
 		finally {
 			if (acquired == null) {
 				waiter.close();
-			}
-			if (acquired == null && lock != null) {
-				this.instances.close(name, method);
 			}
 		}
 	}
@@ -245,7 +241,6 @@ public final class LockedTransaction implements TransactionSynchronization {
 		}
 		finally {
 			held.waiter().close();
-			this.instances.close(lock.name(), held.method());
 		}
 	}
 

@@ -60,7 +60,7 @@ final class TransactionScopedLock {
 		this.method = method;
 		this.name = name;
 		this.instances = instances;
-		this.lock = instances.open(name, method);
+		this.lock = instances.get(name);
 	}
 
 	/**
@@ -153,7 +153,7 @@ final class TransactionScopedLock {
 			LockHandle handle = this.handle;
 			return (handle != null) ? this.method.release(this.name, handle)
 					: CompletableFuture.<Void>completedFuture(null);
-		}).whenComplete((released, ex) -> this.instances.close(this.name, this.method));
+		});
 	}
 
 	private LockLostException lost(LockHandle handle) {

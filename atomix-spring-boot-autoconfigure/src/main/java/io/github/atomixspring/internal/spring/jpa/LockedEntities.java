@@ -160,12 +160,16 @@ public final class LockedEntities {
 	public static void refreshAfterFencing() {
 		Scope scope = innermost.get();
 		if (scope != null) {
-			for (BoundEntityManager manager : BoundEntityManager.all()) {
-				if (manager.isInTransaction() && scope.fenced().add(manager.factory())) {
-					manager.refresh(scope.warnings());
-				}
-			}
+			scope.refreshAfterFencing();
 		}
+	}
+
+	/**
+	 * Returns what does the same for one grant of a lock that is not tied to a method.
+	 * @return null if entities are left alone
+	 */
+	public @Nullable Runnable newRefreshAfterFencing() {
+		return this.enabled ? new Scope(this.warnings, new HashSet<>())::refreshAfterFencing : null;
 	}
 
 	static boolean isUnderLock() {
@@ -205,6 +209,14 @@ public final class LockedEntities {
 	 * @param fenced the persistence units that were refreshed after fencing
 	 */
 	private record Scope(StaleEntityWarnings warnings, Set<Object> fenced) {
+
+		void refreshAfterFencing() {
+			for (BoundEntityManager manager : BoundEntityManager.all()) {
+				if (manager.isInTransaction() && this.fenced.add(manager.factory())) {
+					manager.refresh(this.warnings);
+				}
+			}
+		}
 
 	}
 

@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jpa.CurrentRows;
 import io.github.atomixspring.internal.spring.jpa.PendingChanges;
+import io.github.atomixspring.internal.task.CallerLocks;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -50,6 +52,8 @@ public final class WorkTransactions implements TransactionExecutionListener {
 	private final AbstractPlatformTransactionManager manager;
 
 	private final List<Fencing> fencing = new CopyOnWriteArrayList<>();
+
+	private volatile Supplier<List<CallerLocks.Hold>> manualLocks = List::of;
 
 	private WorkTransactions(AbstractPlatformTransactionManager manager) {
 		this.manager = manager;
@@ -91,6 +95,17 @@ public final class WorkTransactions implements TransactionExecutionListener {
 
 	public void add(Fencing step) {
 		this.fencing.add(step);
+	}
+
+	public void fenceManualLocks(Supplier<List<CallerLocks.Hold>> locks) {
+		this.manualLocks = locks;
+	}
+
+	/**
+	 * Returns the locks that fence the calling thread's transactions without being bound.
+	 */
+	public List<CallerLocks.Hold> manualLocks() {
+		return this.manualLocks.get();
 	}
 
 	void probeRows() {

@@ -44,7 +44,10 @@ import io.github.atomixspring.internal.spring.jpa.Bank.Booking;
 import io.github.atomixspring.internal.spring.jpa.Bank.Contract;
 import io.github.atomixspring.internal.spring.jpa.Bank.Rate;
 import io.github.atomixspring.internal.spring.jpa.Bank.Sale;
+import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.internal.spring.work.WorkTransactionsRegistrar;
+import io.github.atomixspring.internal.task.CallerContext;
+import io.github.atomixspring.internal.task.CallerLocks;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
@@ -737,6 +740,22 @@ class LockedEntitiesTests {
 			this.otherHolder.update("UPDATE account SET balance = 5");
 			this.transaction.executeWithoutResult((status) -> account.deposit(1));
 		});
+		assertThat(stored("balance")).isEqualTo("6");
+	}
+
+	@Test
+	void lockRegistrySeesTheCommitOfAFormerHolderBeforeTheFence() throws InterruptedException {
+		JpaTransactionManager manager = this.context.getBean(JpaTransactionManager.class);
+		new FenceTable(this.pool, "ATOMIX_FENCE", "test", () -> true).fence(manager);
+		CallerLocks locks = CallerContext.of(SingleMember.atomix().session()).locks();
+		WorkTransactions.of(manager).fenceManualLocks(locks::current);
+		Account account = account(1);
+		try (Registration tracking = locks.track()) {
+			new AtomixLockRegistry(SingleMember.atomix()).executeLocked("jpa", () -> {
+				this.otherHolder.update("UPDATE account SET balance = 5");
+				this.transaction.executeWithoutResult((status) -> account.deposit(1));
+			});
+		}
 		assertThat(stored("balance")).isEqualTo("6");
 	}
 

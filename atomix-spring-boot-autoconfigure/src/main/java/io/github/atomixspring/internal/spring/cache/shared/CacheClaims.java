@@ -177,11 +177,10 @@ final class CacheClaims {
 	CompletableFuture<@Nullable Claim<byte[]>> claim(byte[] key, Duration timeout) {
 		DistributedLock lock = this.atomix.lock(this.lockPrefix + digest(key));
 		return acquire(lock, Duration.ZERO)
-			.thenCompose((free) -> free.isPresent() ? mark(key, lock, free.get(), false)
+			.thenCompose((free) -> free.isPresent() ? markOrUnlock(key, free.get(), false)
 					: acquire(lock, timeout)
-						.thenCompose((handle) -> mark(key, lock, handle.orElseThrow(this.options.timedOut()), true)))
+						.thenCompose((handle) -> markOrUnlock(key, handle.orElseThrow(this.options.timedOut()), true)))
 			.exceptionally((ex) -> {
-				lock.close();
 				if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal) {
 					this.values.refused(key, refusal);
 					return null;
@@ -198,19 +197,26 @@ final class CacheClaims {
 		}
 	}
 
+	private CompletableFuture<@Nullable Claim<byte[]>> markOrUnlock(byte[] key, LockHandle handle, boolean waited) {
+		return CacheFutures.attempt(() -> mark(key, handle, waited)).whenComplete((claim, ex) -> {
+			if (ex != null) {
+				handle.unlock();
+			}
+		});
+	}
+
 	/**
 	 * Puts a claim unless there is a value.
 	 * @param waited whether another instance had the lock. If that has left neither a
 	 * value nor its claim, it could not store what it has loaded
 	 */
-	private CompletableFuture<@Nullable Claim<byte[]>> mark(byte[] key, DistributedLock lock, LockHandle handle,
-			boolean waited) {
+	private CompletableFuture<@Nullable Claim<byte[]>> mark(byte[] key, LockHandle handle, boolean waited) {
 		byte[] exclusive = CacheValues.claim(handle.fencingToken());
 		byte[] mark = (waited) ? newMark() : exclusive;
 		return async().putIfAbsent(key, mark, CLAIM_TIME_TO_LIVE).thenCompose((present) -> {
 			ValueWrapper value = this.values.decode(present);
 			if (present == null || value != null || (waited && CacheValues.isClaimWithoutLock(present))) {
-				LockedClaim claim = new LockedClaim(key, lock, (present != null) ? present : mark, value);
+				LockedClaim claim = new LockedClaim(key, handle, (present != null) ? present : mark, value);
 				if (waited) {
 					claim.release(false);
 				}
@@ -218,8 +224,8 @@ final class CacheClaims {
 			}
 			return async().replace(key, present, exclusive, CLAIM_TIME_TO_LIVE)
 				.thenCompose((taken) -> (taken)
-						? CompletableFuture.completedFuture(new LockedClaim(key, lock, exclusive, null))
-						: mark(key, lock, handle, waited));
+						? CompletableFuture.completedFuture(new LockedClaim(key, handle, exclusive, null))
+						: mark(key, handle, waited));
 		});
 	}
 
@@ -246,7 +252,7 @@ final class CacheClaims {
 
 		private final byte[] key;
 
-		private final DistributedLock lock;
+		private final LockHandle lock;
 
 		private final byte[] mark;
 
@@ -254,7 +260,7 @@ final class CacheClaims {
 
 		private boolean released;
 
-		LockedClaim(byte[] key, DistributedLock lock, byte[] mark, @Nullable ValueWrapper present) {
+		LockedClaim(byte[] key, LockHandle lock, byte[] mark, @Nullable ValueWrapper present) {
 			this.key = key;
 			this.lock = lock;
 			this.mark = mark;
@@ -319,7 +325,7 @@ final class CacheClaims {
 		public synchronized void release(boolean failed) {
 			if (!this.released) {
 				this.released = true;
-				this.lock.close();
+				this.lock.unlock();
 			}
 			if (failed) {
 				// The next instance takes the claim over, and the others go on waiting.
