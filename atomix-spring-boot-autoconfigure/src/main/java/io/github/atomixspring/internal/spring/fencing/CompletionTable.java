@@ -77,16 +77,18 @@ final class CompletionTable {
 	 * @return nothing if it is committed already
 	 */
 	Optional<Completion> begin(Connection connection, String id, long position) throws SQLException {
-		String table = this.database.qualifiedNameFor(connection);
-		String row = this.prefix + id;
-		return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS,
-				(timeout) -> switch (this.database.dialect()) {
-					case POSTGRESQL ->
-						PostgresCompletion.begin(this.database, connection, table, timeout, row, position)
-							.map(this.pipeline::of);
-					case MYSQL, MARIADB, H2 -> this.database.insert(connection, table, timeout, row, BEGUN)
-							? Optional.of(update(table, row)) : Optional.empty();
-				});
+		try (NetworkTimeout limit = NetworkTimeout.beyond(FenceDatabase.MAX_WAIT_SECONDS, connection)) {
+			String table = this.database.qualifiedNameFor(connection);
+			String row = this.prefix + id;
+			return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS,
+					(timeout) -> switch (this.database.dialect()) {
+						case POSTGRESQL ->
+							PostgresCompletion.begin(this.database, connection, table, timeout, row, position)
+								.map(this.pipeline::of);
+						case MYSQL, MARIADB, H2 -> this.database.insert(connection, table, timeout, row, BEGUN)
+								? Optional.of(update(table, row)) : Optional.empty();
+					});
+		}
 	}
 
 	private Completion update(String table, String row) {
@@ -170,8 +172,10 @@ final class CompletionTable {
 	}
 
 	private long query(Connection connection, String column, String condition, Object... values) throws SQLException {
-		return this.database.execute(connection, FenceDatabase.MAX_WAIT_SECONDS,
-				"SELECT " + column + " FROM " + this.database.nameFor(connection) + " WHERE " + condition, values);
+		try (NetworkTimeout limit = NetworkTimeout.beyond(FenceDatabase.MAX_WAIT_SECONDS, connection)) {
+			return this.database.execute(connection, FenceDatabase.MAX_WAIT_SECONDS,
+					"SELECT " + column + " FROM " + this.database.nameFor(connection) + " WHERE " + condition, values);
+		}
 	}
 
 	/**

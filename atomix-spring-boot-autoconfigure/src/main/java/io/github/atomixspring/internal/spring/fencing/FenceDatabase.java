@@ -110,7 +110,7 @@ public final class FenceDatabase {
 		this.table = table;
 		this.cluster = cluster;
 		this.dialect = SingletonSupplier
-			.of(() -> call("Looking for the table " + table, (connection) -> setUp(connection, create)));
+			.of(() -> callWithoutLimit("Looking for the table " + table, (connection) -> setUp(connection, create)));
 	}
 
 	/**
@@ -187,6 +187,14 @@ public final class FenceDatabase {
 	 * @param task describes the work in a failure
 	 */
 	public <T> T call(String task, SqlFunction<Connection, T> work) {
+		return callWithoutLimit(task, (connection) -> {
+			try (NetworkTimeout limit = NetworkTimeout.beyond(MAX_WAIT_SECONDS, connection)) {
+				return work.apply(connection);
+			}
+		});
+	}
+
+	private <T> T callWithoutLimit(String task, SqlFunction<Connection, T> work) {
 		try {
 			return this.connections.call((connection) -> {
 				// A lazy proxy ignores a commit until it has fetched its connection.

@@ -45,7 +45,18 @@ final class JdbcCalls {
 	 */
 	static boolean isInStatement(Thread thread) {
 		List<String> methods = driverMethods(thread);
-		return executes(methods) && !methods.contains("commit") && !methods.contains("rollback");
+		return (executes(methods) || methods.contains("fetch")) && !methods.contains("commit")
+				&& !methods.contains("rollback");
+	}
+
+	/**
+	 * Returns whether a thread waits for a rollback of PostgreSQL, which a healthy server
+	 * answers at once. Other databases can take minutes to undo the writes.
+	 */
+	static boolean isInPostgresRollback(Thread thread) {
+		return Stream.of(thread.getStackTrace())
+			.anyMatch((frame) -> frame.getClassName().startsWith("org.postgresql.")
+					&& frame.getMethodName().equals("rollback"));
 	}
 
 	private static boolean executes(List<String> methods) {

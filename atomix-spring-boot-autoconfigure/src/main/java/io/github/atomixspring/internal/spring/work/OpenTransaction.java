@@ -49,7 +49,7 @@ final class OpenTransaction {
 
 	private final TransactionExecution execution;
 
-	private final List<Runnable> cancellations;
+	private final List<StatementCancellation> cancellations;
 
 	/** Keeps a cancellation from reaching the next user of the connection. */
 	private final Mutex cancelLock = new Mutex();
@@ -69,7 +69,7 @@ final class OpenTransaction {
 	 * @param cancellations cancel the running statement of each of its connections
 	 */
 	OpenTransaction(AbstractPlatformTransactionManager manager, TransactionExecution execution,
-			List<Runnable> cancellations) {
+			List<StatementCancellation> cancellations) {
 		this.manager = manager;
 		this.execution = execution;
 		this.cancellations = cancellations;
@@ -161,8 +161,15 @@ final class OpenTransaction {
 	private void cancelAfter(Duration pause) {
 		DelayedTasks.schedule(Schedulers.fallback(), pause, () -> this.cancelLock.run(() -> {
 			if (isOpen() && this.thread.isAlive()) {
-				if (JdbcCalls.isInStatement(this.thread)) {
-					this.cancellations.forEach(Runnable::run);
+				for (StatementCancellation cancellation : this.cancellations) {
+					// A cancellation can take so long that the commit has begun
+					// meanwhile.
+					if (JdbcCalls.isInStatement(this.thread)) {
+						cancellation.cancel();
+					}
+					else if (JdbcCalls.isInPostgresRollback(this.thread)) {
+						cancellation.abortIfSilent();
+					}
 				}
 				cancelAfter(BackOff.doubled(pause, MAX_CANCEL_PAUSE));
 			}

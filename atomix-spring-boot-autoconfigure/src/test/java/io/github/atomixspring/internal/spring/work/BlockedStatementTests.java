@@ -16,15 +16,22 @@
 
 package io.github.atomixspring.internal.spring.work;
 
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 
 import io.github.atomixspring.internal.spring.work.Conclusion.Kind;
 import io.github.atomixspring.internal.spring.work.WorkApplication.Price;
+import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.fencing.Fence;
+import io.github.atomixspring.spring.fencing.FenceTable;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,13 +45,18 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.function.ThrowingConsumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
@@ -73,8 +85,8 @@ class BlockedStatementTests {
 	@BeforeParameterizedClassInvocation
 	void start(String product) throws Exception {
 		this.server = new DatabaseServer();
-		this.application = new WorkApplication(
-				product.equals("PostgreSQL") ? this.server.postgres() : this.server.mariaDb(), true);
+		String url = product.equals("PostgreSQL") ? this.server.postgres() : this.server.mariaDb();
+		this.application = new WorkApplication(url + "&socketFactory=" + LossySocketFactory.class.getName(), true);
 		WorkTransactions.of(this.application.manager());
 		this.application.jdbc().update("INSERT INTO price VALUES (1, 0)");
 	}
@@ -134,8 +146,107 @@ class BlockedStatementTests {
 	}
 
 	@Test
+	void fetchOfFurtherRowsIsCanceled() {
+		// MariaDB sends all rows without being asked.
+		if (!this.product.equals("PostgreSQL")) {
+			return;
+		}
+		JdbcTemplate cursor = new JdbcTemplate(this.application.jdbc().getDataSource());
+		cursor.setFetchSize(1);
+		assertCanceled(this.threads, () -> cursor
+			.queryForList("SELECT 0 UNION ALL SELECT id FROM (SELECT id FROM price FOR UPDATE) locked"));
+	}
+
+	@Test
 	void flushDuringTheCommitIsCanceled() {
 		assertCanceled(this.threads, () -> this.application.entities().find(Price.class, 1L).amount++);
+	}
+
+	// The cases run together, because each takes more than ten seconds.
+	@Test
+	void onlySilentConnectionsAreAborted() {
+		CompletableFuture<Void> othersEnded = new CompletableFuture<>();
+		CompletableFuture<Boolean> busy = isOpenAfterTimeout((connection) -> {
+			while (!othersEnded.isDone()) {
+				assertThatException().isThrownBy(this::update);
+				connection.rollback();
+			}
+		});
+		await().until(() -> waitingStatements() == 1);
+		try {
+			assertThat(startSilentWork()).allSatisfy((work) -> assertThat(work).failsWithin(Duration.ofSeconds(45))
+				.withThrowableOfType(ExecutionException.class)
+				.havingRootCause()
+				.isInstanceOfAny(SQLException.class, IOException.class));
+		}
+		finally {
+			othersEnded.complete(null);
+		}
+		assertThat(busy).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(true);
+	}
+
+	private List<CompletableFuture<?>> startSilentWork() {
+		List<CompletableFuture<?>> work = new ArrayList<>();
+		TransactionTemplate fenced = fencedTransactions();
+		work.add(CompletableFuture.runAsync(() -> fenced.executeWithoutResult((status) -> {
+			LossySocketFactory.loseRequestsOfThisThread();
+			takeFence();
+		}), this.threads));
+		work.add(isOpenAfterTimeout((connection) -> {
+			LossySocketFactory.loseRequestsOfThisThread();
+			update();
+		}));
+		if (this.product.equals("PostgreSQL")) {
+			work.add(isOpenAfterTimeout((connection) -> {
+				LossySocketFactory.loseRequestsOfThisThread();
+				connection.rollback();
+			}));
+		}
+		return work;
+	}
+
+	private CompletableFuture<Boolean> isOpenAfterTimeout(ThrowingConsumer<Connection> work) {
+		WorkScope timed = new WorkScope(new Grant("job", "prices", 1, () -> true, false, false));
+		return CompletableFuture.supplyAsync(() -> {
+			try (Registration bound = timed.bind()) {
+				return new TransactionTemplate(this.application.manager()).execute((status) -> {
+					status.setRollbackOnly();
+					this.application.entries();
+					timed.giveUp(Reason.TIMEOUT);
+					return this.application.jdbc().execute((Connection connection) -> {
+						work.accept(connection);
+						return !connection.isClosed();
+					});
+				});
+			}
+		}, this.threads);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 10_000, 600_000 })
+	void fenceLeavesTheNetworkTimeoutOfTheApplication(int millis) {
+		fencedTransactions()
+			.executeWithoutResult((status) -> this.application.jdbc().execute((Connection connection) -> {
+				connection.setNetworkTimeout(Runnable::run, millis);
+				takeFence();
+				return assertThat(connection.getNetworkTimeout()).isEqualTo(millis);
+			}));
+	}
+
+	private TransactionTemplate fencedTransactions() {
+		DataSourceTransactionManager manager = new DataSourceTransactionManager(
+				this.application.jdbc().getDataSource());
+		manager.setDefaultTimeout(5);
+		FenceTable table = new FenceTable(manager.getDataSource(), "ATOMIX_FENCE", "shop", () -> true);
+		table.prepare();
+		table.fence(manager);
+		return new TransactionTemplate(manager);
+	}
+
+	private static void takeFence() {
+		try (Registration bound = new Fence(Fence.LOCK, "wallet", 1, () -> true).bind()) {
+			Fence.joinTransactions();
+		}
 	}
 
 	@Test
