@@ -78,6 +78,8 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 
 	private final Set<String> keepOnRollback;
 
+	private final Set<String> keepOnClassChange;
+
 	/**
 	 * The caches whose dropped puts were logged. The empty name stands for all undeclared
 	 * ones.
@@ -112,6 +114,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		builder.names.forEach((name) -> this.known.putIfAbsent(name, builder.defaults));
 		this.immediatePuts = Set.copyOf(builder.immediatePuts);
 		this.keepOnRollback = Set.copyOf(builder.keepOnRollback);
+		this.keepOnClassChange = Set.copyOf(builder.keepOnClassChange);
 		this.dynamic = builder.dynamic;
 		this.outage = (builder.failFast) ? null : CacheOutage.of(builder.atomix.session());
 		this.budget = new CacheBudget(builder.atomix, builder.maxBytes);
@@ -182,8 +185,8 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		return this.caches.computeIfAbsent(name, (key) -> {
 			boolean declared = this.known.containsKey(name) || this.annotated.contains(name);
 			SharedStore store = new SharedStore(name, this.atomix, this.prefix + name,
-					complete(name, options).forStore(name), this.outage, this.budget,
-					(declared) ? null : this.directory.listing(name));
+					complete(name, options).forStore(name, this.keepOnClassChange.contains(name)), this.outage,
+					this.budget, (declared) ? null : this.directory.listing(name));
 			this.configured.used(name);
 			boolean immediate = this.immediatePuts.contains(name);
 			CachePolicy policy = new CachePolicy(immediate, this.keepOnRollback.contains(name),
@@ -229,6 +232,8 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		private final Set<String> immediatePuts = new LinkedHashSet<>();
 
 		private final Set<String> keepOnRollback = new LinkedHashSet<>();
+
+		private final Set<String> keepOnClassChange = new LinkedHashSet<>();
 
 		private String prefix = DEFAULT_PREFIX;
 
@@ -380,6 +385,17 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		public Builder keepOnRollback(Collection<String> names) {
 			this.keepOnRollback.addAll(names);
 			return immediatePuts(names);
+		}
+
+		/**
+		 * Names caches whose values cannot be loaded again. A stored value that lacks a
+		 * property of its class is then a hit, in which that property has its default.
+		 * @param names the names of the caches
+		 * @return this builder
+		 */
+		public Builder keepOnClassChange(Collection<String> names) {
+			this.keepOnClassChange.addAll(names);
+			return this;
 		}
 
 		/**

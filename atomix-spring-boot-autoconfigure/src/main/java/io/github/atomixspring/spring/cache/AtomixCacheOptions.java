@@ -180,9 +180,9 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 				this.readConsistency, this.nearCacheEntries, timeout);
 	}
 
-	SharedOptions forStore(String cache) {
+	SharedOptions forStore(String cache, boolean keepOnClassChange) {
 		return new SharedOptions(mapOptions(), this.keyCodec, this.valueCodec, this.timeToLive, this.allowNullValues,
-				this.loadTimeout, () -> CacheLoads.timedOut(cache, this.loadTimeout));
+				keepOnClassChange, this.loadTimeout, () -> CacheLoads.timedOut(cache, this.loadTimeout));
 	}
 
 	/**

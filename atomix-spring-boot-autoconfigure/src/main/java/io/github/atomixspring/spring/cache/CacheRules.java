@@ -328,8 +328,8 @@ final class CacheRules<K, E> {
 		change.put(entry, caller.manual());
 		PendingPut<E> place = this.store.reserve(key, entry, caller, pending);
 		// An entity stays cacheable in a direct put, and as a part of another value.
-		change.reserve((place != null && CacheTransactions.isWriting()) ? this.store.unlessEntityChanges(value, place)
-				: place);
+		change.reserve(
+				(place != null && CacheTransactions.isWriting()) ? this.store.withCommittedState(value, place) : place);
 	}
 
 	/**

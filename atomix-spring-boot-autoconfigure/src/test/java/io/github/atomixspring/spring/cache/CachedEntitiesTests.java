@@ -16,12 +16,16 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.internal.spring.cache.encoding.CacheValues;
+import io.github.atomixspring.internal.spring.cache.encoding.ReturnTypesCodec;
 import io.github.atomixspring.internal.spring.jpa.OpenRequest;
 import io.github.atomixspring.spring.cache.CachingInstance.Kind;
 import io.github.atomixspring.spring.testing.OneMember;
@@ -35,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.annotation.CacheConfig;
@@ -96,7 +101,7 @@ class CachedEntitiesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void valueAroundAnEntityIsCachedUnlessItsCopyIsOutdated(Kind kind) {
+	void valueAroundAnEntityIsCachedInItsCommittedState(Kind kind) {
 		try (CachingInstance one = start(kind)) {
 			Articles articles = one.context().getBean(Articles.class);
 			Cache cache = one.manager().getCache("articles");
@@ -108,7 +113,7 @@ class CachedEntitiesTests {
 				article.price++;
 				articles.shelf(rows);
 			});
-			assertThat(cache.get(0, Shelf.class)).isEqualTo((kind == Kind.LOCAL) ? new Shelf(rows) : null);
+			assertThat(cache.get(0, Shelf.class)).usingRecursiveComparison().isEqualTo(new Shelf(rows));
 		}
 	}
 
@@ -123,7 +128,7 @@ class CachedEntitiesTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void directPutLeavesTheCommittedStateOrNothing(Kind kind) {
+	void directPutLeavesTheCommittedState(Kind kind) {
 		try (CachingInstance one = start(kind)) {
 			Cache cache = one.manager().getCache("articles");
 			Article article = request.entities.find(Article.class, 0L);
@@ -133,7 +138,7 @@ class CachedEntitiesTests {
 				article.price++;
 				cache.put(0, article);
 			});
-			assertThat(cache.get(0, Article.class)).isSameAs((kind == Kind.LOCAL) ? article : null);
+			assertThat(cache.get(0, Article.class)).usingRecursiveComparison().isEqualTo(article);
 		}
 	}
 
@@ -151,6 +156,32 @@ class CachedEntitiesTests {
 			old.cache().evict("tea");
 			assertThat(next.cache().get("tea")).isNull();
 		}
+	}
+
+	@Test
+	void withKeepOnClassChangeAValueWithoutANewPropertyIsAHit() {
+		record Cart(int items) {
+		}
+		record NextCart(int items, String coupon) {
+		}
+		try (CachingInstance old = start(Kind.SHARED, "caches.prices.value-type=" + Cart.class.getName());
+				CachingInstance next = start(Kind.SHARED, "caches.prices.value-type=" + NextCart.class.getName(),
+						"caches.prices.keep-on-class-change=true")) {
+			old.cache().put("ann", new Cart(3));
+			assertThat(next.cache().get("ann", NextCart.class)).isEqualTo(new NextCart(3, null));
+			next.cache().put("bob", new NextCart(4, "spring"));
+			assertThat(old.cache().get("bob", Cart.class)).isEqualTo(new Cart(4));
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void keepOnClassChangeAlsoDecidesForACacheWithSeveralReturnTypes(boolean keep) {
+		Codec<Object> codec = new ReturnTypesCodec(List.of(Article.class, Shelf.class), CacheCodecs.DEFAULTS::forType);
+		byte[] stored = new CacheValues(cluster.node(), "articles", codec, true).encodeIfStorable(new Shelf(Map.of()));
+		byte[] older = new String(stored, StandardCharsets.ISO_8859_1).replace("rows", "lines")
+			.getBytes(StandardCharsets.ISO_8859_1);
+		assertThat(new CacheValues(cluster.node(), "articles", codec, keep).decode(older) != null).isEqualTo(keep);
 	}
 
 	private CachingInstance start(Kind kind, String... settings) {

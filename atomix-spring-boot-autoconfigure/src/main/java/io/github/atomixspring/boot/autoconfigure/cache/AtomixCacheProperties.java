@@ -333,6 +333,12 @@ public class AtomixCacheProperties {
 		private boolean keepOnRollback;
 
 		/**
+		 * Whether a stored value that lacks a property of its class is still a hit. Use
+		 * this for values that cannot be loaded again.
+		 */
+		private boolean keepOnClassChange;
+
+		/**
 		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
@@ -356,6 +362,14 @@ public class AtomixCacheProperties {
 
 		public void setKeepOnRollback(boolean keepOnRollback) {
 			this.keepOnRollback = keepOnRollback;
+		}
+
+		public boolean isKeepOnClassChange() {
+			return this.keepOnClassChange;
+		}
+
+		public void setKeepOnClassChange(boolean keepOnClassChange) {
+			this.keepOnClassChange = keepOnClassChange;
 		}
 
 		public @Nullable String getKeyType() {

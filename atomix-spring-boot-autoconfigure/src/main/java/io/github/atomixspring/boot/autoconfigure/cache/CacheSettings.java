@@ -46,6 +46,7 @@ record CacheSettings(AtomixCacheProperties properties, @Nullable ClassLoader cla
 		builder.prefix(this.properties.getPrefix()).failFast(this.properties.isFailFast()).defaults(defaults());
 		builder.immediatePuts(this.properties.cachesWith(AtomixCacheProperties.Cache::isImmediatePuts));
 		builder.keepOnRollback(this.properties.cachesWith(AtomixCacheProperties.Cache::isKeepOnRollback));
+		builder.keepOnClassChange(this.properties.cachesWith(AtomixCacheProperties.Cache::isKeepOnClassChange));
 		DataSize maxSize = this.properties.getMaxSize();
 		if (maxSize != null) {
 			if (maxSize.toKilobytes() < 1) {

@@ -136,10 +136,10 @@ public interface CacheStore<K, E> {
 	@Nullable PendingPut<E> reserve(K key, @Nullable E entry, Caller caller, PendingChanges<K, E> transaction);
 
 	/**
-	 * Keeps a pending put from storing a copy of an entity that has changed since its
-	 * put.
+	 * Lets a pending put store its entities as they are at the commit, since the flush
+	 * can change them.
 	 */
-	default PendingPut<E> unlessEntityChanges(@Nullable Object value, PendingPut<E> place) {
+	default PendingPut<E> withCommittedState(@Nullable Object value, PendingPut<E> place) {
 		return place;
 	}
 

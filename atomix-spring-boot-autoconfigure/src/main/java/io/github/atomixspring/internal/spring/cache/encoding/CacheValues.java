@@ -92,15 +92,16 @@ public final class CacheValues {
 	 * Creates an encoder.
 	 * @param cache the name of the cache, for messages
 	 * @param codec the codec of a declared type, or null
+	 * @param keepOnClassChange whether to read values that lack a property
 	 */
 	@SuppressWarnings("unchecked")
-	public CacheValues(Atomix atomix, String cache, @Nullable Codec<?> codec) {
+	public CacheValues(Atomix atomix, String cache, @Nullable Codec<?> codec, boolean keepOnClassChange) {
 		this.uncached = new NodeProblem(atomix, logger, PROBLEM_LIFETIME);
 		this.cache = cache;
 		Codec<Object> plain = (codec != null)
 				? Codecs.forCaches(KeptProperties.of(atomix.session()).adapt((Codec<Object>) codec))
 				: new SimpleTypeCodec();
-		this.codec = checkingShapes(plain);
+		this.codec = (keepOnClassChange) ? plain : checkingShapes(plain);
 		this.format = formatOf(plain);
 		if (plain instanceof KeyFormCodec<?> json) {
 			json.warnOfHiddenFields();
@@ -108,6 +109,9 @@ public final class CacheValues {
 	}
 
 	static Codec<Object> checkingShapes(Codec<Object> codec) {
+		if (codec instanceof ReturnTypesCodec returnTypes) {
+			return returnTypes.checkingShapes();
+		}
 		return (codec instanceof KeyFormCodec<?> json) ? json.checkingShapes() : codec;
 	}
 
@@ -160,8 +164,12 @@ public final class CacheValues {
 		return encodeOrReport(value, (cause) -> cause != null && cause.getCause() instanceof HiddenPropertyException);
 	}
 
-	public boolean isUnchanged(Object value, byte[] encoded) {
-		return Arrays.equals(encoded, encodeOrReport(value, (cause) -> true));
+	/**
+	 * Encodes a value whose transaction must not fail any more.
+	 * @return its bytes, or null after any failure, which is reported
+	 */
+	public byte @Nullable [] encodeAfterCommit(Object value) {
+		return encodeOrReport(value, (cause) -> true);
 	}
 
 	private byte @Nullable [] encodeOrReport(Object value, Predicate<@Nullable Throwable> tolerated) {

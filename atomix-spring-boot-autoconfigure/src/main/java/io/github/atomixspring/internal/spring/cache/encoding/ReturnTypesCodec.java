@@ -64,8 +64,12 @@ public final class ReturnTypesCodec implements Codec<Object> {
 
 	public ReturnTypesCodec(List<Type> declared, Function<Type, Codec<Object>> codecs) {
 		this.declared = declared.stream().map(TYPES::constructType).distinct().toList();
-		this.codecs = codecs.andThen(Codecs::forCaches).andThen(CacheValues::checkingShapes);
+		this.codecs = codecs.andThen(Codecs::forCaches);
 		this.declared.forEach((type) -> this.known.put(id(type), this.codecs.apply(type)));
+	}
+
+	ReturnTypesCodec checkingShapes() {
+		return new ReturnTypesCodec(List.copyOf(this.declared), this.codecs.andThen(CacheValues::checkingShapes));
 	}
 
 	@Override

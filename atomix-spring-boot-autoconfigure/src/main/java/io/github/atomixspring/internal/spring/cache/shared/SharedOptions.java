@@ -29,6 +29,6 @@ import org.jspecify.annotations.Nullable;
  * @param timedOut creates the exception for a wait that exceeds {@code loadTimeout}
  */
 public record SharedOptions(MapOptions<byte[], byte[]> mapOptions, @Nullable Codec<?> keyCodec,
-		@Nullable Codec<?> valueCodec, @Nullable Duration timeToLive, boolean allowNullValues, Duration loadTimeout,
-		Supplier<RuntimeException> timedOut) {
+		@Nullable Codec<?> valueCodec, @Nullable Duration timeToLive, boolean allowNullValues,
+		boolean keepOnClassChange, Duration loadTimeout, Supplier<RuntimeException> timedOut) {
 }

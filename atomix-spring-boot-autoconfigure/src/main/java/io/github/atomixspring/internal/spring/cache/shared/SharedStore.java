@@ -105,7 +105,7 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		this.outage = (outage != null) ? outage : new CacheOutage(Schedulers.of(atomix));
 		this.timeToLive = options.timeToLive();
 		this.keys = new CacheKeys(atomix, name, options.keyCodec());
-		this.values = new CacheValues(atomix, name, options.valueCodec());
+		this.values = new CacheValues(atomix, name, options.valueCodec(), options.keepOnClassChange());
 		this.usage = budget.add(name, this.map);
 		this.failedEvictions = new FailedEvictions(Schedulers.of(atomix), this.map, this.usage::cleared);
 		this.claims = new CacheClaims(atomix, name, this.map, this.values, this.usage, this.counters, options);
@@ -198,9 +198,14 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	}
 
 	@Override
-	public PendingPut<byte[]> unlessEntityChanges(@Nullable Object value, PendingPut<byte[]> place) {
-		return (value != null && EntitySearch.hasEntity(value))
-				? (entry) -> this.values.isUnchanged(value, entry) && place.store(entry) : place;
+	public PendingPut<byte[]> withCommittedState(@Nullable Object value, PendingPut<byte[]> place) {
+		if (value == null || !EntitySearch.hasEntity(value)) {
+			return place;
+		}
+		return (entry) -> {
+			byte[] committed = this.values.encodeAfterCommit(value);
+			return committed != null && place.store(committed);
+		};
 	}
 
 	// The old value must not stay, also if the new one cannot be stored.
