@@ -41,6 +41,9 @@ final class Network {
 
 	private final List<Fault> active = new ArrayList<>();
 
+	/** What a call fails with when its connection to an address is refused. */
+	Function<String, Throwable> refusal = ConnectException::new;
+
 	Network(World world) {
 		this.world = world;
 	}
@@ -178,7 +181,7 @@ final class Network {
 			Function<ServerInstance, T> handler) {
 		CompletableFuture<T> result = from.process.orTimeout(new CompletableFuture<>(), timeout.toNanos());
 		ServerInstance to = at(address);
-		Runnable refuse = () -> sendReset(to, from, () -> result.completeExceptionally(new ConnectException(address)));
+		Runnable refuse = () -> sendReset(to, from, () -> result.completeExceptionally(this.refusal.apply(address)));
 		if (isRefused(from, to)) {
 			refuse.run();
 			return result;

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.github.atomixspring.cluster.NodeState;
+import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.problem.ProblemKind;
 import io.github.atomixspring.registry.RegistryOptions;
 import org.junit.jupiter.api.Tag;
@@ -158,6 +159,20 @@ class ScenarioTests extends AbstractScenarioTests {
 		first.kill(false);
 		awaitProblem(second, "The lease ends in");
 		assertThat(second.status.kind()).isNull();
+	}
+
+	@Test
+	void onlyANodeThatWasReadyIsIsolatedBehindAProxyThatClosesConnections() {
+		List<ServerInstance> nodes = form(4);
+		List<ServerInstance> voters = nodes.subList(0, 3);
+		this.world.network.refusal = (address) -> PeerProblemException.refusal(address, "closed");
+		this.world.network.rejectConnections((node) -> !voters.contains(node), voters::contains, TIMEOUT);
+		this.world.network.rejectConnections(voters::contains, (node) -> !voters.contains(node), TIMEOUT);
+		ServerInstance newcomer = this.cluster.startServer();
+		this.world.time.runFor(Duration.ofSeconds(40));
+		assertThat(nodes.get(3).status.kind()).isEqualTo(ProblemKind.ISOLATION);
+		assertThat(newcomer.status.kind()).isNull();
+		assertThat(newcomer.status.problem()).contains("closed");
 	}
 
 	@Test

@@ -268,10 +268,16 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 		this.gossipCalls++;
 		Gossip question = this.world.trace.transmit(GOSSIP, self);
 		ServerInstance other = this.world.network.at(to);
-		return this.world.network.call(this, to, timeout, (callee) -> {
+		// Like the real client, this fails without a CompletionException around the
+		// cause.
+		CompletableFuture<Gossip> result = new CompletableFuture<>();
+		this.world.network.call(this, to, timeout, (callee) -> {
 			callee.heard(this, question);
 			return this.world.trace.transmit(GOSSIP, callee.node.answer(question));
-		}).thenApply((answer) -> heard(other, answer));
+		})
+			.thenApply((answer) -> result.complete(heard(other, answer)))
+			.exceptionally((failure) -> result.completeExceptionally(failure.getCause()));
+		return result;
 	}
 
 	private Gossip heard(ServerInstance other, Gossip gossip) {

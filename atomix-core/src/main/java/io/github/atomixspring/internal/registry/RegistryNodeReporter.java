@@ -261,11 +261,14 @@ final class RegistryNodeReporter {
 		if (this.silence == null || !this.silence.epoch().equals(text.cluster().epoch())) {
 			this.silence = new Silence(text.cluster().epoch(), this.context.scheduler().nanoTime());
 		}
-		// A voter that refuses this node was reached, and its reason says more.
-		boolean refused = text.cluster()
-			.named()
-			.stream()
-			.anyMatch((voter) -> this.context.peers().problem(voter.peer()) != null);
+		// A voter that refuses a new node was reached, and its reason says more. A node
+		// that has been ready must become unready in any case, since a proxy that closes
+		// each connection looks like such a voter.
+		boolean refused = this.accepted == null && this.provisional == null
+				&& text.cluster()
+					.named()
+					.stream()
+					.anyMatch((voter) -> this.context.peers().problem(voter.peer()) != null);
 		// A living cluster renews its lease at the latest when half of it is left.
 		return !refused && view.writtenAt() - this.silence.since() >= UNREACHABLE_TIMEOUT
 				&& view.leaseLeft(this.context.scheduler()) > text.lease() / 3;
