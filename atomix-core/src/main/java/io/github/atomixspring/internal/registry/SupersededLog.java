@@ -193,7 +193,7 @@ final class SupersededLog {
 			this.saved = true;
 			this.problem = null;
 		}
-		catch (IOException | RuntimeException ex) {
+		catch (IOException | RuntimeException | Error ex) {
 			this.problem = "The instance cannot write its former state as a backup (atomix.storage.backup-directory), "
 					+ "which is needed because " + reason + ": " + ex + ". Free up disk space; the state is lost "
 					+ "when the instance exits";

@@ -115,14 +115,14 @@ public final class DurableFiles {
 			}
 			move(temporary, target);
 		}
-		catch (IOException | RuntimeException ex) {
+		catch (IOException | RuntimeException | Error ex) {
 			// A partial file would take disk space from the log.
 			delete(temporary, ex);
 			throw ex;
 		}
 	}
 
-	private static void delete(Path file, Exception failure) {
+	private static void delete(Path file, Throwable failure) {
 		try {
 			Files.deleteIfExists(file);
 		}

@@ -281,9 +281,9 @@ public class SnapshotStore {
 	public long takeNow(TermIndex termIndex, int level, Supplier<Iterator<SnapshotPart>> capture) {
 		long durable = this.durableIndex;
 		if (!this.writing && (termIndex.getIndex() > durable || this.required)) {
+			Iterator<SnapshotPart> parts = this.throttle.walk(capture.get());
 			this.writing = true;
 			this.begunBytes = this.appliedBytes.get();
-			Iterator<SnapshotPart> parts = this.throttle.walk(capture.get());
 			CompletableFuture<Long> written = new CompletableFuture<>();
 			this.lastWrite = written;
 			this.executor.execute(() -> write(termIndex, level, parts, written));
@@ -316,7 +316,7 @@ public class SnapshotStore {
 			this.problem = null;
 			this.afterEach.run();
 		}
-		catch (IOException | RuntimeException ex) {
+		catch (IOException | RuntimeException | Error ex) {
 			this.retryAt = System.nanoTime() + RETRY_DELAY_NANOS;
 			this.problem = "The snapshot at " + termIndex + " could not be written: " + ex;
 			if (!this.throttle.isCanceled()) {

@@ -229,6 +229,18 @@ class SnapshotStoreTests {
 	}
 
 	@Test
+	void errorFailsTheFutureAndLeavesAProblemButNoFile() {
+		this.store.take(TermIndex.valueOf(1, 4), FeatureLevel.BASE, Stream.<SnapshotPart>generate(() -> {
+			throw new OutOfMemoryError("direct buffer memory");
+		})::iterator);
+		assertThat(this.store.lastWrite()).failsWithin(TestCluster.TIMEOUT)
+			.withThrowableThat()
+			.withMessageContaining("direct buffer memory");
+		assertThat(this.store.problem()).contains("direct buffer memory");
+		assertThat(this.directory).isEmptyDirectory();
+	}
+
+	@Test
 	void snapshotWithoutRoomIsSkippedAndTheOldOneKept() throws Exception {
 		ReplicatedState state = TestStates.state(3);
 		this.store.take(TermIndex.valueOf(1, 4), FeatureLevel.BASE, state::capture);
