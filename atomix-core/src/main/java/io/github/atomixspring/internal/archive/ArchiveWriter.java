@@ -234,7 +234,8 @@ final class ArchiveWriter {
 					"The archive ({}) had the log up to entry {}, and now {}. The leader writes the missing data"
 							+ " again. Either the database has lost writes in a failover, or rows were deleted."
 							+ " After a failover, check your own tables: the writes of recent tasks and jobs may be"
-							+ " missing or doubled, even with exactlyOnce",
+							+ " missing or doubled, even with exactlyOnce. Tasks of lost transactions still run,"
+							+ " and may meet an ID that the database has given to another row",
 					this.archive, this.progress.stored(),
 					(chain.end() < 0) ? "has no snapshot" : "ends at entry " + chain.end());
 		}

@@ -23,7 +23,6 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.sql.DataSource;
@@ -85,8 +84,6 @@ class DatabaseChangeTests {
 
 	private final AtomicInteger logins = new AtomicInteger();
 
-	private final List<Connection> sessions = new CopyOnWriteArrayList<>();
-
 	private String url;
 
 	/** Where new connections go, as with a DNS name. */
@@ -105,11 +102,13 @@ class DatabaseChangeTests {
 			execute(host, new ClassPathResource("io/github/atomixspring/schema-postgresql.sql")
 				.getContentAsString(StandardCharsets.UTF_8));
 		}
+		// This database stands for another server, which stays writable.
+		execute("postgres", "ALTER DATABASE two SET default_transaction_read_only = off");
 	}
 
 	@BeforeEach
 	void createPool() {
-		execute("postgres", "ALTER DATABASE one RESET ALL");
+		setReadOnly("off");
 		List.of("one", "two")
 			.forEach((host) -> execute(host,
 					"GRANT ALL ON ALL TABLES IN SCHEMA public TO first, second; DELETE FROM ATOMIX_OUTBOX"));
@@ -162,7 +161,7 @@ class DatabaseChangeTests {
 				ClusterRegistry registry = stores.getBean(ClusterRegistry.class);
 				assertThat(registry.read(this.name)).isNull();
 				commitAndAwait(context, 1);
-				makeReadOnly();
+				setReadOnly("on");
 				this.primary = "two";
 				this.pool.getHikariPoolMXBean().softEvictConnections();
 				new JdbcClusterRegistry(this.pool).compareAndSet(this.name, null, "text");
@@ -180,7 +179,7 @@ class DatabaseChangeTests {
 					queue(context).submit("rolled back");
 					status.setRollbackOnly();
 				});
-			makeReadOnly();
+			setReadOnly("on");
 			int before = this.logins.get();
 			await().untilAsserted(() -> {
 				queue(context).inOrder("key").submit("direct");
@@ -239,19 +238,15 @@ class DatabaseChangeTests {
 				&& context.getBean(OutboxLifecycle.class).oldest().isZero());
 	}
 
-	private void makeReadOnly() throws SQLException {
-		execute("postgres", "ALTER DATABASE one SET default_transaction_read_only = on");
-		for (Connection session : this.sessions) {
-			if (!session.isClosed()) {
-				session.createStatement().execute("SET default_transaction_read_only = on");
-			}
-		}
+	private void setReadOnly(String value) {
+		execute("two", "ALTER SYSTEM SET default_transaction_read_only = " + value);
+		execute("two", "SELECT pg_reload_conf()");
+		await().until(() -> jdbc("one").queryForObject("SHOW transaction_read_only", String.class), value::equals);
 	}
 
 	private Connection logIn(String host, String user) throws SQLException {
 		this.logins.incrementAndGet();
 		Connection session = DriverManager.getConnection(this.url + host, user, "");
-		this.sessions.add(session);
 		return overriding(Connection.class, session, "getMetaData", overriding(DatabaseMetaData.class,
 				session.getMetaData(), "getURL", "jdbc:cluster://" + host + "/shop"));
 	}
@@ -264,7 +259,11 @@ class DatabaseChangeTests {
 	}
 
 	private void execute(String host, String sql) {
-		new JdbcTemplate(new DriverManagerDataSource(this.url + host, "postgres", "")).execute(sql);
+		jdbc(host).execute(sql);
+	}
+
+	private JdbcTemplate jdbc(String host) {
+		return new JdbcTemplate(new DriverManagerDataSource(this.url + host, "postgres", ""));
 	}
 
 }

@@ -19,7 +19,6 @@ package io.github.atomixspring.faults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -51,11 +50,28 @@ final class PlannedChanges {
 
 	static final String RESTORE = "{\"name\": \"%s.backup\", \"force\": true, \"clearCaches\": true}";
 
+	static final String RESTORED = "Cluster '%s' was restored";
+
 	static final String DELETE_CLUSTER = """
 			DELETE FROM ATOMIX_ARCHIVE WHERE NAME = 'shop';
 			DELETE FROM ATOMIX_CLUSTER WHERE NAME IN ('shop', 'shop.member-keys', 'shop.client-keys');
-			DELETE FROM ATOMIX_OUTBOX WHERE CLUSTER_NAME = 'shop';
-			DELETE FROM ATOMIX_FENCE;""";
+			DELETE FROM ATOMIX_OUTBOX WHERE CLUSTER_NAME = 'shop';""";
+
+	static final String MAKE_READ_ONLY = """
+			ALTER SYSTEM SET default_transaction_read_only = on;
+			SELECT pg_reload_conf();""";
+
+	static final String COUNT_WRITERS = """
+			SELECT COUNT(*) FROM pg_stat_activity WHERE backend_type = 'client backend'
+			AND (xact_start < pg_conf_load_time() + '1s' OR current_setting('transaction_read_only') = 'off');""";
+
+	static final String STANDBY_IS_CURRENT = "SELECT bool_and(replay_lsn >= pg_current_wal_lsn()) FROM pg_stat_replication;";
+
+	static final String PROMOTE = "SELECT pg_promote();";
+
+	static final String END_SESSIONS = """
+			SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+			WHERE backend_type = 'client backend' AND pid <> pg_backend_pid();""";
 
 	/**
 	 * The customer whose tasks wait in the queue throughout each change.
@@ -242,16 +258,13 @@ final class PlannedChanges {
 
 	private void switchOver(Strike strike) throws IOException {
 		this.standby.follow(this.first);
-		this.first.readOnly(true);
-		this.deployment.await("the old primary is read-only",
-				() -> this.tables.number("select current_setting('transaction_read_only')::boolean::int") == 1);
-		long second = Instant.now().getEpochSecond() + 1;
-		this.deployment.await("its transactions have ended", () -> Instant.now().getEpochSecond() >= second
-				&& sessions("xact_start < to_timestamp(" + second + ")") == 0);
-		this.standby.promote();
+		this.first.runScript(MAKE_READ_ONLY);
+		this.first.awaitResult(COUNT_WRITERS, "0");
+		this.first.awaitResult(STANDBY_IS_CURRENT, "t");
+		this.standby.runScript(PROMOTE);
 		this.primary = this.standby;
 		useDatabase(this.database);
-		this.deployment.tellAll("evict-connections");
+		this.first.runScript(END_SESSIONS);
 		awaitNewConnections(Change.SWITCHOVER);
 		strike.prove(this.first.answers() && !this.first.takesWrites(), "the old primary is up, and read-only");
 	}
@@ -296,10 +309,12 @@ final class PlannedChanges {
 		this.clusterName = "store";
 		this.deployment.set("atomix.cluster.name", this.clusterName);
 		restore(strike, "shop");
+		this.deployment.start(1);
+		audit(strike);
+		holdBack(WAITING);
 		this.tables.execute(DELETE_CLUSTER);
 		strike.prove(this.tables.number("select count(*) from atomix_cluster where name not like 'store%'") == 0,
 				"only the new name is in the registry");
-		this.deployment.start(1);
 	}
 
 	private void restoreDump(Strike strike) throws IOException {
@@ -352,7 +367,10 @@ final class PlannedChanges {
 	}
 
 	private void restore(Strike strike, String file) throws IOException {
-		this.deployment.startForMaintenance().send("/actuator/atomix/restore", RESTORE.formatted(file)).join();
+		String answer = this.deployment.startForMaintenance()
+			.send("/actuator/atomix/restore", RESTORE.formatted(file))
+			.join();
+		strike.prove(answer.contains(RESTORED.formatted(this.clusterName)), "the answer names the cluster");
 		stopAll(strike);
 	}
 

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.faults;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 import org.junit.jupiter.api.Test;
@@ -38,10 +40,15 @@ class PlannedRoundTests {
 	}
 
 	@Test
-	void statementsAndRequestsAreThoseOfTheManual() {
-		assertThat(Path.of("../../docs/production/planned-changes.md")).content()
-			.contains(PlannedChanges.COUNT_OUTBOX.formatted("shop"), PlannedChanges.BACKUP.formatted("shop"),
-					PlannedChanges.RESTORE.formatted("shop"), PlannedChanges.DELETE_CLUSTER);
+	void statementsAndRequestsAreThoseOfTheManual() throws IOException {
+		String page = Files.readString(Path.of("../../docs/production/planned-changes.md"));
+		assertThat(page.replaceAll("(?m)^ +", "")).containsSubsequence(PlannedChanges.MAKE_READ_ONLY,
+				PlannedChanges.COUNT_WRITERS, PlannedChanges.STANDBY_IS_CURRENT, PlannedChanges.PROMOTE,
+				PlannedChanges.END_SESSIONS, PlannedChanges.COUNT_OUTBOX.formatted("shop"),
+				PlannedChanges.BACKUP.formatted("shop"),
+				"java -jar shop.jar --atomix.cluster.name=store --atomix.work.start=never",
+				PlannedChanges.RESTORED.formatted("store"), PlannedChanges.RESTORE.formatted("shop"),
+				PlannedChanges.DELETE_CLUSTER + "\n```");
 	}
 
 }

@@ -396,6 +396,22 @@ public final class Postgres implements AutoCloseable {
 		return execute(DATABASE, "select version from atomix_cluster").strip();
 	}
 
+	/**
+	 * Runs statements in {@code psql}, as an operator does.
+	 * @throws IOException if one fails
+	 */
+	public void runScript(String statements) throws IOException {
+		execute(DATABASE, statements);
+	}
+
+	/**
+	 * Repeats a query until {@code psql} prints the given result.
+	 * @throws IOException if it never does
+	 */
+	public void awaitResult(String query, String result) throws IOException {
+		await(query + " does not return " + result, () -> execute(DATABASE, query).strip().equals(result));
+	}
+
 	// By a file, since all users of the machine can read the arguments of a process.
 	private String execute(String database, String... statements) throws IOException {
 		Path script = Files.writeString(this.data.resolve("script.sql"), String.join(";\n", statements));

@@ -74,18 +74,13 @@ public final class SalesProcess implements Conversation.Program {
 				String[] login = new Lines().value(request.argument(), String[].class);
 				this.pool.getHikariConfigMXBean().setUsername(login[0]);
 				this.pool.getHikariConfigMXBean().setPassword(login[1]);
-				yield evictConnections();
+				this.pool.getHikariPoolMXBean().softEvictConnections();
+				yield CompletableFuture.completedFuture(null);
 			}
-			case "evict-connections" -> evictConnections();
 			case "count-sessions" -> CompletableFuture.completedFuture(this.atomix.sessions().size());
 			case "verify" -> this.atomix.verifyDigests();
 			default -> throw new IllegalArgumentException("Unknown command '" + request.command() + "'");
 		};
-	}
-
-	private CompletableFuture<?> evictConnections() {
-		this.pool.getHikariPoolMXBean().softEvictConnections();
-		return CompletableFuture.completedFuture(null);
 	}
 
 	@Override
