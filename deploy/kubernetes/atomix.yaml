@@ -124,7 +124,7 @@ spec:
           command:
             - java
             - -XX:MaxRAMPercentage=50
-            - -XX:MaxDirectMemorySize=64m
+            - -Djdk.nio.maxCachedBufferSize=131072
             - -XX:+ExitOnOutOfMemoryError
             - -Dsun.net.inetaddr.ttl=5
             - -Dnetworkaddress.cache.ttl=5

@@ -148,7 +148,7 @@ spec:
           command:
             - java
             - -XX:MaxRAMPercentage=50
-            - -XX:MaxDirectMemorySize=64m
+            - -Djdk.nio.maxCachedBufferSize=131072
             - -XX:+ExitOnOutOfMemoryError
             - -jar
             - /opt/atomix/atomix-spring-sample.jar

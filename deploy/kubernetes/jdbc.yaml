@@ -25,8 +25,8 @@ spec:
         - name: shop
           image: example.com/shop:1.0  # your image
           env:
-            - name: JAVA_TOOL_OPTIONS
-              value: -XX:MaxRAMPercentage=50 -XX:MaxDirectMemorySize=64m -XX:+ExitOnOutOfMemoryError
+            - name: JAVA_TOOL_OPTIONS  # for a buildpack image, add "-XX:MaxDirectMemorySize=64m"
+              value: -XX:MaxRAMPercentage=50 -Djdk.nio.maxCachedBufferSize=131072 -XX:+ExitOnOutOfMemoryError
             - name: ATOMIX_CLUSTER_NAME  # your cluster name; overrides application.yml
               value: shop
             - name: ATOMIX_CLUSTER_REGISTRY

@@ -162,8 +162,7 @@ final class OpenTransaction {
 		DelayedTasks.schedule(Schedulers.fallback(), pause, () -> this.cancelLock.run(() -> {
 			if (isOpen() && this.thread.isAlive()) {
 				for (StatementCancellation cancellation : this.cancellations) {
-					// A cancellation can take so long that the commit has begun
-					// meanwhile.
+					// The commit may have begun during the previous cancellation.
 					if (JdbcCalls.isInStatement(this.thread)) {
 						cancellation.cancel();
 					}
