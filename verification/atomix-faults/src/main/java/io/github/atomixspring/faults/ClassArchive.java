@@ -56,10 +56,7 @@ final class ClassArchive {
 	 * @throws IOException if it cannot be made
 	 */
 	static List<String> options(Path directory, List<String> others) throws IOException {
-		if (Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-			.map(Path::of)
-			.anyMatch(Files::isDirectory)) {
-			// As in an IDE: Java only archives classes from jars.
+		if (hasClassDirectories()) {
 			return others;
 		}
 		Path archive = Files.createDirectories(directory).resolve("node.jsa");
@@ -67,6 +64,31 @@ final class ClassArchive {
 			train(directory, archive, others);
 		}
 		return with(others, "-XX:SharedArchiveFile=" + archive);
+	}
+
+	/**
+	 * Lets the first process of a row make the archive when it ends. Call
+	 * {@link #useFromNowOn} before the next one starts.
+	 * @return all options of the processes
+	 */
+	static List<String> ofFirstProcess(Path directory, List<String> others) throws IOException {
+		return with(others, "@" + writeOption(directory, "-XX:ArchiveClassesAtExit"));
+	}
+
+	static void useFromNowOn(Path directory) throws IOException {
+		writeOption(directory, "-XX:SharedArchiveFile");
+	}
+
+	private static Path writeOption(Path directory, String option) throws IOException {
+		return Files.writeString(directory.resolve("java.options"),
+				hasClassDirectories() ? "" : "%s=\"%s\"".formatted(option, directory.resolve("first.jsa")));
+	}
+
+	// As in an IDE: Java only archives classes from jars.
+	private static boolean hasClassDirectories() {
+		return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+			.map(Path::of)
+			.anyMatch(Files::isDirectory);
 	}
 
 	private static List<String> with(List<String> options, String last) {

@@ -57,7 +57,8 @@ public final class FaultSuite implements Callable<Integer> {
 
 	private static final List<String> SHORT = List.of(
 			"kill-leader+isolate-leader+pause-leader+kill-all+bridge+deaf-leader+rolling-restart+pause-followers",
-			"lagging-follower+replace-member", "persistent-short", "planned-shared-user+switchover+backup");
+			"lagging-follower+replace-member", "persistent-short", "planned-shared-user+switchover+backup",
+			"planned-fixed-move-one+survivor");
 
 	/**
 	 * The faults that share a row, since each row takes its time.
@@ -342,7 +343,7 @@ public final class FaultSuite implements Callable<Integer> {
 			case "registry", "persistent" ->
 				Arrays.stream(Scenario.values()).map(Scenario::id).filter((id) -> id.startsWith(name));
 			case StoreRound.GROUP -> StoreRound.NAMES.stream();
-			case PlannedRound.GROUP -> PlannedRound.NAMES.stream();
+			case PlannedRound.GROUP -> Stream.concat(PlannedRound.NAMES.stream(), Stream.of(MemberChangesRound.NAME));
 			default -> Stream.of(name);
 		};
 	}
@@ -355,6 +356,9 @@ public final class FaultSuite implements Callable<Integer> {
 					.contains(name) || StoreRound.NAMES.contains(name) || name.startsWith(PlannedRound.GROUP))) {
 			throw new CommandLine.ParameterException(this.spec.commandLine(),
 					"--seed-bug has no bug for the row " + name + ": use --faults fixed or --faults persistent");
+		}
+		if (name.startsWith(MemberChangesRound.NAME)) {
+			return MemberChangesRound.of(name, this.seed, slack);
 		}
 		if (name.startsWith(PlannedRound.GROUP)) {
 			return PlannedRound.of(name, this.seed, slack);

@@ -201,7 +201,7 @@ final class Pods {
 					.findFirst()
 					.orElse(null));
 		if (token == null) {
-			throw inVain("a node holds the lock");
+			throw inVain(this.cluster, "a node holds the lock");
 		}
 		return token;
 	}
@@ -210,20 +210,20 @@ final class Pods {
 		Host found = Clock.awaitValue(TIMEOUT,
 				() -> this.cluster.members().stream().filter((host) -> says(host, wanted)).findFirst().orElse(null));
 		if (found == null) {
-			throw inVain(what);
+			throw inVain(this.cluster, what);
 		}
 		return found;
 	}
 
 	void await(String what, BooleanSupplier condition) throws IOException {
 		if (!Clock.await(TIMEOUT, condition)) {
-			throw inVain(what);
+			throw inVain(this.cluster, what);
 		}
 	}
 
-	private IOException inVain(String what) {
+	static IOException inVain(Cluster cluster, String what) {
 		return new IOException("Waited %d s in vain until %s:%s".formatted(TIMEOUT.toSeconds(), what,
-				this.cluster.all()
+				cluster.all()
 					.stream()
 					.map((host) -> "\n" + host + ": " + host.view().orElse(null))
 					.collect(Collectors.joining())));

@@ -40,6 +40,22 @@ class PlannedRoundTests {
 	}
 
 	@Test
+	void fixedMembersAlwaysGrowFirst() {
+		assertThat(MemberChangesRound.of("planned-fixed-secret+move-one", 1, 1).changes())
+			.containsExactly(MemberChanges.Change.GROW, MemberChanges.Change.MOVE_ONE, MemberChanges.Change.SECRET);
+		assertThat(MemberChangesRound.of("planned-fixed", 1, 1).changes())
+			.containsExactly(MemberChanges.Change.values());
+	}
+
+	@Test
+	void requestsToFixedMembersAreThoseOfTheManual() {
+		assertThat(Path.of("../../docs/setups/changing-members.md")).content()
+			.contains(MemberChanges.MEMBER.formatted("n4=10.0.0.4:5679"), MemberChanges.MEMBER.formatted("n4"),
+					MemberChanges.RESTORE_SURVIVOR, PlannedChanges.BACKUP.formatted("shop"),
+					PlannedChanges.RESTORE.formatted("shop"));
+	}
+
+	@Test
 	void statementsAndRequestsAreThoseOfTheManual() throws IOException {
 		String page = Files.readString(Path.of("../../docs/production/planned-changes.md"));
 		assertThat(page.replaceAll("(?m)^ +", "")).containsSubsequence(PlannedChanges.MAKE_READ_ONLY,
