@@ -145,6 +145,15 @@ class GrafanaDashboardTests {
 	}
 
 	@Test
+	void dashboardShowsOneApplicationAtATime() {
+		assertThat(dashboard().path("templating").path("list").values())
+			.filteredOn((variable) -> variable.path("name").asString().equals("job"))
+			.singleElement()
+			.matches((job) -> !job.path("includeAll").asBoolean() && !job.path("multi").asBoolean());
+		assertThat(targets()).allMatch((target) -> target.path("expr").asString().contains("job=~\"$job\""));
+	}
+
+	@Test
 	void labelsAreThoseOfTheMeters() {
 		await().pollInterval(Duration.ofMillis(100)).atMost(TIMEOUT).untilAsserted(() -> {
 			Map<String, Set<String>> samples = samples();
