@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.Housekeeping;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.internal.spring.fencing.FreshToken;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
@@ -180,7 +181,7 @@ final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> 
 	private ExactlyOnce.Source records(ListenerFactory factory, String queue) {
 		Atomix atomix = factory.atomix();
 		return this.method.exactlyOnce(factory.beanFactory())
-			.source(Fence.TASK, queue, () -> unfinished(atomix, queue));
+			.source(Fence.TASK, queue, () -> Housekeeping.call(() -> unfinished(atomix, queue)));
 	}
 
 	// Tokens and IDs come from one counter, so a new token is below all future IDs.

@@ -29,6 +29,7 @@ import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Housekeeping;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskQueueStatus;
@@ -178,10 +179,14 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 
 	private Request request(String queue) {
 		long now = this.scheduler.nanoTime();
-		TaskQueueAdmin admin = this.atomix.taskQueueAdmin();
 		return this.requests.compute(queue,
 				(name, last) -> (last != null && (!last.answer().isDone() || now - last.sentAt() < MAX_AGE)) ? last
-						: new Request(admin.status(name).thenCombine(admin.retries(name), Answer::new), now));
+						: new Request(ask(name), now));
+	}
+
+	private CompletableFuture<Answer> ask(String queue) {
+		TaskQueueAdmin admin = this.atomix.taskQueueAdmin();
+		return Housekeeping.call(() -> admin.status(queue).thenCombine(admin.retries(queue), Answer::new));
 	}
 
 	@Override
@@ -219,7 +224,7 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 	 */
 	CompletableFuture<Void> search() {
 		return CompletableFuture.completedFuture(this.atomix)
-			.thenCompose((node) -> node.taskQueueAdmin().queues())
+			.thenCompose((node) -> Housekeeping.call(() -> node.taskQueueAdmin().queues()))
 			.thenAccept(this.withoutListener::update);
 	}
 

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Housekeeping;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -176,7 +177,7 @@ final class TaskSettler<T> {
 
 	private void failUnlessReported(ListenerTask<T> task, @Nullable Throwable thrown, Runnable report) {
 		try {
-			report.run();
+			Housekeeping.run(report);
 		}
 		catch (Throwable ex) {
 			// Even logging fails if the message of an exception does. The task would

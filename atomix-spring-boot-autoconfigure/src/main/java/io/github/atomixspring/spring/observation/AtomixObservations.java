@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.observation;
 
+import io.github.atomixspring.internal.spring.Housekeeping;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.metrics.OperationOutcome;
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Observes the operations that the application starts on its own threads. The current
- * observation of that thread becomes the parent. Internal operations of the library are
- * not observed.
+ * observation of that thread becomes the parent. Internal operations of the library never
+ * begin a trace.
  *
  * @since 0.1.0
  */
@@ -39,6 +40,11 @@ public class AtomixObservations implements OperationObserver {
 	 * The primitives of scheduled jobs, each look at which would begin a trace.
 	 */
 	private static final String JOBS = "atomix:{jobs}:";
+
+	/**
+	 * The prefix of the primitives that the library creates for itself.
+	 */
+	private static final String RESERVED = "atomix:";
 
 	private final ObservationRegistry registry;
 
@@ -59,9 +65,18 @@ public class AtomixObservations implements OperationObserver {
 		if (internal || (name != null && name.startsWith(JOBS)) || this.registry.isNoop()) {
 			return null;
 		}
+		boolean own = Housekeeping.isCurrent() || (name != null && name.startsWith(RESERVED));
+		if (own && !hasParent()) {
+			return null;
+		}
 		Observation observation = AtomixCallDocumentation.CALL.observation(this.convention, DEFAULT_CONVENTION,
 				() -> new AtomixCallContext(kind, type, name), this.registry);
 		return observation.isNoop() ? null : observation.start();
+	}
+
+	private boolean hasParent() {
+		Observation current = this.registry.getCurrentObservation();
+		return current != null && !current.isNoop();
 	}
 
 	@Override

@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.spring.Housekeeping;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.DistributedMap;
@@ -338,7 +339,8 @@ final class JobStore {
 	}
 
 	<T> T transact(Function<Transaction, T> function) {
-		return Objects.requireNonNull(this.atomix.transactions().<T>execute(ATTEMPTS, function).orElseThrow());
+		return Objects.requireNonNull(
+				Housekeeping.call(() -> this.atomix.transactions().<T>execute(ATTEMPTS, function)).orElseThrow());
 	}
 
 	private static String key(String job, long entry) {

@@ -26,6 +26,7 @@ import java.util.function.Function;
 import io.github.atomixspring.boot.autoconfigure.console.ClusterView.Part;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Housekeeping;
 
 /**
  * A query that may block or be expensive, which all open pages share. Without a Raft
@@ -76,8 +77,9 @@ final class SharedQuery<A, T> {
 				return CompletableFuture
 					.completedFuture(new Part<>(null, "Too many requests are waiting for the cluster"));
 			}
-			call = new Call<>(now + this.timeout.toNanos(), CompletableFuture.supplyAsync(() -> run(argument),
-					(task) -> DelayedTasks.schedule(this.scheduler, Duration.ZERO, task)));
+			call = new Call<>(now + this.timeout.toNanos(),
+					CompletableFuture.supplyAsync(() -> Housekeeping.call(() -> run(argument)),
+							(task) -> DelayedTasks.schedule(this.scheduler, Duration.ZERO, task)));
 			this.calls.put(argument, call);
 		}
 		return Part.until(this.scheduler, call.deadline(), call.answer().thenApply(Answer::value));

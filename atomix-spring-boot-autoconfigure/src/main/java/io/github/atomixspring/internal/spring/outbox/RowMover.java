@@ -26,6 +26,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.Housekeeping;
 import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.internal.task.OutboxTransaction;
 import io.github.atomixspring.lock.DistributedLock;
@@ -77,7 +78,7 @@ final class RowMover {
 	 */
 	Outcome move(String destination, int attempts, IntFunction<OutboxTable.Page> reader) {
 		try {
-			return commit(destination, attempts, reader, false);
+			return Housekeeping.call(() -> commit(destination, attempts, reader, false));
 		}
 		catch (CommandRejectedException ex) {
 			// Until all members are upgraded, tasks cannot be part of the transaction. A
@@ -85,7 +86,7 @@ final class RowMover {
 			DistributedLock lock = this.atomix.lock(RESERVED + "outbox");
 			lock.lock();
 			try {
-				return commit(destination, attempts, reader, true);
+				return Housekeeping.call(() -> commit(destination, attempts, reader, true));
 			}
 			finally {
 				lock.unlock();
