@@ -55,7 +55,8 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 			ConfigurationPropertyName.of("atomix.shedlock"), ConfigurationPropertyName.of("atomix.discovery"),
 			ConfigurationPropertyName.of("atomix.config"), ConfigurationPropertyName.of("atomix.registry"),
 			ConfigurationPropertyName.of("atomix.console"), ConfigurationPropertyName.of("atomix.jobs"),
-			ConfigurationPropertyName.of("atomix.outbox"), ConfigurationPropertyName.of("atomix.limits"));
+			ConfigurationPropertyName.of("atomix.outbox"), ConfigurationPropertyName.of("atomix.limits"),
+			ConfigurationPropertyName.of("atomix.kafka"));
 
 	/**
 	 * Creates a handler.

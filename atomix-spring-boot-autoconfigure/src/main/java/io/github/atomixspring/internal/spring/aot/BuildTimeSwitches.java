@@ -56,8 +56,8 @@ public final class BuildTimeSwitches implements BeanFactoryInitializationAotProc
 	static final List<String> ON_BY_DEFAULT = List.of(ENABLED, "atomix.bucket4j.enabled",
 			"atomix.cluster-events.enabled", "atomix.config.refresh.enabled", "atomix.discovery.enabled",
 			"atomix.discovery.register", "atomix.integration.enabled", "atomix.integration.leader-events.enabled",
-			"atomix.integration.locks.enabled", "atomix.integration.metadata-store.enabled", "atomix.metrics.enabled",
-			"atomix.shedlock.enabled");
+			"atomix.integration.locks.enabled", "atomix.integration.metadata-store.enabled", "atomix.kafka.enabled",
+			"atomix.metrics.enabled", "atomix.shedlock.enabled");
 
 	@Override
 	public @Nullable BeanFactoryInitializationAotContribution processAheadOfTime(

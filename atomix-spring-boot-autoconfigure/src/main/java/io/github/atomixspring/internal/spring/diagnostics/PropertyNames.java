@@ -61,7 +61,8 @@ public final class PropertyNames {
 			group("console", "console.AtomixConsoleProperties"),
 			group("discovery", "discovery.AtomixDiscoveryProperties"),
 			group("fencing", "fencing.AtomixFencingProperties"), group("jobs", "schedule.AtomixJobsProperties"),
-			group("outbox", "jdbc.AtomixOutboxProperties"), group("shedlock", "shedlock.AtomixShedLockProperties"));
+			group("kafka", "kafka.AtomixKafkaProperties"), group("outbox", "jdbc.AtomixOutboxProperties"),
+			group("shedlock", "shedlock.AtomixShedLockProperties"));
 
 	/**
 	 * A similar name has at most one typo for this many characters.
