@@ -21,9 +21,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
+import io.github.atomixspring.boot.autoconfigure.limit.AtomixLimitsAutoConfiguration;
+import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
+import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
 import io.github.atomixspring.spring.annotation.OnLeadershipRevoked;
+import io.github.atomixspring.spring.annotation.Otherwise;
+import io.github.atomixspring.spring.annotation.RateLimited;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
@@ -33,6 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -43,6 +49,7 @@ import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.core.JmsTemplate;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
+import org.springframework.kafka.annotation.KafkaListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -65,6 +72,22 @@ class BrokerListenerTests {
 						(line) -> assertThat(line).contains("Lossy.repeated", "@JmsListener"),
 						(line) -> assertThat(line).contains("Lossy.onMessage", "MessageListener"));
 		});
+	}
+
+	@Test
+	void lockOrLimitThatGivesUpSoonIsReported(CapturedOutput output) {
+		TestAtomix.create()
+			.contextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixLimitsAutoConfiguration.class))
+			.withBean(Guarded.class)
+			.run((context) -> {
+				assertThat(context).hasNotFailed();
+				assertThat(output.getAll().lines().filter((line) -> line.contains("@KafkaListener")))
+					.allMatch((line) -> line.contains("maxWait"))
+					.map((line) -> line.replaceFirst(".*Guarded\\.(\\w+).*", "$1"))
+					.containsExactlyInAnyOrder("rejectingRate", "skippingRate", "rejectingLock", "skippingLock",
+							"rejectingConcurrency");
+			});
 	}
 
 	@Test
@@ -144,6 +167,55 @@ class BrokerListenerTests {
 			return factory;
 		}
 		// end::callbacks[]
+
+	}
+
+	static class Guarded {
+
+		@KafkaListener(topics = "orders")
+		@RateLimited(name = "a", limit = 1, period = "1m")
+		void rejectingRate(String order) {
+		}
+
+		@KafkaListener(topics = "orders")
+		@RateLimited(name = "a", limit = 1, period = "1m", maxWait = "30s", otherwise = Otherwise.SKIP)
+		void skippingRate(String order) {
+		}
+
+		@KafkaListener(topics = "orders")
+		@RateLimited(name = "a", limit = 1, period = "1m", maxWait = "2m")
+		void waitingRate(String order) {
+		}
+
+		@KafkaListener(topics = "orders")
+		@Locked(lock = "a", maxWait = "0")
+		void rejectingLock(String order) {
+		}
+
+		@KafkaListener(topics = "orders")
+		@Locked(lock = "a", otherwise = Otherwise.SKIP)
+		void skippingLock(String order) {
+		}
+
+		@KafkaListener(topics = "orders")
+		@Locked("a")
+		void waitingLock(String order) {
+		}
+
+		@KafkaListener(topics = "orders")
+		@Locked(lock = "a", maxWait = "2m", otherwise = Otherwise.SKIP)
+		void longWaitingLock(String order) {
+		}
+
+		@KafkaListener(topics = "orders")
+		@ClusterConcurrencyLimit(name = "a", limit = 1, maxWait = "0")
+		void rejectingConcurrency(String order) {
+		}
+
+		@KafkaListener(topics = "orders")
+		@ClusterConcurrencyLimit(name = "a", limit = 1)
+		void waitingConcurrency(String order) {
+		}
 
 	}
 

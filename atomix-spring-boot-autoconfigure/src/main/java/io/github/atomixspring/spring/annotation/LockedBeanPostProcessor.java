@@ -17,6 +17,7 @@
 package io.github.atomixspring.spring.annotation;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
@@ -84,7 +85,9 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 
 		NameTemplate name = NameTemplate.parse(method, "lock", resolve(method, "lock", method.annotation().lock()),
 				beanFactory(), this::warn);
-		Duration maxWait = duration(method, "maxWait", method.annotation().maxWait());
+		Duration maxWait = Objects.requireNonNullElseGet(duration(method, "maxWait", method.annotation().maxWait()),
+				this.defaultMaxWait);
+		BrokerListeners.checkWait(method, maxWait).ifPresent(this::warn);
 		Duration lease = duration(method, "lease", method.annotation().lease());
 		if (lease != null && lease.isZero()) {
 			throw invalid(method, "lease", method.annotation().lease(), "it must be longer than zero");
@@ -94,8 +97,8 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 				(invocation) -> Libraries.TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()),
 				beanFactory());
 		entities.entities().prepare(beanFactory());
-		return new LockedMethod(method, name, (maxWait != null) ? maxWait : this.defaultMaxWait.get(), lease,
-				this::joinTransactions, entities, this.instances, this.queue);
+		return new LockedMethod(method, name, maxWait, lease, this::joinTransactions, entities, this.instances,
+				this.queue);
 	}
 
 	@Override

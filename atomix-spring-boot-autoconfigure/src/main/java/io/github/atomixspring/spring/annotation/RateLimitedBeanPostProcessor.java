@@ -83,6 +83,7 @@ public class RateLimitedBeanPostProcessor extends AbstractLimitBeanPostProcessor
 		requireOneSize(method, (each) -> "'" + name(each) + "' with the period " + rate(each).period(), this::rate);
 		Duration maxWait = Objects.requireNonNullElse(duration(method, "maxWait", method.annotation().maxWait()),
 				Duration.ZERO);
+		BrokerListeners.checkRate(method, maxWait, rate.period()).ifPresent(this::warn);
 		LimiterKey key = new LimiterKey(rate, names.isConstant());
 		LimitBypass bypass = new LimitBypass(method.annotation().failOpen(), "rate", name, this.atomix, this.observer);
 		return new RateLimitedMethod(List.of(new RateLimitedMethod.Limit(method, name, names, rate, maxWait,
