@@ -15,4 +15,25 @@
 		<module>atomix-benchmarks</module>
 		<module>atomix-faults</module>
 	</modules>
+	<!-- The brokers are large downloads, which the README's commands with -Pquick must not need. -->
+	<profiles>
+		<profile>
+			<id>verification</id>
+			<modules>
+				<module>atomix-integrations</module>
+			</modules>
+		</profile>
+		<profile>
+			<id>slow</id>
+			<modules>
+				<module>atomix-integrations</module>
+			</modules>
+		</profile>
+		<profile>
+			<id>long</id>
+			<modules>
+				<module>atomix-integrations</module>
+			</modules>
+		</profile>
+	</profiles>
 </project>

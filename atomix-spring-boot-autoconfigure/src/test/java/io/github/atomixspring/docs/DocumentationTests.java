@@ -65,7 +65,8 @@ class DocumentationTests {
 
 	/** The modules whose tests have snippets. */
 	private static final List<String> SNIPPETS = List.of("atomix-spring-boot-autoconfigure",
-			"atomix-spring-boot-starter-test", "atomix-spring-sample", "verification/atomix-migrations");
+			"atomix-spring-boot-starter-test", "atomix-spring-sample", "verification/atomix-migrations",
+			"verification/atomix-integrations");
 
 	/** Where the tests of a module have snippets. */
 	private static final List<String> PACKAGES = List.of("io/github/atomixspring/docs", "com/example");
