@@ -425,7 +425,8 @@ public final class AtomixReplica extends AbstractNode {
 	 * Takes a snapshot of the state of this member. The member also does this
 	 * automatically whenever its log has grown enough.
 	 * @return the log index of the snapshot, once it is on disk; fails with
-	 * {@link io.github.atomixspring.primitive.AtomixException} if it cannot be written
+	 * {@link io.github.atomixspring.primitive.AtomixException} if it cannot be written,
+	 * or if this member needs a Raft leader to apply its log first
 	 */
 	public CompletableFuture<Long> takeSnapshot() {
 		return this.member.takeSnapshot();
@@ -479,6 +480,11 @@ public final class AtomixReplica extends AbstractNode {
 	 * leader or, with several partitions, on the leader of the first one. Only that
 	 * member needs the file.
 	 * <p>
+	 * The source can also be a copy of the directory of a stopped member, which is not
+	 * changed. It lacks the writes that the other members confirmed without that member,
+	 * and may hold writes that were never confirmed. A directory that is empty, damaged
+	 * or in use is refused.
+	 * <p>
 	 * A restore ends all sessions, including those in the backup, and with them their
 	 * locks, leaderships, permits and ephemeral group members. The nodes open new
 	 * sessions automatically. Tokens, terms, ids and versions continue from the greater
@@ -489,7 +495,7 @@ public final class AtomixReplica extends AbstractNode {
 	 * then the partitions switch to it in quick succession. A failure between two
 	 * switches leaves only some partitions restored. The exception then says so; repeat
 	 * the restore with {@link #forceRestore}.
-	 * @param source the file
+	 * @param source the file or directory
 	 * @return a future that completes when the restore is committed, and this member has
 	 * its new session. Calls that begin afterward, on any node that is connected, use a
 	 * new session. It fails with {@link io.github.atomixspring.cluster.BackupException}
@@ -506,7 +512,7 @@ public final class AtomixReplica extends AbstractNode {
 
 	/**
 	 * Restores a backup into the cluster, and replaces all data that the cluster has.
-	 * @param source the file
+	 * @param source the file or directory
 	 * @return as for {@link #restore(Path)}
 	 */
 	public CompletableFuture<Void> forceRestore(Path source) {
@@ -515,7 +521,7 @@ public final class AtomixReplica extends AbstractNode {
 
 	/**
 	 * Restores a backup into the cluster, with options.
-	 * @param source the file
+	 * @param source the file or directory
 	 * @return as for {@link #restore(Path)}
 	 */
 	public CompletableFuture<Void> restore(Path source, Set<RestoreOption> options) {

@@ -49,6 +49,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -75,21 +76,30 @@ class WithoutDatabaseIntegrationTests {
 	private final List<ConfigurableApplicationContext> instances = new ArrayList<>();
 
 	@BeforeEach
-	void start(@TempDir Path directory) throws IOException {
+	void start(@TempDir Path directory, CapturedOutput output) throws IOException {
 		String yaml = Pattern.compile("localhost:\\d+")
 			.matcher(Block.of(PAGE, "yaml").get(0).text())
 			.replaceAll((address) -> "localhost:" + FreePort.find())
 			.replace("data/", directory + "/");
 		Path file = Files.writeString(directory.resolve("application.yml"), yaml);
+		List<CompletableFuture<ConfigurableApplicationContext>> starts = new ArrayList<>();
 		for (MatchResult command : ARGUMENTS.matcher(Pages.read(PAGE)).results().toList()) {
 			// The class path of this module has a database and Spring Cloud.
-			this.instances.add(
-					new SpringApplicationBuilder(CounterApplication.class)
-						.properties("spring.config.location=" + file.toUri(), "server.port=0",
-								"spring.autoconfigure.exclude=" + DataSourceAutoConfiguration.class.getName(),
-								"atomix.discovery.enabled=false")
-						.run(command.group(1).split(" ")));
+			starts.add(
+					CompletableFuture
+						.supplyAsync(
+								() -> new SpringApplicationBuilder(CounterApplication.class)
+									.properties("spring.config.location=" + file.toUri(), "server.port=0",
+											"spring.autoconfigure.exclude="
+													+ DataSourceAutoConfiguration.class.getName(),
+											"atomix.discovery.enabled=false")
+									.run(command.group(1).split(" ")),
+								(task) -> new Thread(task).start()));
+			await().atMost(Duration.ofMinutes(2))
+				.until(() -> starts.get(starts.size() - 1).isDone() || StringUtils.countOccurrencesOf(output.getOut(),
+						"(atomix.cluster.startup-timeout)") >= starts.size());
 		}
+		starts.forEach((start) -> this.instances.add(start.join()));
 	}
 
 	@AfterEach
