@@ -154,7 +154,8 @@ public final class AtomixReplica extends AbstractNode {
 		stopServer(this.member::stop);
 	}
 
-	// A voter that hands its data over still needs the keys of new nodes.
+	// TLS stops last, because a voter that hands its data over still needs the keys of
+	// new nodes.
 	private void stopServer(Runnable stopMember) {
 		try {
 			stopMember.run();
@@ -976,8 +977,7 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Builds the replica around a member that a test makes.
-		 * @param factory makes the member
+		 * Builds the replica with a given factory for its member, which tests replace.
 		 */
 		AtomixReplica build(Function<ServerConfig, RaftMember> factory) {
 			checkRatisVersion();

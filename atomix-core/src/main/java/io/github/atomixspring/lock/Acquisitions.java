@@ -40,14 +40,17 @@ import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The acquisitions of one node at one lock and what they were granted, in a mailbox.
+ * Tracks one node's requests for one lock, and their grants. The lock's mailbox guards
+ * this state.
  * <p>
- * A lease runs in replicated time from the grant on, and replicated time is never faster
- * than real time. Here it is counted from a moment that surely was not after the grant,
- * and less a margin for the clocks, so that it ends early rather than late. For an
- * immediate grant that moment is when the acquisition was submitted. A waiter asks again
- * from time to time: each answer that it still waits moves the moment to when that
- * question was submitted.
+ * The cluster measures a lease from the grant, in replicated time, which never runs
+ * faster than real time. The holder must consider the lease over before the cluster does.
+ * This class therefore measures it from a moment that is certainly not after the grant,
+ * and subtracts a margin for clock drift.
+ * <p>
+ * For an immediate grant, that moment is the submission of the request. A queued request
+ * is repeated periodically, so that a long wait does not use up the lease. Each answer
+ * that it is still queued advances the moment to the submission of that repetition.
  */
 final class Acquisitions implements WaitList.Protocol<Grant> {
 
@@ -70,15 +73,15 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	private final Consumer<Grant> lossHandler;
 
 	/**
-	 * The leases of those who wait, by number.
+	 * The leases of the waiting requests, by request number.
 	 */
 	private final Map<Long, Lease> leases = new HashMap<>();
 
 	private final Map<Long, Grant> held = new LinkedHashMap<>();
 
 	/**
-	 * The session as announced in order with the events. The session itself may already
-	 * be one further.
+	 * The id of the session to which the events in the mailbox belong. The node may
+	 * already have opened a newer session.
 	 */
 	private long sessionId;
 
@@ -101,8 +104,8 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	/**
-	 * Called in the mailbox when events can come.
-	 * @param id the id of the session
+	 * Records the id of the session, unless a change of its state has already done so.
+	 * Called in the mailbox once the lock has subscribed to events.
 	 */
 	void onStart(long id) {
 		if (this.sessionId == 0) {
@@ -116,7 +119,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	/**
 	 * Starts an acquisition.
-	 * @param queue whether it waits
+	 * @param queue whether to wait if the lock is held
 	 * @param lease the lease in milliseconds, or zero
 	 * @return the acquisition
 	 */
@@ -148,8 +151,8 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	/**
-	 * Gives a grant back.
-	 * @return completes when the cluster has done so
+	 * Releases a grant.
+	 * @return completes when the cluster has released the lock
 	 */
 	CompletableFuture<Void> unlock(Grant grant) {
 		return this.mailbox.start(() -> switch (grant.state()) {
@@ -161,8 +164,8 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	/**
-	 * Returns whether a grant is lost. If only the clock shows that, the grant is given
-	 * back before anything that the caller begins next.
+	 * Returns whether a grant is lost. If the mailbox has not handled the loss yet, this
+	 * method queues the release, so that it precedes the caller's next request.
 	 */
 	boolean checkLost(Grant grant) {
 		if (grant.state() != Grant.State.HELD || !hasExpired(grant)) {
@@ -173,8 +176,8 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	/**
-	 * The holder may have seen the loss by the clock, before the timer or the event that
-	 * reports it has reached the mailbox.
+	 * Returns whether the lease has ended or the session is suspended. The holder can
+	 * notice either before the timer or event that reports it has reached the mailbox.
 	 */
 	private boolean hasExpired(Grant grant) {
 		return !grant.isWithinLease(this.clock.getAsLong()) || this.session.state() == SessionState.SUSPENDED;
@@ -209,8 +212,8 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	/**
-	 * Returns whether this node can vouch for a grant.
-	 * @return whether it is surely held
+	 * Returns whether a grant is certainly still held. That requires both its lease and
+	 * the session that received it to be valid.
 	 */
 	boolean isHeld(Grant grant) {
 		return grant.state() == Grant.State.HELD && grant.isWithinLease(this.clock.getAsLong()) && this.session.isLive()
@@ -326,7 +329,8 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 				boolean same = result instanceof LockMessages.Reply reply
 						&& reply.status() == LockMessages.Reply.GRANTED && reply.token() == grant.token();
 				if (grant.state() != Grant.State.HELD) {
-					// Sent in a later session the question was taken for an acquisition.
+					// If the check was sent in a later session, the cluster has treated
+					// it as a new request, and may have granted the lock.
 					giveBack(grant);
 				}
 				else if (!same) {
@@ -351,8 +355,8 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	}
 
 	/**
-	 * Returns, in the mailbox, whether nobody holds the lock or waits for it.
-	 * @return whether there is nothing to look after
+	 * Returns whether no caller on this instance holds the lock or waits for it. Called
+	 * in the mailbox.
 	 */
 	boolean isIdle() {
 		return this.held.isEmpty() && this.waits.isIdle();
@@ -360,7 +364,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	/**
 	 * Called in the mailbox when the lock is closed.
-	 * @param reason creates the exception for those who wait
+	 * @param reason creates the exception for the waiting callers
 	 */
 	void close(Supplier<PrimitiveClosedException> reason) {
 		this.waits.close(reason);

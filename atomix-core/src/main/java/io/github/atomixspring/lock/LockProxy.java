@@ -47,7 +47,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A {@link DistributedLock} over the session of its node. Each thread has an acquisition
- * of its own, so that the threads of a node stand in one line with those of the others.
+ * of its own, so that the threads of a node wait in the same queue as the threads of
+ * other nodes.
  */
 final class LockProxy extends SharedPrimitive implements DistributedLock, ManagedLock {
 
@@ -131,7 +132,7 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 
 	/**
 	 * Starts an acquisition that waits for a limited time.
-	 * @param timeout the time; without any it does not wait
+	 * @param timeout how long to wait; zero or less means not to wait
 	 * @param lease the lease in milliseconds, or zero
 	 * @return the acquisition
 	 */
@@ -146,7 +147,7 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 
 	/**
 	 * Starts an acquisition.
-	 * @param queue whether it waits
+	 * @param queue whether to wait if the lock is held
 	 * @param lease the lease in milliseconds, or zero
 	 * @return the acquisition
 	 */
@@ -171,8 +172,8 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 	}
 
 	/**
-	 * Leaves a free lock to the garbage collector: applications make them by the
-	 * thousand, such as one for each order.
+	 * Keeps this instance in memory only while it is used. Applications create thousands
+	 * of locks, such as one for each order, so unused ones must be garbage collected.
 	 */
 	private void retainIfUsed() {
 		retain(isUsed());
@@ -189,9 +190,10 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 	}
 
 	/**
-	 * Notes a blocking attempt, whose thread owns no handle, whatever it has requested
-	 * before.
-	 * @return whether the thread has obtained the lock anew for it
+	 * Records that the calling thread uses the blocking API, and so no longer owns the
+	 * handles that it has requested before.
+	 * @return whether the thread has just obtained this instance, so that the attempt
+	 * begins a new block
 	 */
 	private boolean attempt() {
 		ThreadUse use = use();
@@ -255,7 +257,8 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 	protected void releaseOwn(ThreadUse use) {
 		ThreadHold hold = this.holds.get(Thread.currentThread());
 		if (hold != null) {
-			// atomix.lock(name).close() is not the end of a block.
+			// In atomix.lock(name).close(), the call does not end a try-with-resources
+			// block, so it releases all entries that are not protected.
 			leave(hold, use.hasJustObtained() ? hold.unprotectedEntries() : hold.entriesOfBlock());
 		}
 		else {
@@ -367,16 +370,13 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 		return this.async;
 	}
 
-	/**
-	 * Returns the acquisitions and grants of this instance.
-	 */
 	Acquisitions acquisitions() {
 		return this.acquisitions;
 	}
 
 	/**
-	 * Returns the hold of the calling thread, to be asked by any thread.
-	 * @return returns whether this node can vouch for it
+	 * Returns a check of whether the calling thread's current grant is certainly still
+	 * held. Any thread may run the check.
 	 */
 	BooleanSupplier hold() {
 		Grant grant = requireHold().grant();

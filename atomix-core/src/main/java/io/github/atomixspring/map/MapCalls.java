@@ -66,8 +66,9 @@ import io.github.atomixspring.primitive.Versioned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of a map: its async API, and what the blocking one waits for. That
- * applies functions by itself, on the thread of the caller.
+ * The asynchronous operations of a map. The blocking API in {@link MapProxy} waits for
+ * these operations too. It implements {@code compute} and similar methods itself, so that
+ * their functions run on the caller's thread.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values
@@ -75,7 +76,7 @@ import org.jspecify.annotations.Nullable;
 class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	/**
-	 * Above this size several entries or keys are split into several messages.
+	 * The size above which the keys of one read are split into several queries.
 	 */
 	static final int PART_BYTES = 512 * 1024;
 
@@ -98,10 +99,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	private final ReadConsistency consistency;
 
 	/**
-	 * Creates the operations.
-	 * @param operations the way to the cluster
-	 * @param feed the listeners
-	 * @param loader the near cache, or null if there is none
+	 * Creates the operations of a map.
+	 * @param loader the loader of the near cache, or null if the map has no near cache
 	 */
 	MapCalls(OperationChannel operations, EventFeed<KeyedListener<MapListener<K, V>>> feed, Encoding<K> keys,
 			Encoding<V> values, @Nullable CacheLoader<K> loader, MapOptions<K, V> options) {
@@ -116,9 +115,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	/**
-	 * Creates the operations of the same map for another channel.
-	 * @param calls the operations that there are
-	 * @param operations the way to the cluster
+	 * Creates a copy that sends the same map's operations through another channel.
 	 */
 	MapCalls(MapCalls<K, V> calls, OperationChannel operations) {
 		this.operations = operations;
@@ -131,8 +128,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	/**
-	 * Returns the channel for a query. A near cache that could not be filled before is
-	 * now.
+	 * Returns the channel for a query. Each query also starts the loader of the near
+	 * cache, in case its earlier start has failed.
 	 */
 	final OperationChannel reading() {
 		if (this.loader != null) {
@@ -169,7 +166,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	/**
-	 * Submits a command about one key, wherever its entry is.
+	 * Submits a command for one key. If an earlier release may have stored the key in
+	 * another encoding, the entry is located first.
 	 * @param command makes the command from the bytes of the key
 	 */
 	final <R extends Result> CompletableFuture<R> submit(EncodedKey key, Function<byte[], Command> command,
@@ -201,7 +199,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		NearCache<K> near = (this.loader != null) ? this.loader.cache() : null;
 		NearCache.Cell cell = (near != null && howFresh == ReadConsistency.SEQUENTIAL) ? near.find(near.identify(key))
 				: null;
-		// What is not there under the present bytes may be there under the former ones.
+		// The near cache looks a key up by its current encoding. If the entry may be
+		// stored under another encoding, only the cluster can answer.
 		boolean former = (cell == NearCache.ABSENT) ? !this.keys.isExact() && encodeKey(key).hasOtherBytes()
 				: cell != null && this.keys.isAmbiguous(key);
 		return former ? null : cell;
@@ -229,7 +228,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		if (near != null && ticket != null) {
 			answer = answer.whenComplete((found, ex) -> {
 				KeyValue entry = (ex != null) ? null : this.keys.choose(encoded, found.entries());
-				// The present form is the first of an answer.
+				// An entry under the current encoding comes first in the answer.
 				near.fill(ticket, (entry != null && Arrays.equals(entry.key(), encoded.bytes()))
 						? new KeyValue(found.storedKey(0), entry.value(), entry.version()) : null);
 			});
@@ -245,11 +244,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		return new MapMessages.Get(this.operations.id(), KeyForms.bytes(forms), KeyForms.of(forms));
 	}
 
-	/**
-	 * Reads an entry.
-	 * @param howFresh how fresh it must be
-	 * @return the value and its version
-	 */
 	final CompletableFuture<Optional<Versioned<V>>> read(K key, ReadConsistency howFresh) {
 		return find(key, howFresh).thenApply(
 				(found) -> found.map((entry) -> new Versioned<>(this.values.decode(entry.value()), entry.version())));
@@ -304,10 +298,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		return this.operations.expose(find(key, this.consistency).thenApply(Optional::isPresent));
 	}
 
-	/**
-	 * Looks for an entry.
-	 * @return whether the key has the value
-	 */
 	final CompletableFuture<Boolean> containsEntry(K key, V value) {
 		ExpectedValue expected = expect(value);
 		return find(key, this.consistency).thenApply(
@@ -419,46 +409,29 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	/**
-	 * Returns the condition that an entry has a version.
+	 * Returns the condition that an entry exists with the given version. Zero is
+	 * rejected, because it stands for an absent entry.
 	 */
 	static Condition existing(long version) {
 		Arguments.positive("version", version);
 		return Condition.version(version);
 	}
 
-	/**
-	 * Writes an entry.
-	 * @param condition when to do it
-	 * @return the outcome
-	 */
 	final CompletableFuture<Updated> write(K key, V value, Condition condition) {
 		return update(encodeKey(key), encodeValue(value), this.defaultTimeToLive, condition);
 	}
 
-	/**
-	 * Writes an entry for a time.
-	 * @param condition when to do it
-	 * @return the outcome
-	 */
 	final CompletableFuture<Updated> write(K key, V value, Duration timeToLive, Condition condition) {
 		EncodedKey encodedKey = encodeKey(key);
 		return update(encodedKey, encodeValue(value), Durations.timeToLive(timeToLive), condition);
 	}
 
-	/**
-	 * Removes an entry.
-	 * @param condition when to do it
-	 * @return the outcome
-	 */
 	final CompletableFuture<Updated> removeEntry(EncodedKey key, Condition condition) {
 		return update(key, null, 0, condition);
 	}
 
 	/**
-	 * Writes an entry, or removes it.
-	 * @param value the value, or null to remove the entry
-	 * @param condition when to do it
-	 * @return the outcome
+	 * Writes an entry if the condition holds. A null value removes the entry.
 	 */
 	final CompletableFuture<Updated> writeEntry(EncodedKey key, @Nullable V value, Condition condition) {
 		return (value != null) ? update(key, encodeValue(value), this.defaultTimeToLive, condition)
@@ -486,7 +459,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	public CompletableFuture<Boolean> remove(K key, @Nullable V value) {
 		EncodedKey encodedKey = encodeKey(key);
 		if (value == null) {
-			// As in ConcurrentHashMap: remove(key, get(key)) may find the key gone.
+			// ConcurrentHashMap accepts null too, because get(key) in remove(key,
+			// get(key)) may find no entry.
 			return CompletableFuture.completedFuture(false);
 		}
 		return exposeUpdated(expect(value).write((condition) -> removeEntry(encodedKey, condition)));
@@ -537,8 +511,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	/**
-	 * Waits for the parts of a write.
-	 * @return completes when all are written
+	 * Combines the parts of a {@code putAll}. The parts are separate commands, so the
+	 * outcome is reported as unknown if only some of them fail.
 	 */
 	private CompletableFuture<Void> allOf(List<CompletableFuture<Result.Done>> parts) {
 		CompletableFuture<Void> all = Futures.allOf(parts.stream());
@@ -619,7 +593,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 */
 	final void publish(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
-			// Decoded by the listener's own executor: codecs are code of users.
+			// The listener's executor decodes the event, because a codec is user code and
+			// must not hold up the mailbox.
 			this.feed.publish(changed, (listener) -> listener.concerns(changed),
 					(listener) -> listener.listener().onEvent(toEvent(changed)));
 		}
@@ -629,10 +604,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		listener.listener().onEvent(new MapEvent<>(map, MapEvent.Type.RESYNC, null, null, null, 0));
 	}
 
-	/**
-	 * Returns what listeners get of a change.
-	 * @param changed the event of the cluster
-	 */
 	private MapEvent<K, V> toEvent(Event.EntryChanged changed) {
 		MapEvent.Type type = EventFeed.typeOf(changed,
 				(changed.old() != null) ? MapEvent.Type.UPDATED : MapEvent.Type.ADDED, MapEvent.Type.EXPIRED,
@@ -642,9 +613,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 				changed.version());
 	}
 
-	/**
-	 * An entry as it is sent.
-	 */
 	private record EncodedEntry(EncodedKey key, byte[] value) {
 
 		int size() {
@@ -701,9 +669,10 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		}
 
 		/**
-		 * Takes a part of the answer.
-		 * @param asked the position after the last key asked for
-		 * @return the position of the first key to ask for now
+		 * Records the entries of one answer. The cluster cuts an answer off at its size
+		 * limit, so the keys after the last entry of a full answer are requested again.
+		 * @param asked the position after the last requested key
+		 * @return the position of the next key to request
 		 */
 		private int take(List<KeyValue> entries, int asked) {
 			int bytes = 0;

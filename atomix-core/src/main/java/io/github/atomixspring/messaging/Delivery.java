@@ -28,7 +28,7 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that the cluster has handed to a consumer of this node.
+ * A task or message that the cluster has assigned to a consumer of this node.
  */
 final class Delivery {
 
@@ -45,7 +45,8 @@ final class Delivery {
 	private final AtomicBoolean settling = new AtomicBoolean();
 
 	/**
-	 * Whether work on it has begun. Null until that or the close of the consumer decides.
+	 * Whether the receiver has begun its work. The value is null until the work begins,
+	 * the task is given back, or the consumer closes.
 	 */
 	private final AtomicReference<@Nullable Boolean> begun = new AtomicReference<>();
 
@@ -76,15 +77,15 @@ final class Delivery {
 	}
 
 	/**
-	 * Returns how often this consumer has run and excused it before, in a cluster whose
-	 * feature level is too low to count that.
+	 * Returns how often this consumer has run and excused the task before, in a cluster
+	 * whose feature level is too low to count that.
 	 */
 	int localRuns() {
 		return this.localRuns;
 	}
 
 	/**
-	 * Notes that work on it begins now.
+	 * Records that the receiver begins its work.
 	 * @return false if the consumer was closed first
 	 */
 	boolean begin() {
@@ -92,8 +93,8 @@ final class Delivery {
 	}
 
 	/**
-	 * Keeps work on it from beginning.
-	 * @return whether none has begun
+	 * Prevents the receiver from beginning its work.
+	 * @return whether the task has not run under this assignment
 	 */
 	boolean withhold() {
 		this.begun.compareAndSet(null, false);
@@ -101,8 +102,9 @@ final class Delivery {
 	}
 
 	/**
-	 * Tells the cluster how it ended, unless that was told before.
-	 * @return whether the cluster took it from this consumer, also for later calls
+	 * Sends the outcome of this delivery to the cluster. Only the first call sends its
+	 * command, and later calls return the same future.
+	 * @return whether the cluster has accepted the outcome from this consumer
 	 */
 	CompletableFuture<Boolean> settle(Command command) {
 		return settle(command, null);
@@ -145,7 +147,8 @@ final class Delivery {
 	}
 
 	/**
-	 * Gives a task back that the receiver has run, at no cost of an attempt.
+	 * Gives back a task that the receiver has run, without counting that run as an
+	 * attempt.
 	 * @param consumerPause for how long the consumer takes no further task, or zero
 	 */
 	void excuse(TaskMessages.Excuse command, Duration consumerPause) {
@@ -169,8 +172,8 @@ final class Delivery {
 	}
 
 	/**
-	 * Returns a future that completes when it is revoked, or when the receiver says how
-	 * it has ended. The cluster has yet to confirm that.
+	 * Returns a future that completes when this delivery is revoked, or when the receiver
+	 * settles it. The future does not wait for the cluster's confirmation.
 	 */
 	CompletableFuture<Void> ended() {
 		return this.ended;
@@ -181,7 +184,7 @@ final class Delivery {
 	}
 
 	/**
-	 * Returns whether it has waited in a {@link PrefetchBuffer}.
+	 * Returns whether this delivery has waited in a {@link PrefetchBuffer}.
 	 */
 	boolean isPrefetched() {
 		return this.prefetched;
@@ -192,8 +195,7 @@ final class Delivery {
 	}
 
 	/**
-	 * Returns whether this node can vouch for it that nobody else has it.
-	 * @return whether it is surely held
+	 * Returns whether this delivery is certainly still assigned to this consumer.
 	 */
 	boolean isHeld() {
 		return !this.revoked && !this.settled.isDone() && this.localConsumer.isLive(this.session);
@@ -206,8 +208,8 @@ final class Delivery {
 	}
 
 	/**
-	 * Takes note that the command may have taken effect although its answer was lost.
-	 * @param unknown the exception that says so
+	 * Records that the settling command may have taken effect, although its answer was
+	 * lost.
 	 */
 	void markOutcomeUnknown(UnknownOutcomeException unknown) {
 		this.markOutcomeUnknown = unknown;
@@ -216,7 +218,8 @@ final class Delivery {
 	void settled(boolean taken) {
 		UnknownOutcomeException unknown = this.markOutcomeUnknown;
 		if (!taken && unknown != null) {
-			// It is not in force any more: perhaps because the lost command ended it.
+			// The assignment is gone, but the command whose answer was lost may have
+			// settled it. The outcome therefore remains unknown.
 			this.settled.completeExceptionally(unknown);
 		}
 		else {

@@ -46,11 +46,12 @@ import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One consumer of this node with its deliveries, in the mailbox of its primitive.
+ * One consumer of this node with its deliveries. The primitive's mailbox guards this
+ * state.
  * <p>
  * The cluster keeps each delivery until it is settled. After missed events the consumer
  * asks for its assignments, and fetches those that it does not know. In a new session it
- * registers again, and starts with nothing.
+ * registers again, and starts without deliveries.
  */
 final class LocalConsumer {
 
@@ -75,20 +76,20 @@ final class LocalConsumer {
 	private final Map<Long, Delivery> deliveries = new LinkedHashMap<>();
 
 	/**
-	 * The tokens of what is being read.
+	 * The tokens of the assignments whose content is being fetched.
 	 */
 	private final TreeSet<Long> fetching = new TreeSet<>();
 
 	/**
-	 * Grows whenever the cluster has forgotten this consumer: what was asked before is
-	 * out of date.
+	 * Counts how often the cluster has forgotten this consumer, so that answers to
+	 * earlier requests can be ignored.
 	 */
 	private long generation;
 
 	private long sessionId;
 
 	/**
-	 * How many pauses have begun and not ended. It takes no tasks while there is one.
+	 * The number of pauses in progress. The consumer takes no tasks until all have ended.
 	 */
 	private int pauses;
 
@@ -138,7 +139,8 @@ final class LocalConsumer {
 
 	private void registered(long asked, Set<Long> known, @Nullable Result result, @Nullable Throwable ex) {
 		if (this.closed) {
-			// It may have come to the cluster after it was cancelled.
+			// The registration may have reached the cluster after the cancellation, so
+			// the cancellation is repeated.
 			this.mailbox.submitUntilSent(cancellation());
 		}
 		else if (asked == this.generation) {
@@ -159,10 +161,9 @@ final class LocalConsumer {
 	}
 
 	/**
-	 * Takes over what the cluster says that this consumer has.
-	 * @param known the tokens known when it was asked: what came since may be newer than
-	 * the answer
-	 * @param assigned the answer
+	 * Reconciles the local deliveries with the assignments that the cluster reports.
+	 * @param known the tokens that were known when the request was sent. Only these can
+	 * be revoked, because a later delivery may be newer than the answer
 	 */
 	private void compare(Set<Long> known, List<Assignment> assigned) {
 		TreeSet<Long> tokens = new TreeSet<>();
@@ -222,9 +223,9 @@ final class LocalConsumer {
 	}
 
 	/**
-	 * Keeps a task for a while, and then hands it to the receiver again. Where the
-	 * cluster cannot postpone or excuse a task, only that leaves its attempts as they
-	 * are.
+	 * Keeps a task on this node for a while, and then passes it to the receiver again. If
+	 * the feature level is too low to postpone or excuse a task, this is the only way to
+	 * retry it without using up an attempt.
 	 * @param localRuns how often the receiver has run it under this assignment
 	 */
 	void deliverAgain(Delivery delivery, Duration delay, int localRuns) {
@@ -267,10 +268,9 @@ final class LocalConsumer {
 	}
 
 	/**
-	 * Tells the cluster how a delivery ended, until it knows.
-	 * @param command tells it
-	 * @param fallback is run instead if the feature level is too low for the command
-	 * @param delay how long to wait before that
+	 * Sends the outcome of a delivery, and repeats it until the cluster answers.
+	 * @param fallback runs instead if the feature level is too low for the command
+	 * @param delay how long to wait before sending the command
 	 */
 	void settle(Delivery delivery, Command command, @Nullable Runnable fallback, Duration delay) {
 		if (delay.isZero()) {
@@ -307,14 +307,15 @@ final class LocalConsumer {
 			delivery.settled(result instanceof Result.Flag taken && taken.value());
 		}
 		else if (this.session.state() != SessionState.CLOSED) {
-			// What was sent may yet be applied, but then once more does no harm.
+			// The first command may still be applied, but settling a delivery twice is
+			// harmless.
 			settle(delivery, command, fallback, PAUSE);
 		}
 	}
 
 	/**
-	 * Called in the mailbox when the cluster has forgotten this consumer with all that it
-	 * has.
+	 * Revokes all deliveries and registers again, because the cluster has forgotten this
+	 * consumer. Called in the mailbox.
 	 */
 	void restart() {
 		forget();
@@ -326,8 +327,8 @@ final class LocalConsumer {
 		this.fetching.clear();
 		List<Delivery> lost = new ArrayList<>(this.deliveries.values());
 		this.deliveries.clear();
-		// The newest first: a worker that is freed must not find a prefetched one in
-		// force.
+		// The newest delivery is revoked first, so that a worker that becomes free cannot
+		// start a prefetched delivery that is about to be revoked.
 		Collections.reverse(lost);
 		lost.forEach(Delivery::revoke);
 	}
@@ -348,7 +349,8 @@ final class LocalConsumer {
 	}
 
 	/**
-	 * Called in the mailbox: takes the consumer back, and what it has goes to others.
+	 * Unregisters this consumer, so that the cluster can assign its deliveries to other
+	 * consumers. Called in the mailbox.
 	 */
 	void close() {
 		if (!this.closed) {
@@ -360,7 +362,8 @@ final class LocalConsumer {
 				.toList();
 			forget();
 			if (this.id.type() == PrimitiveType.TASK_QUEUE.code()) {
-				// The cancellation follows for a cluster that does not know this command.
+				// A cluster at a lower feature level rejects Leave, so the cancellation
+				// is always sent too.
 				this.mailbox.submitUntilSent(new TaskMessages.Leave(this.id, number(), begun));
 			}
 			this.mailbox.submitUntilSent(cancellation());

@@ -39,7 +39,8 @@ import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The consumers of one node for one primitive, in its mailbox.
+ * The consumers that one node has for one primitive. The primitive's mailbox guards this
+ * state.
  */
 final class LocalConsumers {
 
@@ -54,8 +55,8 @@ final class LocalConsumers {
 	private final Map<Long, LocalConsumer> localConsumers = new LinkedHashMap<>();
 
 	/**
-	 * The next number. Numbers must be unique in the session, also among the instances
-	 * that this node has of the primitive one after another.
+	 * The next consumer number. It starts at a random value, because successive instances
+	 * of a primitive share a session, in which the numbers must be unique.
 	 */
 	private long nextNumber;
 
@@ -128,7 +129,8 @@ final class LocalConsumers {
 			List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::restart);
 		}
 		else if (event instanceof Event.Resync) {
-			// Events were missed. The answer to a registration tells what is assigned.
+			// Events were missed, so each consumer registers again. The answer lists its
+			// assignments.
 			List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::open);
 		}
 	}
@@ -143,7 +145,7 @@ final class LocalConsumers {
 
 	/**
 	 * Called in the mailbox when the primitive is closed.
-	 * @param reason the exception for those who come too late
+	 * @param reason the exception for later attempts to add a consumer
 	 */
 	void close(PrimitiveClosedException reason) {
 		this.closed = reason;

@@ -46,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  * or found by a registry.
  * <p>
  * One thread at a time calls the methods from {@link #start()} to {@link #closed()},
- * except for {@link #leave()}. Those that follow are thread-safe and do not block.
+ * except for {@link #leave()}. The methods that are declared after them are thread-safe
+ * and do not block.
  */
 interface Membership {
 
@@ -85,7 +86,7 @@ interface Membership {
 	boolean advance(Consensus server) throws IOException;
 
 	/**
-	 * Returns what fires when there is new work for {@link #advance}.
+	 * Returns the signal that fires when there is new work for {@link #advance}.
 	 */
 	Signal changes();
 
@@ -121,7 +122,7 @@ interface Membership {
 	}
 
 	/**
-	 * Adds the incarnation that asks to the cluster, if this member leads.
+	 * Adds the requesting incarnation of a member to the cluster, if this member leads.
 	 */
 	CompletableFuture<JoinReply> join(JoinRequest request);
 
@@ -155,8 +156,8 @@ interface Membership {
 
 	/**
 	 * Announces that this member will be stopped soon.
-	 * @param failFast is told again and again why operations would only delay the stop,
-	 * or null if they may wait as usual
+	 * @param failFast repeatedly receives the reason why operations would only delay the
+	 * stop, or null if they may wait as usual
 	 */
 	default void expectStop(Consumer<@Nullable String> failFast) {
 	}
@@ -173,7 +174,8 @@ interface Membership {
 	ServingLease servingLease();
 
 	/**
-	 * Returns what finds the leader by gossip, on a node with a registry.
+	 * Returns the finder that locates the leader by gossip. Only a node with a registry
+	 * has one.
 	 */
 	default Optional<LeaderFinder> leaderFinder() {
 		return Optional.empty();

@@ -58,9 +58,9 @@ import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of the cluster, which can be started again after a stop until it is closed. It
- * owns what outlives a {@linkplain RunningMember run}, namely the engines and the
- * metrics, and answers for the member while it is stopped.
+ * A member of the cluster, which can be started again after a stop until it is closed.
+ * This class owns the engines and the metrics, because they outlive a
+ * {@linkplain RunningMember run}. It also reports the status of a stopped member.
  */
 public final class RaftMember implements AutoCloseable {
 
@@ -86,8 +86,8 @@ public final class RaftMember implements AutoCloseable {
 	private volatile @Nullable RunningMember running;
 
 	/**
-	 * The run that was assembled last. Its lease limits the engines also while it starts
-	 * and stops.
+	 * The run that was assembled last. Unlike {@link #running}, this field is also set
+	 * during a start and a stop, when the run's lease must limit the engines too.
 	 */
 	private volatile @Nullable RunningMember lastRun;
 
@@ -152,8 +152,8 @@ public final class RaftMember implements AutoCloseable {
 
 	/**
 	 * Announces that the member will be stopped soon. Does nothing if it does not run.
-	 * @param failFast is told again and again why operations would only delay the stop,
-	 * or null if they may wait as usual
+	 * @param failFast repeatedly receives the reason why operations would only delay the
+	 * stop, or null if they may wait as usual
 	 */
 	public void expectStop(Consumer<@Nullable String> failFast) {
 		membership().ifPresent((current) -> current.expectStop(failFast));
@@ -204,6 +204,7 @@ public final class RaftMember implements AutoCloseable {
 	 * Makes every member compute the digest of its state at one log index of each
 	 * partition that this member leads. The digests appear in the status.
 	 * @return the index of the first partition; fails if this member does not lead that
+	 * partition
 	 */
 	public CompletableFuture<Long> verify() {
 		return firstOfAll(this.engines.stream()
@@ -213,9 +214,9 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Takes a snapshot of the present state of this member, of each partition.
-	 * @return the index of that of the first partition, once all are durable; fails if
-	 * one cannot be written
+	 * Takes a snapshot of each partition on this member.
+	 * @return the index of the first partition's snapshot, once all snapshots are
+	 * durable; fails if one cannot be written
 	 */
 	public CompletableFuture<Long> takeSnapshot() {
 		return firstOfAll(this.engines.stream().map(Engine::takeSnapshot).toList());
@@ -226,14 +227,15 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Returns what writes and restores backups, or none if the member does not run.
+	 * Returns the backup operations, which only a running member has.
 	 */
 	public Optional<Backups> backups() {
 		return Optional.ofNullable(this.running).map(RunningMember::backups);
 	}
 
 	/**
-	 * Returns what transfers the Raft leadership, or none if the member does not run.
+	 * Returns the operations that transfer the Raft leadership, which only a running
+	 * member has.
 	 */
 	public Optional<LeadershipTransfers> transfers() {
 		return Optional.ofNullable(this.running).map(RunningMember::transfers);
@@ -261,7 +263,7 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Returns what the member knows of itself and its cluster, without asking anyone.
+	 * Returns the local view of this member and its cluster, without a network call.
 	 */
 	public NodeStatus status() {
 		RunningMember current = this.running;

@@ -121,7 +121,7 @@ final class RunningMember implements Supervised<RaftNode> {
 		this.metrics = metrics;
 		this.headroom = headroom;
 
-		// What all parts share.
+		// All other parts depend on these.
 		this.storage = StorageDirectory.open(config.directory(), config.cluster(), config.self().id(),
 				config.partitions(), config.scheduler()::randomUuid);
 		this.client = Transports.calls(config.self().id(), config.tls(), config.scheduler());
@@ -130,7 +130,7 @@ final class RunningMember implements Supervised<RaftNode> {
 		MemberContext context = new MemberContext(config, engines, this.storage, this.memberList, this.client,
 				this.view);
 
-		// How the member takes part in its cluster.
+		// These parts let the member take part in its cluster.
 		this.levels = new FeatureLevelUpgrader(context);
 		this.peers = new PeerMonitor(this.memberList, this.view, this.client::describe, config.scheduler());
 		StateHandoff handoff = engines.get(0).handoff();
@@ -138,14 +138,14 @@ final class RunningMember implements Supervised<RaftNode> {
 		this.membership = (registry != null) ? new RegistryMembership(context, registry, handoff, this.levels)
 				: new FixedMembership(context, this.levels, this.peers);
 
-		// What it does for operators and other members.
+		// These parts serve the requests of operators and of other members.
 		PartitionLeaderClient backupCalls = new PartitionLeaderClient(context, this.levels);
 		this.backups = new Backups(config, engines, backupCalls);
 		this.transfers = new LeadershipTransfers(context);
 		this.services = new PortServices(engines.stream().map(Engine::acceptor).toList(),
 				new NodeService(new PeerRequestHandler(context, this.membership, this.levels, backupCalls)), filter);
 
-		// What watches over its servers.
+		// These parts monitor the Raft server and its storage.
 		this.votes = new VoteGuard(this.storage::groupDirectory);
 		this.space = new SpaceMonitor(context, headroom, this.peers, this.levels);
 		this.files = new FileMonitor(this.storage, config.logDurability(), handoff, config.scheduler());

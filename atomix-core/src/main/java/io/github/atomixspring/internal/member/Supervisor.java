@@ -116,7 +116,8 @@ public final class Supervisor<S extends ServerHandle> {
 	}
 
 	/**
-	 * Has a server replaced that makes no progress. Called by any thread.
+	 * Requests the replacement of a server that makes no progress. Any thread may call
+	 * this method.
 	 */
 	void stalled(ServerHandle source, String reason) {
 		int current = this.generation;
@@ -171,8 +172,8 @@ public final class Supervisor<S extends ServerHandle> {
 	}
 
 	/**
-	 * Closes a working server. The next one is started as after a failure, but without a
-	 * new pause.
+	 * Closes a working server. The next server is started as after a failure, but without
+	 * a new pause.
 	 */
 	private void restart(String reason) {
 		String text = "The member " + reason + " and starts its server again";
@@ -239,8 +240,8 @@ public final class Supervisor<S extends ServerHandle> {
 	}
 
 	/**
-	 * Detaches the server, if there is one, and closes it in the background. Others may
-	 * only call this once the supervision has ended.
+	 * Detaches the server, if there is one, and closes it in the background. Other
+	 * classes may only call this method once the supervision has ended.
 	 */
 	public void closeServer() {
 		S current = this.server;

@@ -35,23 +35,25 @@ import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state of a lock: a holder and those who wait, first in, first out.
+ * The replicated state of a lock, which consists of the holder and a first-in, first-out
+ * queue of waiters.
  * <p>
- * A waiter is told of its grant by an event, never by a command that has not been
- * answered. One command both releases and withdraws, so that a client whose wait ended
- * need not know whether it was granted meanwhile.
+ * Each command is answered at once, so a waiter learns of its grant from an event. The
+ * same command releases a grant and withdraws a request, so that a client that stops
+ * waiting need not know whether it has got the lock meanwhile.
  */
 final class LockService extends Service {
 
 	/**
-	 * Those who wait, with the leases they want.
+	 * The waiting requests, each with its requested lease in milliseconds.
 	 */
 	private final Waiters<Long> waiters = new Waiters<>();
 
 	private @Nullable Holder holder;
 
 	/**
-	 * Null if the lock is free, or was granted below {@link FeatureLevel#LOCK_AGES}.
+	 * The time of the grant, or null if the lock is free or was granted below
+	 * {@link FeatureLevel#LOCK_AGES}.
 	 */
 	private @Nullable GrantTime grantTime;
 

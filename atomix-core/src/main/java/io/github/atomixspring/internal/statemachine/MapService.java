@@ -33,7 +33,7 @@ import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state of a map, and what kinds of maps have in common.
+ * The replicated state of a map. The services of special kinds of maps extend this class.
  */
 class MapService extends CellService {
 
@@ -108,7 +108,8 @@ class MapService extends CellService {
 	}
 
 	/**
-	 * Answers with entries, up to a limit of bytes.
+	 * Returns a page of entries, which ends early if it reaches the size limit of an
+	 * answer.
 	 * @param limit the largest number of entries
 	 */
 	static Result.Entries page(Iterable<Cell> cells, int limit) {

@@ -42,24 +42,27 @@ import io.github.atomixspring.internal.protocol.TaskMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole replicated state: a deterministic function of the log.
+ * The whole replicated state, which is a deterministic function of the log.
  * <p>
- * Time is what the entries say: {@code max(time so far, stamp of the entry)}. What falls
- * due up to then happens before the items of the entry. Each command of a session has a
- * number; the next one in order is applied and its result kept until it is acknowledged,
- * a repeated one is answered with the kept result, and one after a gap is left alone, so
- * that commands take effect exactly once whatever happens on the way here. So is one of a
- * session that has too many answers to acknowledge.
+ * Time comes from the stamps of the log entries, and never goes back. Timers that are due
+ * by an entry's stamp fire before the items of that entry are applied.
  * <p>
- * Applying is total: bytes that are no entry, commands that are no commands and arguments
- * out of range change nothing and are answered with a failure, the same on all members.
+ * Each session numbers its commands, so that they take effect exactly once even if
+ * messages are lost or repeated. The next command in the sequence is applied, and its
+ * result is kept until the session acknowledges it. A repeated command gets the kept
+ * result. A command after a gap is ignored until the session sends it again. New commands
+ * are also ignored while their session has too many unacknowledged results, which limits
+ * the memory for those results.
  * <p>
- * Not thread-safe: callers apply and read under one lock.
+ * Invalid input does not stop the state machine. A malformed entry, a malformed command
+ * or an argument out of range has no effect, and causes the same failure on all members.
+ * <p>
+ * This class is not thread-safe, so callers apply and read under one lock.
  */
 public final class ReplicatedState {
 
 	/**
-	 * The time of {@link #nextDeadline()} if nothing can fall due.
+	 * The result of {@link #nextDeadline()} if no timer is set.
 	 */
 	public static final long NEVER = Long.MAX_VALUE;
 
@@ -78,8 +81,8 @@ public final class ReplicatedState {
 	private long number;
 
 	/**
-	 * How far the time is ahead of the stamps of the entries: a backup that was brought
-	 * back brought its time with it.
+	 * The difference between the replicated time and the stamps of the entries. It arises
+	 * because a restore adopts the time of its backup.
 	 */
 	private long offset;
 
@@ -89,8 +92,8 @@ public final class ReplicatedState {
 	private int level = FeatureLevel.BASE;
 
 	/**
-	 * The first number of the counter that was given at
-	 * {@link FeatureLevel#KEY_MIGRATION}, or zero below that level.
+	 * The first number that the counter assigned at {@link FeatureLevel#KEY_MIGRATION},
+	 * or zero below that level.
 	 */
 	private long keyMigrationVersion;
 
@@ -109,7 +112,7 @@ public final class ReplicatedState {
 
 	/**
 	 * Creates an empty state.
-	 * @param known the greatest feature level that is known
+	 * @param known the greatest feature level that this member supports
 	 */
 	public ReplicatedState(int known) {
 		this(known, Command::level);
@@ -117,8 +120,8 @@ public final class ReplicatedState {
 
 	/**
 	 * Creates an empty state.
-	 * @param known the greatest feature level that is known
-	 * @param commandLevels tells from which level on there is a command
+	 * @param known the greatest feature level that this member supports
+	 * @param commandLevels returns the feature level that a command requires
 	 */
 	ReplicatedState(int known, ToIntFunction<Command> commandLevels) {
 		this.known = known;
@@ -127,12 +130,11 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Applies an entry of the log. On a running member,
-	 * {@code internal.ratis.RatisStateMachine} calls this, and passes the result to the
-	 * gateway.
+	 * Applies an entry of the log. On a running member, {@code
+	 * internal.ratis.RatisStateMachine} calls this, and passes the result to the gateway.
 	 * @param bytes the encoded entry
-	 * @throws UnknownLevelException if it brings the cluster to a level that is not known
-	 * here; nothing of it was applied
+	 * @throws UnknownLevelException if the entry raises the cluster to a level that this
+	 * member does not support; the state is then unchanged
 	 */
 	public ApplyResult apply(byte[] bytes) {
 		this.outcome = new ApplyResult.Builder(bytes.length);
@@ -149,7 +151,8 @@ public final class ReplicatedState {
 		}
 		for (LogEntry.Item item : entry.items()) {
 			if (item.level() > this.level) {
-				// As on a member that has never heard of it.
+				// A member of an earlier release cannot decode this item, so all members
+				// refuse the entry in the same way.
 				return this.outcome.refused(MessageCodec.unknown(LogEntry.class, item.getClass()).getMessage());
 			}
 			if (item instanceof LogEntry.Raise raise && isNext(raise) && raise.next() > this.known) {
@@ -260,15 +263,16 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Ends all sessions, which frees what they have.
+	 * Ends all sessions, which releases their locks and other resources.
 	 */
 	public void endSessions() {
 		this.sessions.ids().forEach(this::end);
 	}
 
 	/**
-	 * Ends all sessions of this state or of a backup, without passing tasks from one of
-	 * them to the next if the level of this cluster allows that.
+	 * Ends all sessions of this state or of a backup. If the feature level allows it,
+	 * deliveries stop first, so that no task uses up attempts on sessions that are about
+	 * to end.
 	 */
 	private void endSessionsOf(ReplicatedState state) {
 		if (this.level >= FeatureLevel.FAIR_DELIVERY_COUNTS) {
@@ -284,8 +288,9 @@ public final class ReplicatedState {
 	 */
 	public void resumeAfter(long downtime) {
 		this.primitives.stopDelivering();
-		// The sessions may have lived for long after the last archived entry, so what
-		// counts from their end must not count from that entry.
+		// The sessions may have lived long after the last archived entry. The time
+		// therefore advances first, so that timers that start at their end do not fire
+		// early.
 		advance(stamp() + downtime);
 		endSessions();
 	}
@@ -336,10 +341,11 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Answers a command of a session in its turn.
+	 * Applies a command if it is next in its session's sequence, or repeats its kept
+	 * result.
 	 * @param sequence the number of the command
-	 * @param command applies it
-	 * @param repetition reports what the result shows, if the command was applied before
+	 * @param command applies the command
+	 * @param repetition records which data a repeated result depends on
 	 */
 	private void answer(SessionRecord session, long sequence, Supplier<Result> command, Runnable repetition) {
 		if (sequence <= session.sequence()) {
@@ -350,7 +356,8 @@ public final class ReplicatedState {
 			}
 		}
 		else if (session.isFull(this.level)) {
-			// Left alone as after a gap: it is sent again, with what is acknowledged.
+			// The command is ignored. The session sends it again together with an
+			// acknowledgment, which makes room for the result.
 			this.outcome.stopped(session.id());
 		}
 		else if (sequence == session.sequence() + 1) {
@@ -375,7 +382,8 @@ public final class ReplicatedState {
 			endSessionsOf(backup);
 		}
 		catch (RuntimeException ex) {
-			// The one who asks for it misses it in the answer.
+			// A damaged backup must not stop the state machine. The restore still fails
+			// for its caller, because restored(String) returns 0 for this backup.
 			return;
 		}
 		if (backup.level > this.level) {
@@ -386,8 +394,9 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Becomes a state without sessions, with its time: what is due there is due after the
-	 * same time here. Sessions end with what they had, and their nodes open others.
+	 * Replaces this state with a backup that has no sessions. The backup's time is
+	 * adopted too, so that its timers keep their remaining delays. The current sessions
+	 * end, and their nodes open new ones.
 	 */
 	private void adopt(ReplicatedState other) {
 		endSessions();
@@ -403,10 +412,6 @@ public final class ReplicatedState {
 		}
 	}
 
-	/**
-	 * Answers a query.
-	 * @return the answer
-	 */
 	public Result read(Query query) {
 		if (query instanceof Query.ListPrimitives list) {
 			return new Result.Primitives(this.primitives.list(list.type()));
@@ -435,24 +440,22 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Returns the replicated time.
-	 * @return the time in milliseconds
+	 * Returns the replicated time in milliseconds.
 	 */
 	public long time() {
 		return this.time;
 	}
 
 	/**
-	 * Returns the time as the stamps of entries count it.
-	 * @return the stamp in milliseconds that an entry must have at least for the time to
-	 * go on
+	 * Returns the replicated time as a stamp of a log entry, in milliseconds. Only an
+	 * entry with a greater stamp advances the time.
 	 */
 	public long stamp() {
 		return this.time - this.offset;
 	}
 
 	/**
-	 * Returns when the next thing falls due, as the stamps of entries count it.
+	 * Returns the deadline of the next timer as a stamp of a log entry.
 	 * @return the stamp in milliseconds, or {@link #NEVER}
 	 */
 	public long nextDeadline() {
@@ -460,15 +463,14 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Returns the level of the cluster.
-	 * @return the {@link FeatureLevel}
+	 * Returns the {@link FeatureLevel} of the cluster.
 	 */
 	public int level() {
 		return this.level;
 	}
 
 	/**
-	 * Returns since when keys have their present bytes.
+	 * Returns the version from which keys are stored in their current encoding.
 	 * @return the first version that was given at {@link FeatureLevel#KEY_MIGRATION}, or
 	 * zero below that level
 	 */
@@ -477,10 +479,10 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Returns how many parts of a backup are there.
-	 * @param backup identifies the backup
-	 * @return the number; {@link Integer#MAX_VALUE} once it is brought back, 0 if it is
-	 * unknown or was refused
+	 * Returns how many parts of a backup have arrived.
+	 * @param backup the id of the backup
+	 * @return the number of parts, {@link Integer#MAX_VALUE} once the backup is restored,
+	 * or 0 if it is unknown or was refused
 	 */
 	public int restored(String backup) {
 		if (backup.equals(this.restored)) {
@@ -491,32 +493,29 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Returns whether a history has yet to begin.
-	 * @param floor what its numbers are above
-	 * @return whether the ids of sessions are below that
+	 * Returns whether a history has yet to begin, which is the case while the session ids
+	 * are below its floor.
+	 * @param floor the number above which that history assigns its ids and versions
 	 */
 	boolean isBelow(long floor) {
 		return this.sessions.lastId() < floor;
 	}
 
 	/**
-	 * Returns the greatest number that was given, or id of a session.
+	 * Returns the greatest number or session id that has been assigned.
 	 */
 	public long lastNumber() {
 		return Math.max(this.number, this.sessions.lastId());
 	}
 
 	/**
-	 * Returns whether the cluster has given any number or id, or brought back some.
+	 * Returns whether the cluster has assigned a number or a session id, or restored a
+	 * backup.
 	 */
 	boolean isUsed() {
 		return this.number > 0 || this.sessions.lastId() > 0 || this.restored != null;
 	}
 
-	/**
-	 * Returns how many primitives there are.
-	 * @return the number
-	 */
 	public int primitiveCount() {
 		return this.primitives.size();
 	}
@@ -565,25 +564,19 @@ public final class ReplicatedState {
 		return (state != null) ? state.node() : null;
 	}
 
-	/**
-	 * Returns how many sessions are open.
-	 * @return the number
-	 */
 	public int sessionCount() {
 		return this.sessions.all().size();
 	}
 
 	/**
-	 * Returns whether a session was opened with a token and is open.
+	 * Returns whether an open session has the given token.
 	 */
 	public boolean hasToken(String token) {
 		return this.sessions.hasToken(token);
 	}
 
 	/**
-	 * Returns how many primitives the end of a session concerns.
-	 * @param session the id
-	 * @return the number
+	 * Returns how many primitives must be told when a session ends.
 	 */
 	int interests(long session) {
 		SessionRecord state = this.sessions.get(session);
@@ -603,8 +596,8 @@ public final class ReplicatedState {
 	/**
 	 * Returns the number of the last event of a session.
 	 * @param session the id
-	 * @return the number; for a session that has ended the greatest, as its events are
-	 * lost
+	 * @return the number, or {@link Long#MAX_VALUE} if the session has ended, because its
+	 * events are lost
 	 */
 	public long eventNumber(long session) {
 		SessionRecord state = this.sessions.get(session);
@@ -615,8 +608,8 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Captures the state. This copies references only; the parts are made from them when
-	 * the iterator is advanced, on any thread, while the state goes on changing.
+	 * Captures the state for a snapshot, and copies only references. The iterator builds
+	 * the parts lazily, and any thread may use it while the state goes on changing.
 	 */
 	public Iterator<SnapshotPart> capture() {
 		List<Iterator<? extends SnapshotPart>> parts = new ArrayList<>();
@@ -640,7 +633,7 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Makes the state that was captured.
+	 * Rebuilds a state from the parts of a snapshot.
 	 * @param parts the parts, in order
 	 * @throws RuntimeException if the parts are not those of a snapshot
 	 */
@@ -649,9 +642,9 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Makes the state that was captured.
+	 * Rebuilds a state from the parts of a snapshot.
 	 * @param parts the parts, in order
-	 * @param known the greatest feature level that is known
+	 * @param known the greatest feature level that this member supports
 	 * @throws RuntimeException if the parts are not those of a snapshot
 	 */
 	public static ReplicatedState restore(Iterator<SnapshotPart> parts, int known) {
@@ -714,7 +707,7 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * What services see of this state.
+	 * The view of this state that the services of the primitives get.
 	 */
 	private final class StateContext implements Context {
 

@@ -30,9 +30,9 @@ import io.github.atomixspring.internal.statemachine.QueuedTask.Delay;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks of a queue that no consumer has: those that are pending, delayed or dead. One
- * timer waits for the delayed task that is due first, or for the turn of those that are
- * set aside.
+ * The tasks of a queue that are pending, delayed or dead, and so are not assigned to a
+ * consumer. A single timer fires when the first delayed task is due, or when the tasks
+ * that are set aside get their next turn.
  */
 final class TaskBacklog {
 
@@ -54,7 +54,7 @@ final class TaskBacklog {
 			Comparator.<QueuedTask>comparingLong((task) -> delayOf(task).deadline()).thenComparingLong(QueuedTask::id));
 
 	/**
-	 * The delayed tasks again, by the times that wall clocks have given them.
+	 * The same tasks as in {@link #delayed}, ordered by their wall-clock due times.
 	 */
 	private final TreeSet<QueuedTask> byDueTime = new TreeSet<>(
 			Comparator.<QueuedTask>comparingLong((task) -> delayOf(task).dueAt()).thenComparingLong(QueuedTask::id));
@@ -136,7 +136,7 @@ final class TaskBacklog {
 	}
 
 	/**
-	 * Adds a task as a pending one, behind all others.
+	 * Adds a task at the end of the pending tasks.
 	 */
 	void append(QueuedTask task, Context context) {
 		add(task.withBlocker(0).pendingAt(context.nextNumber(), 0), context);
@@ -162,7 +162,8 @@ final class TaskBacklog {
 	}
 
 	/**
-	 * Removes a task that changes its state, and so keeps its ordering key.
+	 * Removes a task without releasing its ordering key, so that the task can move to
+	 * another state.
 	 */
 	void remove(QueuedTask task, Context context) {
 		this.footprint -= Footprint.of(task);
@@ -202,7 +203,7 @@ final class TaskBacklog {
 	}
 
 	/**
-	 * Makes the tasks pending whose delay has ended.
+	 * Moves the tasks whose delay has ended to the pending tasks.
 	 */
 	void releaseDue(Context context) {
 		while (!this.delayed.isEmpty() && delayOf(this.delayed.first()).deadline() <= context.time()) {

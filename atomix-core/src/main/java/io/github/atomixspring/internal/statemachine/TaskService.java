@@ -61,17 +61,16 @@ import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state of a task queue: tasks that wait, in order, and tasks that are
+ * The replicated state of a task queue, with its waiting tasks and the tasks that are
  * assigned to consumers.
  * <p>
- * A task stays here until a consumer has said that it is done, so that an event that does
- * not arrive loses nothing. What a consumer leaves unfinished goes back to its place in
- * the line; what has failed goes to its end, so that it cannot keep others from their
- * turn.
+ * A task stays in the queue until a consumer acknowledges it, so a lost event loses no
+ * task. A task that a consumer leaves unfinished returns to its former position. A failed
+ * task goes to the end of the queue, so that it cannot starve the others.
  * <p>
- * A key belongs to one task at most. A task that loses its key is withdrawn: it is
- * removed, or, if a consumer has it, is not assigned again. Ordering keys are another
- * matter, which {@link TaskLines} describes.
+ * A key belongs to at most one task. A task that loses its key is <em>withdrawn</em>: a
+ * waiting task is removed, and a running task is not assigned again. Ordering keys are a
+ * separate concept, which {@link TaskLines} describes.
  */
 final class TaskService extends Service {
 
@@ -104,7 +103,8 @@ final class TaskService extends Service {
 	private final LinkedHashSet<Request> ready = new LinkedHashSet<>();
 
 	/**
-	 * The id from which on every awaited task that is no longer here was done.
+	 * The lowest task id for which absence proves success. An awaited task with at least
+	 * this id was completed if it is no longer in the queue.
 	 */
 	private long knownFrom = Long.MAX_VALUE;
 
@@ -122,8 +122,9 @@ final class TaskService extends Service {
 	private int clusterConcurrency;
 
 	/**
-	 * The id of the first task that the current command has created. Such tasks have not
-	 * waited. Between commands, no id is this great.
+	 * The id of the first task that the current command has created, or
+	 * {@link Long#MAX_VALUE} between commands. Tasks from this id on have not waited in
+	 * the queue.
 	 */
 	private long firstFresh = Long.MAX_VALUE;
 
@@ -289,8 +290,9 @@ final class TaskService extends Service {
 		if (call.key() != null) {
 			withdraw(call.key(), context);
 		}
-		// Only the first task of a line can be dead or delayed. Behind it, a dead task
-		// joins when it is retried, and a backoff gives way to the wait for the key.
+		// Only the first task of an ordering key can be dead or delayed. If another task
+		// holds the key, a dead task joins the line only when it is retried, and a task
+		// in backoff waits for the key instead of its delay.
 		boolean behind = call.orderingKey() != null && this.backlog.lines().isHeld(call.orderingKey());
 		boolean joins = whole.dead() ? !behind : whole.inLine() || call.delay() == 0;
 		QueuedTask task = newTask(null, call, joins, context).withDeliveries(whole.deliveries());
@@ -341,8 +343,8 @@ final class TaskService extends Service {
 	}
 
 	/**
-	 * Withdraws the task that has a key.
-	 * @return whether there was one that had never been delivered
+	 * Withdraws the task with the given key.
+	 * @return whether such a task existed and had never been delivered
 	 */
 	private boolean withdraw(String key, Context context) {
 		Long token = this.runningKeys.remove(key);
@@ -384,12 +386,13 @@ final class TaskService extends Service {
 	}
 
 	/**
-	 * Tells the one who awaits a task, if anyone does, that it is not going to be done.
+	 * Tells the caller that awaits a task, if there is one, that the task will not be
+	 * completed.
 	 */
 	private void endWait(QueuedTask task, Context context) {
 		if (this.receipts.isAwaited(task.request(), task.id())) {
-			// A waiter that misses the event and asks must not hear that the task is
-			// done.
+			// A waiter that misses the event repeats its request, and must not be told
+			// that the task is done.
 			this.knownFrom = Math.max(this.knownFrom, task.id() + 1);
 			this.receipts.end(task.request(), task.id(), Receipt.LOST, context);
 		}
@@ -567,7 +570,7 @@ final class TaskService extends Service {
 	}
 
 	/**
-	 * Returns what becomes of a task whose consumer's session has ended.
+	 * Returns the task to put back after its consumer's session has ended.
 	 * @param several whether the session had other tasks too
 	 */
 	private static QueuedTask abandoned(Running assigned, boolean several, Context context) {
@@ -584,7 +587,7 @@ final class TaskService extends Service {
 	}
 
 	/**
-	 * Takes a consumer away, and puts its tasks back in their places.
+	 * Removes a consumer, and returns its tasks to their former positions.
 	 * @param returned gives the task to put back for each token
 	 */
 	private boolean cancel(Request request, LongFunction<QueuedTask> returned, Context context) {
@@ -600,8 +603,8 @@ final class TaskService extends Service {
 		for (long token : consumer.tokens) {
 			QueuedTask task = returned.apply(token);
 			if (task.dueAt() != 0 && task.deliveries() == running(token).task().deliveries()) {
-				// The attempt has counted, and no wall clock tells when the next one is
-				// due.
+				// The attempt has counted, so the old due time no longer applies. It is
+				// cleared, because the state machine has no wall clock to set a new one.
 				task = task.pendingAt(task.position(), 0);
 			}
 			if (unassign(token)) {
@@ -621,7 +624,8 @@ final class TaskService extends Service {
 		while (mayAssign(context) && turns.hasNext()) {
 			Request request = turns.next();
 			Consumer consumer = this.consumers.get(request);
-			// With one suspect at a time, the next crash shows which one is to blame.
+			// A consumer gets only one task at a time that is suspected of causing a
+			// crash, so that the next crash shows which task is to blame.
 			QueuedTask first = this.backlog.firstPending(consumer != null && !consumer.suspects.isEmpty());
 			QueuedTask task = this.backlog.setAside().choose(first, context.time());
 			if (task != null) {
@@ -666,8 +670,8 @@ final class TaskService extends Service {
 
 	@Override
 	void resume(LogEntry.Downtime downtime, Context context) {
-		// The session of the dead node lasts for another timeout, and would hold tasks
-		// up.
+		// The dead node's consumers get no more tasks, because its session lasts for
+		// another timeout, and would hold those tasks up.
 		this.ready.removeIf((consumer) -> context.node(consumer.session()).equals(downtime.node()));
 		this.backlog.shortenDelays(downtime.millis(), context);
 		assign(context);
@@ -885,12 +889,13 @@ final class TaskService extends Service {
 		private final TreeSet<Long> tokens = new TreeSet<>();
 
 		/**
-		 * The tokens of those of its tasks that may have crashed another consumer.
+		 * The tokens of this consumer's tasks that may have crashed another consumer.
 		 */
 		private final TreeSet<Long> suspects = new TreeSet<>();
 
 		/**
-		 * How many tasks it allows to run in the whole cluster, or null for any number.
+		 * This consumer's limit for the running tasks in the whole cluster, or null if it
+		 * sets none.
 		 */
 		private final @Nullable Limit limit;
 
