@@ -137,8 +137,8 @@ final class TaskAttempt<T> {
 				: this.settler.maxLockWait(this.task, lock);
 	}
 
-	// Unlike the run of a job, a method that goes on is never left behind, since the next
-	// task of its key would overlap it.
+	// A method that ignores its timeout is only reported. Unlike the run of a job, it is
+	// never left behind, because the next task of its ordering key would overlap it.
 	private void startTimeout(CompletableFuture<Void> ended) {
 		Duration timeout = this.setup.limits().timeout();
 		if (!timeout.isZero()) {
@@ -162,7 +162,8 @@ final class TaskAttempt<T> {
 
 	private Conclusion conclude(CallOutcome called) {
 		CallOutcome outcome = this.setup.context().adviceSettles() ? asResultOfTheMethod(called) : called;
-		// An explicit acknowledgment must come in time too.
+		// With explicit acknowledgment, the timeout keeps running after the method has
+		// returned, because it also covers the acknowledgment.
 		if (this.setup.automatic() || !(outcome instanceof Succeeded)) {
 			this.scope.cancelTimeout();
 		}
@@ -252,7 +253,8 @@ final class TaskAttempt<T> {
 	private void recordEnd(Settlement settlement) {
 		Throwable error = (this.failure != null) ? this.failure : settlement.failure();
 		Outcome outcome = settlement.outcome();
-		// An error handler that drops a task completes it.
+		// A task that the error handler drops is settled as done, but its attempt must be
+		// recorded as a failure.
 		if (error != null && outcome != Outcome.POSTPONED) {
 			outcome = this.task.isExpired() ? Outcome.TIMED_OUT : Outcome.FAILED;
 		}

@@ -39,18 +39,17 @@ import io.github.atomixspring.internal.spring.Mutex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs of this node in the order in which they need a step: one timer for all of
- * them, and a bounded number of threads that take the steps. Nothing here looks at a job
- * that is not due.
+ * Orders the jobs of this node by the time of their next step. All jobs share one timer
+ * and a bounded number of worker threads, and a job is not examined until it is due.
  * <p>
- * A few threads are enough for any number of short runs. A thread whose run takes long no
- * longer counts as one of those few, and allows one more, so that a backlog of long runs
- * soon has all threads. A thread ends when no step is due, and after the run of an
- * annotated method, so that no other run finds its thread-locals.
+ * A few threads are enough for any number of short runs. A thread with a long run does
+ * not count toward that limit, and also raises it by one, so that a backlog of long runs
+ * soon reaches the maximum. A thread ends when no step is due. It also ends after running
+ * an annotated method, so that no other run sees that method's thread-locals.
  * <p>
- * The jobs that run the same code form a group, as the schedules of one handler do. The
- * groups take turns, and the last threads only go to groups that have none. So the
- * backlog of one group does not stop the others.
+ * Jobs that run the same code form a group, such as the schedules of one handler. The
+ * groups take turns, and the last free threads are reserved for groups without a thread,
+ * so that the backlog of one group does not stop the others.
  */
 final class JobQueue {
 
@@ -187,7 +186,7 @@ final class JobQueue {
 
 	/**
 	 * Returns the group whose step may begin now, if any.
-	 * @param taker the thread that would take it, or null for a new one
+	 * @param taker the worker that would take the step, or null for a new worker
 	 */
 	private @Nullable Object nextTurn(@Nullable Worker taker) {
 		long nanoTime = this.clock.scheduler().nanoTime();
@@ -197,7 +196,7 @@ final class JobQueue {
 	}
 
 	/**
-	 * Returns the first group with a due step for which the maximum leaves a thread.
+	 * Returns the first group that has a due step and may use one of the free threads.
 	 */
 	private @Nullable Object firstGroupWithAThread(@Nullable Worker taker) {
 		int max = this.maxThreads.getAsInt();
@@ -221,7 +220,8 @@ final class JobQueue {
 		Worker worker = new Worker();
 		Thread thread = this.threads.newThread(BackgroundWork.of(worker));
 		thread.setName("atomix-jobs-worker");
-		// The thread waits for the lock. If it cannot be started, the step stays ready.
+		// The thread starts before the step is taken, so that the step stays ready if the
+		// start fails. The lock holds the new thread back until it has its step.
 		thread.start();
 		this.workers.add(worker);
 		worker.first = takeStep(group, worker);
@@ -246,7 +246,7 @@ final class JobQueue {
 
 	/**
 	 * Starts no more steps.
-	 * @return the jobs that are taking one
+	 * @return the jobs that have a step in progress
 	 */
 	List<JobRunner> stop() {
 		return this.lock.get(() -> {
@@ -343,7 +343,8 @@ final class JobQueue {
 			if (next == null) {
 				JobQueue.this.workers.remove(this);
 				if (!JobQueue.this.ready.isEmpty()) {
-					// A thread started from here would inherit the run's thread-locals.
+					// The timer starts the next worker, because a thread started from
+					// here would inherit the run's thread-locals.
 					JobQueue.this.wakeTimer.run();
 				}
 			}

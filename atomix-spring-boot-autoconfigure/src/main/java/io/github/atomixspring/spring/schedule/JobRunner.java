@@ -57,14 +57,15 @@ final class JobRunner {
 	private static final Log logger = LogFactory.getLog(JobRunner.class);
 
 	/**
-	 * How often a run of another node is checked for having lost its lock, and this node
-	 * for having become the leader that a handler needs, and the cluster for having
-	 * reached the feature level that a job needs.
+	 * How often a waiting job checks its condition again. A job may wait for another
+	 * node's run to lose its lock, for the leadership that its handler needs, or for a
+	 * feature level.
 	 */
 	private static final Duration RUN_POLL = Duration.ofSeconds(1);
 
 	/**
-	 * A lock without a run is usually about to be released, or to be used for a claim.
+	 * The first pause after finding the lock taken. It is short, because a lock without a
+	 * run is usually about to be released, or to be used for a claim.
 	 */
 	private static final Duration FIRST_LOCK_RETRY = Duration.ofMillis(20);
 
@@ -149,7 +150,8 @@ final class JobRunner {
 	}
 
 	/**
-	 * Returns what this job has in common with the other jobs that run the same code.
+	 * Returns the key of this job's group in the {@link JobQueue}. Jobs that run the same
+	 * code have the same key.
 	 */
 	Object group() {
 		JobState state = this.seen;
@@ -177,7 +179,8 @@ final class JobRunner {
 	}
 
 	/**
-	 * Returns how long to leave a run to other nodes: never so long that it is missed.
+	 * Returns how long this node leaves a run to the nodes that rank before it. The delay
+	 * is short enough that the run does not count as missed.
 	 */
 	Duration fallbackDelay(int rank) {
 		JobState state = this.seen;
@@ -202,11 +205,13 @@ final class JobRunner {
 			this.failure = null;
 		}
 		catch (NoSuchJobException ex) {
-			// The job was deleted during the step. The next one reads that.
+			// The job was deleted during this step. The next step finds no state, and
+			// plans no further one.
 			step.end(this.clock.now());
 		}
 		catch (Throwable ex) {
-			// Whatever it is, a job must not end with it for good.
+			// Even an Error leads to a retry, because this node would otherwise never
+			// schedule the job again.
 			failed(ex);
 			step.end(this.clock.now().plus(AbstractLoop.RETRY_DELAY));
 			backOffAfter(ex);
@@ -253,7 +258,8 @@ final class JobRunner {
 			step.end(this.clock.now().plus(retry));
 			return;
 		}
-		// Set before the check: a stop either waits for this turn or prevents it.
+		// The turn is set before the check for a stop, so a stop either waits for this
+		// turn or prevents the claim.
 		this.turn = new CompletableFuture<>();
 		Claim claim = null;
 		try {
@@ -290,7 +296,8 @@ final class JobRunner {
 		catch (UnknownOutcomeException ex) {
 			failed(ex);
 		}
-		// Only this node knows that the method was not called, and may be elsewhere.
+		// Only this node knows that it has not called the method. It withdraws the claim,
+		// so that any node can still take the run.
 		Claim unused = sent.get();
 		if (unused != null) {
 			report((state, change, transaction) -> state.withdraw(unused.run(), change));
@@ -323,8 +330,8 @@ final class JobRunner {
 		started.execute();
 	}
 
-	// The number of a run would not do as its ID, since a restore takes it back, and a
-	// tick that is repeated by hand gets a new one.
+	// The planned time identifies the record. The number of the run would not do, because
+	// a restore resets it, and a tick that is repeated by hand gets a new number.
 	private @Nullable CompletionRecord record(Claim claim) {
 		ExactlyOnce once = claim.job().work().exactlyOnce();
 		if (once == null) {
@@ -446,7 +453,8 @@ final class JobRunner {
 		if (state == null) {
 			this.store.deleted(this.name);
 		}
-		// Another node has reached the cluster, and this one may have nothing to retry.
+		// The change shows that the cluster works again. The failure is cleared here,
+		// because this node may have no step left whose success would clear it.
 		if (this.failure instanceof AtomixException) {
 			this.failure = null;
 		}
@@ -455,8 +463,8 @@ final class JobRunner {
 
 	/**
 	 * Lets a run in progress end, after the node has stopped claiming.
-	 * @param timeout after which time that run is interrupted
-	 * @return what completes when this node holds nothing of the job
+	 * @param timeout the time after which the run is interrupted
+	 * @return a future that completes when this node's current claim or run has ended
 	 */
 	CompletableFuture<Void> drain(Duration timeout) {
 		CompletableFuture<Void> last = this.turn;
@@ -488,7 +496,8 @@ final class JobRunner {
 	}
 
 	/**
-	 * Returns what is wrong on this node, as opposed to in the state of the job.
+	 * Returns this node's own problem with the job, or null. Failed runs are recorded in
+	 * the job's state instead.
 	 */
 	@Nullable String localProblem() {
 		Throwable cause = this.failure;
@@ -509,7 +518,7 @@ final class JobRunner {
 	}
 
 	/**
-	 * A step in progress, through which the runner reports to whoever gave it a thread.
+	 * A step in progress, through which the runner reports to the {@link JobQueue}.
 	 */
 	interface Step {
 

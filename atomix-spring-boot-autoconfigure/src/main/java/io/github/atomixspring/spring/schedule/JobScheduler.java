@@ -45,7 +45,7 @@ import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What runs on a node that has jobs, from a start to the next stop. One listener keeps a
+ * Schedules the jobs of this node, from a start to the next stop. One listener keeps a
  * copy of the states of all jobs, and the steps of this loop are the timer of their
  * {@link JobQueue}. Calls go one way: from here to the queue, and from there to the
  * {@link JobRunner} of a job.
@@ -53,7 +53,8 @@ import org.jspecify.annotations.Nullable;
 final class JobScheduler extends AbstractLoop {
 
 	/**
-	 * An outage fails all jobs alike, and is logged for one of them in this time.
+	 * The minimum time between warnings about an outage, which would otherwise be logged
+	 * for every job.
 	 */
 	private static final Duration OUTAGE_LOG_INTERVAL = Duration.ofSeconds(10);
 
@@ -64,8 +65,8 @@ final class JobScheduler extends AbstractLoop {
 	private final Map<String, JobRunner> runners = new ConcurrentHashMap<>();
 
 	/**
-	 * The jobs that have had an event since the states began to be read. The event is
-	 * newer than what is read, or is followed by one that is.
+	 * The jobs that have had an event during the current load. The load skips them,
+	 * because their events bring a state that is at least as new.
 	 */
 	private final Set<String> changedWhileLoading = ConcurrentHashMap.newKeySet();
 
@@ -296,7 +297,8 @@ final class JobScheduler extends AbstractLoop {
 	CompletableFuture<Void> stop(Duration timeout) {
 		stop();
 		this.missing.stop();
-		// The other nodes no longer leave ticks to this one.
+		// The clock now publishes an empty offer, so that other nodes stop leaving ticks
+		// to this node.
 		this.clock.wake();
 		KeepAliveThread alive = this.keepAlive;
 		CompletableFuture<?>[] runs = this.queue.stop()

@@ -32,29 +32,33 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * What the cluster keeps of a job, and the rules by which that changes. Each read gives a
- * copy. The fields are stored as JSON, which other releases read: keep their names.
+ * The stored state of a job, and the rules for changing it. Each read returns a copy. The
+ * fields must keep their names, because they are stored as JSON that other releases read.
  * <p>
- * A tick is claimed or left out by moving {@code next} past it, in one transaction with
- * its entry in the history. So clocks decide when that happens, but never how often.
+ * A tick is claimed or left out by moving {@code next} past it, in the same transaction
+ * that writes its history entry. A wrong clock can therefore change when a tick is
+ * claimed, but cannot make it be claimed twice.
  */
 final class JobState {
 
 	/**
-	 * Why ticks are missed whose job catches up with a later one.
+	 * The history's message for ticks that are missed because the job runs a later tick
+	 * instead.
 	 */
 	static final String OVERTAKEN = "No instance started the run before the next one was due";
 
 	/**
-	 * Keeps a transaction within its limits when the size of the history was lowered.
+	 * The most history entries that one change removes. This keeps a transaction within
+	 * its limits after the size of the history was lowered.
 	 */
 	private static final int MAX_TRIMMED = 100;
 
 	private static final int MAX_PENDING_RUNS = 100;
 
 	/**
-	 * A rolling update can interrupt a run once for each instance. More often than this,
-	 * the run may be what kills them.
+	 * How often in a row a run may be abandoned before the job counts as failing. A
+	 * rolling update can interrupt a run once for each instance, but more interruptions
+	 * suggest that the run itself kills the instances.
 	 */
 	private static final int MAX_HANDOVERS = 5;
 
@@ -66,7 +70,8 @@ final class JobState {
 
 	/**
 	 * The process that has declared the schedule or, for a stored schedule, its handler.
-	 * Earlier releases keep this field when they pause a job, but would drop a new one.
+	 * Both share this field, because an earlier release would drop a new field when it
+	 * pauses the job.
 	 */
 	private String declarer = "";
 
@@ -75,17 +80,20 @@ final class JobState {
 	private @Nullable Instant next;
 
 	/**
-	 * The last tick that was dealt with, or when the initial delay began.
+	 * The last tick that was claimed or left out. Before the first tick, this is the
+	 * start of the initial delay.
 	 */
 	private Instant previous = Instant.EPOCH;
 
 	/**
-	 * Whether no tick has been dealt with since the first one was planned. A write by an
-	 * earlier release resets it.
+	 * Whether the first planned tick has yet to be claimed or left out. A write by an
+	 * earlier release resets this field.
 	 */
 	private boolean beforeFirstTick;
 
-	/** The pending runs, under the name that is stored. */
+	/**
+	 * The pending runs. The field keeps its name because it is part of the stored JSON.
+	 */
 	private List<PendingRun> owed = new ArrayList<>();
 
 	private boolean requested;
@@ -110,13 +118,15 @@ final class JobState {
 	private int handovers;
 
 	/**
-	 * That of a stored schedule, so that health need not read its definition.
+	 * How late a tick of a stored schedule may be. The value is copied here, so that the
+	 * health check need not read the schedule's definition.
 	 */
 	private @Nullable Duration missedAfter;
 
 	/**
-	 * Those of a stored schedule. A client of an earlier release drops them, so each
-	 * claim sets them again. Once the schedule has ended, {@code next} lies beyond them.
+	 * The start and end dates of a stored schedule. A client of an earlier release drops
+	 * them, so each claim sets them again. Once the schedule has ended, {@code next} lies
+	 * beyond them.
 	 */
 	private JobDates dates = JobDates.NONE;
 
@@ -140,15 +150,14 @@ final class JobState {
 	}
 
 	/**
-	 * Puts a schedule in force, with its initial delay if the first tick is still to
+	 * Applies a declared schedule, with its initial delay if the first tick is still to
 	 * come.
-	 * @param process who declares it
-	 * @param step the circumstances
+	 * @param process the process that declares the schedule, or the id of its handler
 	 */
 	void declare(JobSettings job, String process, Step step) {
 		correctNextTick(step);
 		endPause(step);
-		// A tick of a cron expression that is due already is not put off by a delay.
+		// An initial delay does not postpone a cron tick that is already due.
 		boolean cronIsDue = this.schedule.kind() == Schedule.Kind.CRON && due(step.now()) != null;
 		if (delayApplies(job) && (!cronIsDue || job.hasEndlessDelay())) {
 			// Only a new delay counts from now, or each deployment would postpone the
@@ -173,7 +182,8 @@ final class JobState {
 	}
 
 	private boolean awaitsFirstTick() {
-		// Without the field, an empty history tells, and so does an endless delay.
+		// An earlier release drops beforeFirstTick. An empty history or an endless
+		// initial delay then shows that the first tick is still to come.
 		boolean endless = waitsFor(Schedule.NEVER) && (!this.schedule.runsOnce() || this.declarer.isEmpty());
 		return this.beforeFirstTick || (this.nextEntry == 0 && this.runs == 0) || endless;
 	}
@@ -183,7 +193,8 @@ final class JobState {
 	}
 
 	/**
-	 * Changes the schedule. The last tick that is due by the former one stays pending.
+	 * Changes the schedule. The last tick that is due under the former schedule stays
+	 * pending.
 	 */
 	private void change(Schedule declared, Step step) {
 		if (this.mode == Mode.PAUSED) {
@@ -218,7 +229,7 @@ final class JobState {
 	}
 
 	/**
-	 * Puts the next tick a whole number of intervals after a first date that has passed.
+	 * Aligns the next tick to a whole number of intervals after a start date in the past.
 	 */
 	private void keepPhase(Instant start, Instant now) {
 		Instant earliest = Objects.requireNonNullElse(due(now), later(this.previous, now).plusNanos(1));
@@ -229,28 +240,28 @@ final class JobState {
 	}
 
 	/**
-	 * Lets a schedule that was just created go on where it was in another cluster.
+	 * Lets a newly created schedule continue at the tick that it had reached in another
+	 * cluster.
 	 */
 	void continueAt(Instant tick) {
 		Instant first = this.schedule.from(this.dates.notBeforeStart(tick));
-		// A cron expression may have been edited, so it only takes over a missed tick.
+		// A cron expression may have been edited, so the imported tick applies only if it
+		// precedes the planned one.
 		if (this.schedule.kind() != Schedule.Kind.CRON || due(first) == null) {
 			this.next = first;
 			this.previous = Collections.min(List.of(this.previous, first.minusMillis(1)));
 		}
-		// Its history counts as trimmed, or the next change would apply the initial
-		// delay.
+		// The history is marked as trimmed, because an empty history would make the next
+		// change apply the initial delay again.
 		this.beforeFirstTick = false;
 		this.nextEntry++;
 		this.firstEntry = this.nextEntry;
 	}
 
 	/**
-	 * Claims the next run, if there is one. The caller has just got the lock of the job,
-	 * so a run in progress has lost it.
-	 * @param job the policies
-	 * @param token the token of the lock
-	 * @param step the circumstances
+	 * Claims the next run, if one is due. The caller has just acquired the job's lock, so
+	 * a run that is still recorded as running has lost the lock, and ends as abandoned.
+	 * @param token the fencing token of the lock
 	 * @return the claim, or null if nothing is to run
 	 */
 	@Nullable ClaimedRun claim(JobDefinition job, long token, Step step) {
@@ -261,7 +272,8 @@ final class JobState {
 			end(lost, lost.execution().end(step.now(), JobOutcome.ABANDONED, "Its node died or lost its claim"),
 					Overrun.WAIT, step);
 		}
-		// No other node would take the pending runs of a disabled stored schedule.
+		// A disabled stored schedule is not limited to manual runs here, because no other
+		// node would take its pending runs.
 		boolean manualOnly = job.manualOnly() && handler() == null;
 		Instant due = nextClaim(step.now(), manualOnly);
 		if (due == null || due.isAfter(step.now())) {
@@ -284,7 +296,8 @@ final class JobState {
 	}
 
 	/**
-	 * Treats the ticks during a backoff like those during the run.
+	 * Treats the ticks that fell due during a backoff like ticks that fell due during the
+	 * run.
 	 */
 	private void endBackoff(PendingRun run, Overrun overrun, Step step) {
 		this.requested = false;
@@ -371,12 +384,9 @@ final class JobState {
 	}
 
 	/**
-	 * Records the end of a run. May be repeated, and may come after the run was found
-	 * abandoned.
-	 * @param claim the run
-	 * @param result its end
-	 * @param overrun what becomes of ticks that came meanwhile
-	 * @param step the circumstances
+	 * Records the end of a run. The call may be repeated, and may come after another
+	 * claim has marked the run as abandoned.
+	 * @param overrun the policy for ticks that fell due during the run
 	 */
 	void end(ClaimedRun claim, JobExecution result, Overrun overrun, Step step) {
 		boolean abandoned = result.outcome() == JobOutcome.ABANDONED;
@@ -411,8 +421,7 @@ final class JobState {
 
 	/**
 	 * Gives back a claim whose method was never called, whether or not the claim has
-	 * reached the cluster. May be repeated.
-	 * @param step the circumstances
+	 * reached the cluster. The call may be repeated.
 	 */
 	void withdraw(ClaimedRun claim, Step step) {
 		if (release(claim, step) || (!claim.rerun() && foundAbandoned(claim, step))) {
@@ -536,8 +545,8 @@ final class JobState {
 	}
 
 	/**
-	 * Asks for a run for a given tick. It is queued like a rerun, which all releases
-	 * know.
+	 * Requests a run for a given tick. The run is queued like a rerun, so that earlier
+	 * releases can claim it too.
 	 * @return the number of the run
 	 */
 	long request(Instant tick, Instant now) {
@@ -557,10 +566,9 @@ final class JobState {
 	}
 
 	/**
-	 * Returns when there is something to claim, once no run is in progress.
-	 * @param now the time
-	 * @param manualOnly whether only runs count that were triggered manually
-	 * @return the moment, which may have passed, or null for none
+	 * Returns when the next run can be claimed, provided that no run is in progress.
+	 * @param manualOnly whether to consider only manually triggered runs
+	 * @return the time, which may have passed, or null if there is no run to claim
 	 */
 	@Nullable Instant nextClaim(Instant now, boolean manualOnly) {
 		if (this.mode != Mode.ACTIVE) {
@@ -708,8 +716,9 @@ final class JobState {
 		ACTIVE, PAUSED,
 
 		/**
-		 * The ticks of the pause are still to be left out. A node that has the job does
-		 * that, as whoever resumes it may not know the time of the cluster.
+		 * The job was resumed, but the ticks of its pause have yet to be skipped. A node
+		 * that runs the job skips them, because the resuming node may not know the
+		 * cluster's time.
 		 */
 		RESUMED
 

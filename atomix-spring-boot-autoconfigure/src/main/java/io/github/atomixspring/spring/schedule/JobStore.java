@@ -68,7 +68,7 @@ final class JobStore {
 
 	/**
 	 * The entries that changes with an unknown outcome may have written, by job and
-	 * index. The next change of the job finds out.
+	 * index. The next change of the job checks which of them were written.
 	 */
 	private final Map<String, Map<Long, JobExecution>> unconfirmed = new ConcurrentHashMap<>();
 
@@ -158,7 +158,8 @@ final class JobStore {
 	}
 
 	/**
-	 * Changes a job for an operator, whose node has no say in the size of the history.
+	 * Changes a job for an operator. The history is not trimmed, because the operator's
+	 * node may be configured with another history size.
 	 * @param job the name
 	 * @param change the change, which may be repeated
 	 * @return the new state
@@ -172,8 +173,9 @@ final class JobStore {
 	}
 
 	/**
-	 * Changes a job and its history atomically. It writes even if nothing has changed,
-	 * which orders it behind an earlier change whose outcome is unknown.
+	 * Changes a job and its history atomically. The state is written even if it is
+	 * unchanged, so that this transaction is ordered after an earlier change whose
+	 * outcome is unknown.
 	 * @param job the name
 	 * @param guard the grant of its lock that has to be in force, or null
 	 * @param clock the time of the cluster
@@ -184,7 +186,8 @@ final class JobStore {
 			update(job, guard, clock, change, true);
 		}
 		catch (InsufficientMemoryException ex) {
-			// The run matters more than its record. Health already shows the shortage.
+			// The change is repeated without growing the history, because the run matters
+			// more than its record. The health status already shows the shortage.
 			update(job, guard, clock, keepingStackTraces(job, change), false);
 		}
 	}
@@ -253,8 +256,8 @@ final class JobStore {
 
 	/**
 	 * Creates or changes a stored schedule, and writes nothing if it is unchanged.
-	 * @param age how long ago the application has asked for it
-	 * @return what to do once the transaction has committed
+	 * @param age how long ago the application requested the change
+	 * @return the action to run once the transaction has committed
 	 */
 	Runnable save(String job, StoredSchedule stored, Instant now, Duration age, Transaction transaction) {
 		Assert.state(!isDeclared(job, transaction), () -> describeDeclared(job));
@@ -268,7 +271,8 @@ final class JobStore {
 		Map<Long, JobExecution> written = new TreeMap<>();
 		if (state == null || !stored.equals(before)) {
 			transaction.map(schedules()).put(job, stored);
-			// A schedule that exists may have had ticks since then.
+			// Only a new schedule is backdated to the request, because an existing one
+			// may have had ticks since then.
 			Instant since = (state != null) ? now : now.minus(age);
 			apply(job, (state != null) ? state : JobState.create(stored.settings(), since),
 					(current, step, same) -> current.store(stored, step), since, transaction,
@@ -298,7 +302,7 @@ final class JobStore {
 	}
 
 	/**
-	 * Deletes all that the cluster has of a job.
+	 * Deletes the state, history, stack traces and stored schedule of a job.
 	 * @param onlyStored whether to refuse a job that code declares
 	 * @return whether there was such a job
 	 */
@@ -358,7 +362,7 @@ final class JobStore {
 	}
 
 	/**
-	 * Is told of each entry that this node has written to a history.
+	 * Receives each entry that this node has written to a history.
 	 */
 	@FunctionalInterface
 	interface Listener {
@@ -377,13 +381,13 @@ final class JobStore {
 			boolean mayGrow) implements JobHistory {
 
 		/**
-		 * Counts those entries as written that have reached the history.
+		 * Marks the unconfirmed entries as written if they have reached the history.
 		 */
 		void confirm(Map<Long, JobExecution> unconfirmedEntries) {
 			unconfirmedEntries.forEach((entry, execution) -> {
 				JobExecution stored = get(entry);
-				// The end of a run replaces its start, so that can only have been
-				// trimmed.
+				// The end of a run overwrites the entry of its start. If that entry is
+				// missing, it was trimmed, and the end counts as written.
 				if ((stored != null) ? stored.equals(execution) : execution.ended() != null) {
 					this.written.put(entry, execution);
 				}

@@ -38,8 +38,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run on this node. It uses the thread that has claimed it. If it is stuck, another
- * thread records its end, and the run is left behind.
+ * A run of a job on this node, which executes on the thread that claimed it. If the run
+ * ignores an interrupt, it is <em>left behind</em>: another thread records its end while
+ * the method goes on.
  */
 final class LocalRun implements JobRun {
 
@@ -100,7 +101,8 @@ final class LocalRun implements JobRun {
 			this.scope.givenUp().thenRun(() -> leaveBehindAfter(GRACE));
 		}
 		End end = conclude(work());
-		// The method's own interrupt is not meant for the calls that follow.
+		// The interrupt flag is cleared, so that it cannot disturb the calls that record
+		// the end.
 		Thread.interrupted();
 		current.setName(name);
 		if (this.finished.complete(null)) {
@@ -150,7 +152,8 @@ final class LocalRun implements JobRun {
 					!(failure instanceof WorkInDoubtException));
 		}
 		catch (Throwable ex) {
-			// The methods of an exception can throw too.
+			// The exception is user code, so its getMessage() or toString() can throw
+			// too.
 			logger.error(this + " failed with a " + failure.getClass().getName() + ", which cannot be printed");
 			return new End(outcome, failure.getClass().getName(), null);
 		}
@@ -239,7 +242,7 @@ final class LocalRun implements JobRun {
 		static final End SUCCEEDED = new End(JobOutcome.SUCCEEDED, null, null);
 
 		/**
-		 * The lock was lost before the method, so the claim is given back.
+		 * The lock was lost before the method was called, so the claim is given back.
 		 */
 		static final End NOT_BEGUN = new End(JobOutcome.RUNNING, null, null);
 
