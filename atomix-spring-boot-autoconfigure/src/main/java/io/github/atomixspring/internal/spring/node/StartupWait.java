@@ -34,8 +34,6 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import static org.awaitility.Awaitility.await;
-
 /**
  * Holds up the start of an application until its node has found its cluster.
  * <p>
