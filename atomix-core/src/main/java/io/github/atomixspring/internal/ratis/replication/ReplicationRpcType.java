@@ -66,7 +66,7 @@ public final class ReplicationRpcType implements RpcType {
 	public static Port newPort(MemberConfig config, Supplier<List<String>> joined, PortServices services,
 			Supplier<RaftServer> servers, FallbackPort.Factory fallback) {
 		WireService log = new FollowerService(servers);
-		CallHandler elections = new ElectionService(() -> GuardedServer.of(servers.get()));
+		CallHandler elections = new ElectionCallHandler(() -> GuardedServer.of(servers.get()));
 		if (services.filter() != null) {
 			MessageDelays delays = new MessageDelays(config.self().id(), services.filter());
 			return new Port(config, joined, services, delays.delay(log), delays.delay(elections), fallback);

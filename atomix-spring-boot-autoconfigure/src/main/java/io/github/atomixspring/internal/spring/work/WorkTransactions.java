@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jpa.CurrentRows;
-import io.github.atomixspring.internal.spring.jpa.PendingChanges;
+import io.github.atomixspring.internal.spring.jpa.UnflushedChanges;
 import io.github.atomixspring.internal.task.CallerLocks;
 import org.jspecify.annotations.Nullable;
 
@@ -173,7 +173,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		try {
 			requireNoRollback(status);
 			// The callbacks of entities are the application's code too.
-			PendingChanges.followWith(this.manager, status, () -> {
+			UnflushedChanges.followWith(this.manager, status, () -> {
 				requireNoRollback(status);
 				lastWrite.run();
 			});

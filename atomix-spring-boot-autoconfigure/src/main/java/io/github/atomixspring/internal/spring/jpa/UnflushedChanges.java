@@ -30,9 +30,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * The changes of entities that a transaction would only send with its commit. Loads
  * without JPA on the class path.
  */
-public final class PendingChanges {
+public final class UnflushedChanges {
 
-	private PendingChanges() {
+	private UnflushedChanges() {
 	}
 
 	/**

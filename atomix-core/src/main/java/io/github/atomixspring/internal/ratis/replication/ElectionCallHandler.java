@@ -30,13 +30,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Answers the calls of elections that arrive over the wire.
  */
-final class ElectionService implements CallHandler {
+final class ElectionCallHandler implements CallHandler {
 
-	private static final Logger logger = LoggerFactory.getLogger(ElectionService.class);
+	private static final Logger logger = LoggerFactory.getLogger(ElectionCallHandler.class);
 
 	private final Supplier<GuardedServer> servers;
 
-	ElectionService(Supplier<GuardedServer> servers) {
+	ElectionCallHandler(Supplier<GuardedServer> servers) {
 		this.servers = servers;
 	}
 
