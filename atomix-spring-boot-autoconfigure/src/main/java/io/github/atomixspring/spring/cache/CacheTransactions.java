@@ -126,7 +126,7 @@ final class CacheTransactions<K, E> {
 	 * @param savepoint where the rollback ends, or null for the beginning
 	 */
 	private void undo(PendingChanges<K, E> pending, @Nullable Object savepoint) {
-		if (pending.hasDirectPuts() && this.policy.warnsOfDroppedPut().getAsBoolean()) {
+		if (pending.hasManualPuts() && this.policy.warnsOfDroppedPut().getAsBoolean()) {
 			logger.warn("A rollback has dropped a value that was put into cache '" + this.name + "'. If its puts must "
 					+ "survive a rollback, as a count of failed logins must, set '"
 					+ SettingNames.path("atomix.cache.caches", this.name)

@@ -210,8 +210,8 @@ public final class PendingChanges<K, E> {
 		this.savepoint = savepoint;
 	}
 
-	public boolean hasDirectPuts() {
-		return this.changes.values().stream().anyMatch((change) -> change.direct);
+	public boolean hasManualPuts() {
+		return this.changes.values().stream().anyMatch((change) -> change.manual);
 	}
 
 	/**
@@ -279,7 +279,7 @@ public final class PendingChanges<K, E> {
 		private BooleanSupplier current = () -> true;
 
 		/** Whether the application has put it without an annotation. */
-		private boolean direct;
+		private boolean manual;
 
 		/**
 		 * Whether {@code putIfAbsent} has taken the key, so that others see it already.
@@ -290,9 +290,9 @@ public final class PendingChanges<K, E> {
 			this.owner = owner;
 		}
 
-		public void put(E value, boolean directly) {
+		public void put(E value, boolean manual) {
 			this.owner.keep(this, value);
-			this.direct = directly;
+			this.manual = manual;
 		}
 
 		public void putVisibly(E value, @Nullable PendingPut<E> check) {
