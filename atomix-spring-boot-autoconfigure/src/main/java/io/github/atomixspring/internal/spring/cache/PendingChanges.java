@@ -126,7 +126,7 @@ public final class PendingChanges<K, E> {
 	 */
 	public @Nullable Change<E> evict(K key) {
 		this.retainedKeys.remove(key);
-		if (this.limits.limitsKeys() && this.changes.size() >= MAX_KEYS && !this.changes.containsKey(key)) {
+		if (this.limits.local() && this.changes.size() >= MAX_KEYS && !this.changes.containsKey(key)) {
 			this.cleared = true;
 			return null;
 		}
@@ -141,7 +141,7 @@ public final class PendingChanges<K, E> {
 
 	// A change that loses its value remains as an eviction.
 	private synchronized void keep(Change<E> change, E value) {
-		this.values.put(change, this.limits.softValues() ? new SoftReference<>(value)::get : () -> value);
+		this.values.put(change, this.limits.local() ? new SoftReference<>(value)::get : () -> value);
 		if (this.values.size() > this.limits.maxValues()) {
 			this.values.remove(this.values.keySet().iterator().next());
 		}
@@ -254,12 +254,13 @@ public final class PendingChanges<K, E> {
 	 * What a store tells about the size of its transactions.
 	 *
 	 * @param <E> the type of the entries
-	 * @param limitsKeys whether the changed keys have to fit into one message
+	 * @param local whether the store is a local cache. Its changed keys must fit into one
+	 * message, and its pending values are referenced softly, because they might not fit
+	 * into the heap
 	 * @param maxValues how many values a transaction keeps
-	 * @param softValues whether so many values might not fit into the heap
 	 * @param weigher estimates the bytes of an entry
 	 */
-	public record Limits<E>(boolean limitsKeys, long maxValues, boolean softValues, ToIntFunction<E> weigher) {
+	public record Limits<E>(boolean local, long maxValues, ToIntFunction<E> weigher) {
 	}
 
 	/**

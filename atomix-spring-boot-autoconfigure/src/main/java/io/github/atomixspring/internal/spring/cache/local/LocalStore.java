@@ -124,7 +124,7 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	// might not fit into the heap, since the cache can have soft or weak values itself.
 	@Override
 	public Limits<ValueWrapper> limits() {
-		return new Limits<>(true, this.entries.maxPendingValues(), true, (entry) -> 0);
+		return new Limits<>(true, this.entries.maxPendingValues(), (entry) -> 0);
 	}
 
 	@Override

@@ -148,7 +148,7 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 
 	@Override
 	public Limits<byte[]> limits() {
-		return new Limits<>(false, Long.MAX_VALUE, false, (entry) -> entry.length);
+		return new Limits<>(false, Long.MAX_VALUE, (entry) -> entry.length);
 	}
 
 	@Override
