@@ -77,6 +77,7 @@ class SurvivorIntegrationTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void unusableDirectoriesAreRefusedAndLeftoversOfAKillAreNot() throws IOException {
 		try (Replicas replicas = new Replicas("shop", this.directory, 3)) {
 			AtomixReplica old = replicas.start("n1", "n1");

@@ -166,6 +166,7 @@ class WebshopTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void productIsCachedUntilItIsUpdated() {
 		given(this.products.findById("tea")).willReturn(Optional.of(TEA));
 		this.runner.withConfiguration(AutoConfigurations.of(AtomixCacheAutoConfiguration.class))
@@ -261,6 +262,7 @@ class WebshopTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void springIntegrationAndShedLockUseTheCluster() {
 		SupplierFeed feed = mock();
 		this.runner

@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -62,6 +63,7 @@ abstract class ClusterRegistryContract {
 	}
 
 	@Test
+	@Tag("smoke")
 	void sameTextGetsANewVersionAndTheOldOneIsRefused() {
 		String first = write(null, "same");
 		String second = write(first, "same");

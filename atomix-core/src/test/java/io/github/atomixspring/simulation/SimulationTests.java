@@ -37,6 +37,7 @@ class SimulationTests {
 	private static final int QUICK_SEEDS = 5;
 
 	@Test
+	@Tag("smoke")
 	void aFewSeedsKeepThePromises() {
 		List<Simulation.Outcome> outcomes = LongStream.rangeClosed(1, QUICK_SEEDS).mapToObj(Simulation::run).toList();
 		assertThat(outcomes).allMatch((outcome) -> outcome.answers() > 0);

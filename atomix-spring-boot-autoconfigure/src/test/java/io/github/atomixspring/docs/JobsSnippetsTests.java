@@ -103,6 +103,7 @@ class JobsSnippetsTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void effectIsExactWhenClaimsAreLostBeforeAndAfterTheCommit() {
 		this.runner
 			.withConfiguration(AutoConfigurations.of(AtomixFencingAutoConfiguration.class,
@@ -122,6 +123,7 @@ class JobsSnippetsTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void jobsAreRegisteredAndSchedulesAreStored() {
 		this.runner.withConfiguration(AutoConfigurations.of(AtomixOutboxAutoConfiguration.class))
 			.withPropertyValues("atomix.outbox.submit-after-commit=true")

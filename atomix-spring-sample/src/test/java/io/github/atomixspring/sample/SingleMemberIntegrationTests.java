@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Integration tests for the sample as a cluster of one member, for a client of it and for
  * starts that fail.
  */
-@Tag("slow")
+@Tag("full-length")
 class SingleMemberIntegrationTests {
 
 	/**
@@ -67,6 +67,14 @@ class SingleMemberIntegrationTests {
 		return start("single", memberArguments());
 	}
 
+	/**
+	 * Starts a member without the class archive, which would cost the default build a
+	 * training run.
+	 */
+	private SampleProcess memberAsDelivered() {
+		return this.processes.start("single", this.root, SampleProcess.asDelivered(), List.of(memberArguments()));
+	}
+
 	private static String[] memberArguments() {
 		// The default address may be in use by somebody at work with the sample.
 		return new String[] { "--server.port=0", SESSION,
@@ -74,43 +82,47 @@ class SingleMemberIntegrationTests {
 	}
 
 	@Test
-	void isHealthyWithin10SecondsAndKeepsItsData() {
+	@Tag("smoke")
+	void keepsItsDataWhenItIsKilled() {
 		long token;
-		try (SampleProcess member = SampleProcess.start("single", this.root, List.of(), SampleProcess.asDelivered(),
-				List.of(memberArguments()))) {
-			long healthy = member.awaitHealthy(Limits.TIMEOUT);
-			assertThat(Limits.measured("start of a single member until it is healthy", healthy - member.startedAt()))
-				.isLessThan(Limits.of(Duration.ofSeconds(10)));
+		try (SampleProcess member = memberAsDelivered()) {
+			member.awaitHealthy(Limits.TIMEOUT);
 			assertThat(this.root.resolve("data/atomix")).isDirectory();
 			assertThat(member.put("/map/greeting", "hello").isOk()).isTrue();
 			token = member.post("/fenced-counter").json().path("token").asLong();
 			member.kill();
 		}
-		SampleProcess again = member();
+		SampleProcess again = memberAsDelivered();
 		again.awaitHealthy(Limits.TIMEOUT);
 		assertThat(again.get("/map/greeting").body()).isEqualTo("hello");
 		assertThat(again.post("/fenced-counter").json().path("token").asLong()).isGreaterThan(token);
 	}
 
 	@Test
-	void leadsAndStopsInOrder() {
-		SampleProcess member = member();
-		member.awaitHealthy(Limits.TIMEOUT);
-		this.processes.awaitElections(1);
-		assertThat(member.get("/leader").json().path("leaderNode").asString("")).isEqualTo("n1");
-		assertThat(member.awaitOk("/report").json().path("node").asString("")).isEqualTo("n1");
-		// It leaves out what is not answered in time.
-		Awaitility.await()
-			.atMost(Limits.TIMEOUT)
-			.untilAsserted(() -> assertThat(member.get("/actuator/atomix").json().path("members")).hasSize(1));
-		long start = System.nanoTime();
-		member.stop();
-		assertThat(Limits.measured("stop of a single member", System.nanoTime() - start))
-			.isLessThan(Limits.of(Duration.ofSeconds(10)));
-		assertThat(member.output()).contains("No longer leader");
+	@Tag("slow")
+	void isHealthyWithin10SecondsLeadsAndStopsInOrder() {
+		try (SampleProcess member = SampleProcess.start("single", this.root, List.of(), SampleProcess.asDelivered(),
+				List.of(memberArguments()))) {
+			long healthy = member.awaitHealthy(Limits.TIMEOUT);
+			assertThat(Limits.measured("start of a single member until it is healthy", healthy - member.startedAt()))
+				.isLessThan(Limits.of(Duration.ofSeconds(10)));
+			Awaitility.await().atMost(Limits.TIMEOUT).until(() -> !member.elections().isEmpty());
+			assertThat(member.get("/leader").json().path("leaderNode").asString("")).isEqualTo("n1");
+			assertThat(member.awaitOk("/report").json().path("node").asString("")).isEqualTo("n1");
+			// It leaves out what is not answered in time.
+			Awaitility.await()
+				.atMost(Limits.TIMEOUT)
+				.untilAsserted(() -> assertThat(member.get("/actuator/atomix").json().path("members")).hasSize(1));
+			long start = System.nanoTime();
+			member.stop();
+			assertThat(Limits.measured("stop of a single member", System.nanoTime() - start))
+				.isLessThan(Limits.of(Duration.ofSeconds(10)));
+			assertThat(member.output()).contains("No longer leader");
+		}
 	}
 
 	@Test
+	@Tag("slow")
 	void clientSharesWhatTheMemberHas() {
 		int port = SampleProcesses.freePort();
 		SampleProcess member = start("single", "data/one", "localhost:" + port, "--server.port=0", SESSION);
@@ -131,6 +143,7 @@ class SingleMemberIntegrationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void plainServerServesOthersAndEndsAsTheJvmDoes() {
 		int port = SampleProcesses.freePort();
 		SampleProcess server = start("server", "--spring.profiles.active=server", "--server.port=0", SESSION,
@@ -151,6 +164,7 @@ class SingleMemberIntegrationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void malformedArgumentsShowTheUsage() {
 		SampleProcess process = start("malformed", "logs/server1", "localhost");
 		assertThat(process.awaitExit()).isEqualTo(1);
@@ -158,6 +172,7 @@ class SingleMemberIntegrationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void clientWithoutMembersIsRefused() {
 		SampleProcess process = start("lost", "--atomix.mode=client");
 		assertThat(process.awaitExit()).isEqualTo(1);
@@ -166,6 +181,7 @@ class SingleMemberIntegrationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void processesThatCannotStartEndSoonAndSayWhy() throws Exception {
 		SampleProcess member = member();
 		member.awaitHealthy(Limits.TIMEOUT);

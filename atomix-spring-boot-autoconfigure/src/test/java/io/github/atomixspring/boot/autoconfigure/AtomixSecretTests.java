@@ -74,6 +74,7 @@ class AtomixSecretTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void clientsAndImportsNeedOneOfTheSecrets(@TempDir Path mounted) throws IOException {
 		Files.writeString(mounted.resolve("atomix.security.secret"), VALUE + "\n");
 		try (ConfigurableApplicationContext member = run(this.members, SECRET + "-new",

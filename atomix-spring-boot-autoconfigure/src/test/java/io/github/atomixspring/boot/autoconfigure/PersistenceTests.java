@@ -68,7 +68,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests whole applications that start one after the other on the same database.
  */
-@Tag("slow")
+@Tag("full-length")
 @ExtendWith(OutputCaptureExtension.class)
 class PersistenceTests {
 
@@ -80,6 +80,7 @@ class PersistenceTests {
 	private final Jobs jobs = new Jobs();
 
 	@Test
+	@Tag("smoke")
 	void newClusterIsPersistentAndSaysSo() {
 		try (ConfigurableApplicationContext context = start()) {
 			prices(context).put("tea", "300");
@@ -97,6 +98,7 @@ class PersistenceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void withoutTheTableAClusterRunsAsBeforeUnlessPersistenceIsRequired(CapturedOutput output) {
 		new ResourceDatabasePopulator(new ClassPathResource("io/github/atomixspring/registry/schema-h2.sql"))
 			.execute(this.database);
@@ -112,6 +114,7 @@ class PersistenceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void clusterThatIsTurnedOffWritesNoArchive() {
 		new ResourceDatabasePopulator(new ClassPathResource("io/github/atomixspring/registry/schema-archive-h2.sql"))
 			.execute(this.database);
@@ -123,6 +126,7 @@ class PersistenceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void damagedArchiveFailsTheStartUntilTheLossIsAccepted(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = start()) {
 			prices(context).put("tea", "300");
@@ -137,6 +141,7 @@ class PersistenceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void jobsContinueWhereTheyWereWhenAllInstancesWereKilled(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = start()) {
 			// A clock reading from before a long downtime must not hold the jobs back.
@@ -171,6 +176,7 @@ class PersistenceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void tickDuringAnOutageRunsAlthoughItsInstanceStopsBeforeTheDatabaseIsBack(CapturedOutput output) {
 		JdbcTemplate jdbc = new JdbcTemplate(this.database);
 		AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
@@ -205,6 +211,7 @@ class PersistenceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void fixedMembersCannotRequireAnArchiveUnlessTheRegistryIsTurnedOff() {
 		AtomixProperties properties = new AtomixProperties();
 		AtomixConnectionDetails details = mock(PropertiesAtomixConnectionDetails.class);

@@ -138,6 +138,7 @@ class WorkStartTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("smoke")
 	void readyTakesOnlyMessagesUntilTheApplicationAcceptsTraffic(boolean lazy) {
 		application(() -> {
 			submitWork();

@@ -57,6 +57,7 @@ class RateLimiterTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1,1", "7,1", "103,4", "100,5" })
+	@Tag("smoke")
 	void limitersTogetherGetExactlyTheLimit(int limit, int block) {
 		List<CompletableFuture<Boolean>> answers = Stream
 			.generate(() -> new RateLimiter(SingleMember.atomix(), new Rate(limit, Duration.ofHours(1), block)))

@@ -166,6 +166,7 @@ class LockContractTests {
 
 	@ParameterizedTest
 	@MethodSource("pairs")
+	@Tag("smoke")
 	void failedAttemptLeavesTheLockToItsHolder(Way holder, Way other, CapturedOutput output) {
 		locked(first, holder, () -> {
 			assertThat(this.threads.submit(() -> attempt(first, other, false, this::balance))).succeedsWithin(TIMEOUT)
@@ -260,6 +261,7 @@ class LockContractTests {
 
 	@ParameterizedTest
 	@MethodSource("pairs")
+	@Tag("smoke")
 	void holderThatWasCutOffOverwritesNothing(Way frozen, Way next) {
 		Throwable failure = catchThrowable(() -> locked(first, frozen, () -> {
 			cable.cut();

@@ -103,6 +103,7 @@ class TaskRetriesTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void taskPausesBetweenItsAttemptsAndEndsInTheDeadLetterQueue() {
 		failing("mails").run((context) -> {
 			queue("mails").submit("to nobody");

@@ -96,6 +96,7 @@ class AtomixMetricsTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void operationsAreTimedByTypeAndOutcome() {
 		DistributedMap<String, Integer> map = this.replica.map("prices", String.class, Integer.class);
 		map.put("tea", 3);

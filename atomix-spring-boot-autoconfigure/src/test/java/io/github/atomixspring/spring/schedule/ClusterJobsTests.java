@@ -152,6 +152,7 @@ class ClusterJobsTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void eachTickRunsOnceUntilTheJobIsPaused() {
 		nodes.forEach((node) -> start(node, OFTEN, this.runs::add));
 		ClusterJobs jobs = this.started.get(0);

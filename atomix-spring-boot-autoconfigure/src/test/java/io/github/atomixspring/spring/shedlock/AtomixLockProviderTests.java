@@ -46,7 +46,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for {@link AtomixLockProvider}: those of ShedLock itself, its fuzz test among
  * them, and our own.
  */
-@Tag("slow")
+@Tag("full-length")
 class AtomixLockProviderTests extends AbstractExtensibleLockProviderIntegrationTest {
 
 	private static final int ATTEMPTS = 3;
@@ -120,6 +120,7 @@ class AtomixLockProviderTests extends AbstractExtensibleLockProviderIntegrationT
 	}
 
 	@Test
+	@Tag("smoke")
 	void otherNodeIsRefusedUntilUnlock() {
 		AtomixLockProvider other = new AtomixLockProvider(cluster.client("other"));
 		SimpleLock lock = lock(this.provider, Duration.ofMinutes(5), Duration.ZERO).orElseThrow();

@@ -46,6 +46,7 @@ class PublicApiTests {
 	private static final Pattern OWN_TYPE = Pattern.compile("io\\.github\\.atomixspring[\\w.$]+");
 
 	@Test
+	@Tag("smoke")
 	void nothingThatProgramsUseIsGone() throws IOException {
 		if (System.getProperty("api.update") != null) {
 			Files.write(FILE,

@@ -123,6 +123,7 @@ class AtomixCacheAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void annotatedMethodsShareValuesBetweenApplications() {
 		ApplicationContextRunner shops = this.contextRunner.withBean(Shop.class)
 			.withPropertyValues("atomix.cache.caches.prices.value-type=" + Price.class.getName(),

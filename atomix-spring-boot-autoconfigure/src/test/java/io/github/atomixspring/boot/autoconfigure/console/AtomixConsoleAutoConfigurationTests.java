@@ -157,6 +157,7 @@ class AtomixConsoleAutoConfigurationTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Mvc.class, WebFlux.class })
+	@Tag("smoke")
 	void showsAndChangesNothing(Class<?> web) {
 		String form = hold();
 		serve(web, () -> {

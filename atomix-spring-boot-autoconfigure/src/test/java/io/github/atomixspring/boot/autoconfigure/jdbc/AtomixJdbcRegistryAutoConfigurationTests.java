@@ -109,6 +109,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void replicaOffLoopbackAndItsClientNeedNoSecuritySettings() {
 		ClusterRegistry table = new JdbcClusterRegistry(new DriverManagerDataSource(this.url, "sa", ""));
 		this.withNode.withPropertyValues("atomix.node.bind-host=0.0.0.0").run((replica) -> {

@@ -39,6 +39,7 @@ import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,7 @@ abstract class JdbcArchiveContract {
 	}
 
 	@Test
+	@Tag("smoke")
 	void piecesAreListedReadAndDeleted() {
 		byte[] largest = new byte[ClusterArchive.MAX_PIECE_SIZE];
 		new Random(1).nextBytes(largest);

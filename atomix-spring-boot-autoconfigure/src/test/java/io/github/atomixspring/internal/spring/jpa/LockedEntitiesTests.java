@@ -184,6 +184,7 @@ class LockedEntitiesTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void entityThatIsFoundAgainIsCurrent(CapturedOutput output) {
 		account(1);
 		this.otherHolder.update("UPDATE account SET balance = 5, note = 'old'");

@@ -214,6 +214,7 @@ class ExactlyOnceTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "plain", "transactional", "single" })
+	@Tag("smoke")
 	void taskThatARestoreBringsBackIsNotCalledAgain(String queue) {
 		AtomicReference<Path> backup = new AtomicReference<>();
 		firstCall((task) -> backup.set(this.application.backUp()));
