@@ -61,6 +61,8 @@
 		<dependency>
 			<groupId>org.apache.artemis</groupId>
 			<artifactId>artemis-jakarta-server</artifactId>
+			<!-- Spring Boot 4.0.0 does not manage this group. -->
+			<version>2.53.0</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
