@@ -48,6 +48,7 @@ class LimitsPageTests {
 	@Test
 	void tablesAreThoseOfTheConstants() throws IOException {
 		new GeneratedTables("docs/reference/limits.md", "limits").verify(this::table);
+		new GeneratedTables("docs/internals/limits.md", "limits").verify(this::table);
 	}
 
 	private String table(List<String> constants) {

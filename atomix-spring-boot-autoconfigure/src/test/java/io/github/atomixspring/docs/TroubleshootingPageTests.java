@@ -25,8 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,21 +55,20 @@ class TroubleshootingPageTests {
 		.map((file) -> CONCATENATION.matcher(COMMENT.matcher(Pages.read(file)).replaceAll("")).replaceAll(""))
 		.toList();
 
-	@ParameterizedTest
-	@CsvSource({ "troubleshooting.md,50", "persistence.md,4" })
-	void eachRowQuotesMessagesThatOccurInTheSources(String page, int minRows) {
-		List<String> cells = TABLE.matcher(Pages.read(Pages.root().resolve("docs/production").resolve(page)))
+	@Test
+	void eachRowQuotesMessagesThatOccurInTheSources() {
+		List<String> cells = TABLE.matcher(Pages.read(Pages.root().resolve("docs/production/troubleshooting.md")))
 			.results()
 			.flatMap((table) -> table.group(1).lines())
 			.map((row) -> row.split("\\|")[1])
 			.toList();
-		assertThat(cells).hasSizeGreaterThanOrEqualTo(minRows).allMatch(QUOTE.asPredicate(), "quote a message");
+		assertThat(cells).hasSizeGreaterThanOrEqualTo(54).allMatch(QUOTE.asPredicate(), "quote a message");
 		List<String> unknown = cells.stream()
 			.flatMap((cell) -> QUOTE.matcher(cell).results())
 			.map((quote) -> quote.group(1))
 			.filter((message) -> !FOREIGN.contains(message) && !occursInOneSource(message))
 			.toList();
-		assertThat(unknown).as("messages in %s that no source file has", page).isEmpty();
+		assertThat(unknown).as("messages that no source file has").isEmpty();
 	}
 
 	private static boolean occursInOneSource(String message) {
