@@ -24,6 +24,7 @@ import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfigur
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
+import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.election.Leadership;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
@@ -57,6 +58,8 @@ class ReadmeSnippetsTests {
 				shop.lock().lock();
 				assertThat(SingleMember.atomix().lock("stocktaking").isLocked()).isTrue();
 				shop.lock().unlock();
+				shop.ship(7);
+				assertThat(done).contains("shipped under the lock");
 
 				await().untilAsserted(() -> {
 					shop.pollInbox();
@@ -78,9 +81,12 @@ class ReadmeSnippetsTests {
 
 		private final Services inbox;
 
+		private final Services orders;
+
 		Shop(Services services) {
 			this.reports = services;
 			this.inbox = services;
+			this.orders = services;
 		}
 
 		// tag::features[]
@@ -91,6 +97,11 @@ class ReadmeSnippetsTests {
 		@Autowired
 		@Primitive("stocktaking") // a Lock with one holder across all instances
 		DistributedLock lock;
+
+		@Locked("order-#{#id}") // one caller at a time for each order
+		void ship(long id) {
+			this.orders.ship(id);
+		}
 
 		@Scheduled(fixedDelay = 5000)
 		@LeaderOnly // only the elected instance runs it
@@ -121,6 +132,10 @@ class ReadmeSnippetsTests {
 
 		void send() {
 			this.done.add("report");
+		}
+
+		void ship(long id) {
+			this.done.add(SingleMember.atomix().lock("order-" + id).isLocked() ? "shipped under the lock" : "shipped");
 		}
 
 		void poll() {
