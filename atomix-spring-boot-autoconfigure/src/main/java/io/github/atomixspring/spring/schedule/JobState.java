@@ -269,7 +269,7 @@ final class JobState {
 		correctNextTick(step);
 		ClaimedRun lost = this.running;
 		if (lost != null) {
-			end(lost, lost.execution().end(step.now(), JobOutcome.ABANDONED, "Its node died or lost its claim"),
+			end(lost, lost.execution().end(step.now(), JobOutcome.ABANDONED, "Its instance died or lost its claim"),
 					Overrun.WAIT, step);
 		}
 		// A disabled stored schedule is not limited to manual runs here, because no other

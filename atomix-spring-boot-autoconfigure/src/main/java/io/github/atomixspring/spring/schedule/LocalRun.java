@@ -166,7 +166,7 @@ final class LocalRun implements JobRun {
 					+ Schedule.print(Objects.requireNonNull(this.job.settings().timeout())), null);
 		}
 		return new End(JobOutcome.ABANDONED,
-				(reason != null) ? "Interrupted when its node stopped, after 'atomix.jobs.shutdown-timeout'"
+				(reason != null) ? "Interrupted when its instance stopped, after 'atomix.jobs.shutdown-timeout'"
 						: "Left behind during a commit, whose outcome is unknown",
 				null);
 	}

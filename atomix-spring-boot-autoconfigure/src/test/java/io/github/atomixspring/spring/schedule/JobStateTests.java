@@ -103,6 +103,8 @@ class JobStateTests {
 		assertThat(claim(1).execution()).extracting(JobExecution::number, JobExecution::attempt).containsExactly(1L, 2);
 		assertThat(claim(2)).isNull();
 		assertThat(entries()).containsExactly("0 ABANDONED", "0 ABANDONED");
+		assertThat(this.history.entries().values()).extracting(JobExecution::message)
+			.containsOnly("Its instance died or lost its claim");
 	}
 
 	@Test

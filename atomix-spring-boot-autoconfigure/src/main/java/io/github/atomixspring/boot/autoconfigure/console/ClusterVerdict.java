@@ -197,7 +197,7 @@ record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long te
 		if (report.members().size() == 1) {
 			return "The cluster works, with a single instance.";
 		}
-		return "The cluster works, but if one more instance fails, it "
+		return "The cluster works, but if a running instance fails, it "
 				+ ((registry != null) ? "pauses until the remaining instances have taken over." : "stops.");
 	}
 

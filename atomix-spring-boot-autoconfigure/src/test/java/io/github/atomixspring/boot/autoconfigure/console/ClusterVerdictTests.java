@@ -118,6 +118,13 @@ class ClusterVerdictTests {
 	}
 
 	@Test
+	void bannerOfTwoHealthyInstancesDoesNotSuggestThatOneHasFailed() {
+		ClusterReport report = new ClusterReport(List.of(running("a"), running("b")));
+		ClusterVerdict two = ClusterVerdict.of(null, report, SessionState.CONNECTED, null, null, List.of(), List.of());
+		assertThat(two.verdict().detail()).isEqualTo("The cluster works, but if a running instance fails, it stops.");
+	}
+
+	@Test
 	void instanceThatDoesNotAnswerIsNamed() {
 		ClusterReport report = new ClusterReport(List.of(running("a"), running("b"),
 				new MemberReport(new Member("c", "127.0.0.1", 1), null, "UNAVAILABLE: io exception")));
