@@ -44,4 +44,11 @@ public interface SchedulerProvider {
 		return "";
 	}
 
+	/**
+	 * Returns whether the node has yet to connect after its start. Does not block.
+	 */
+	default boolean isStarting() {
+		return false;
+	}
+
 }

@@ -64,6 +64,11 @@ final class CombinedSession implements Session, SchedulerProvider, KeptPropertie
 	}
 
 	@Override
+	public boolean isStarting() {
+		return this.sessions.stream().anyMatch(SessionClient::isStarting);
+	}
+
+	@Override
 	public String problemSuffix() {
 		return this.sessions.stream().map(SessionClient::problemSuffix).distinct().collect(Collectors.joining());
 	}

@@ -49,7 +49,7 @@ final class LinkProblem {
 
 	private boolean logged;
 
-	private @Nullable Long firstConnectedAt;
+	private volatile @Nullable Long firstConnectedAt;
 
 	LinkProblem(SessionConfig config, boolean member) {
 		this.config = config;
@@ -73,7 +73,8 @@ final class LinkProblem {
 	}
 
 	boolean hadConnectedBy(long time) {
-		return this.firstConnectedAt != null && time - this.firstConnectedAt >= 0;
+		Long first = this.firstConnectedAt;
+		return first != null && time - first >= 0;
 	}
 
 	/**

@@ -20,11 +20,13 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.problem.StartupDelay;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.cache.CacheLogs;
 import io.github.atomixspring.session.Session;
@@ -78,9 +80,10 @@ public final class CacheOutage {
 	/**
 	 * Whether the node has yet to connect, and so logs by itself what it waits for.
 	 */
-	private volatile boolean starting;
+	private final BooleanSupplier starting;
 
-	CacheOutage(Scheduler scheduler) {
+	CacheOutage(Scheduler scheduler, BooleanSupplier starting) {
+		this.starting = starting;
 		this.warnings = new Interval(WARNING_INTERVAL.toNanos(), scheduler::nanoTime);
 		this.scheduler = scheduler;
 		this.noted = scheduler.nanoTime() - NOTE_INTERVAL.toNanos();
@@ -92,17 +95,13 @@ public final class CacheOutage {
 	 * @param session the session of the node
 	 */
 	public static CacheOutage of(Session session) {
-		CacheOutage outage = new CacheOutage(Schedulers.of(session));
-		outage.starting = true;
+		CacheOutage outage = new CacheOutage(Schedulers.of(session),
+				() -> session instanceof SchedulerProvider node && node.isStarting());
 		session.addListener((id, state) -> {
 			if (state == SessionState.CONNECTED) {
-				outage.starting = false;
 				outage.answered();
 			}
 		});
-		if (session.id() != 0) {
-			outage.starting = false;
-		}
 		return outage;
 	}
 
@@ -147,7 +146,7 @@ public final class CacheOutage {
 		if (!this.told.compareAndSet(false, true)) {
 			return;
 		}
-		if (this.starting) {
+		if (this.starting.getAsBoolean()) {
 			logger.info("Shared caches are bypassed until this instance is connected to its cluster");
 		}
 		else {

@@ -102,7 +102,7 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		this.atomix = atomix;
 		this.map = MarkedPrimitives.cache(() -> atomix.map(mapName, options.mapOptions()));
 		this.failFast = outage == null;
-		this.outage = (outage != null) ? outage : new CacheOutage(Schedulers.of(atomix));
+		this.outage = (outage != null) ? outage : new CacheOutage(Schedulers.of(atomix), () -> false);
 		this.timeToLive = options.timeToLive();
 		this.keys = new CacheKeys(atomix, name, options.keyCodec());
 		this.values = new CacheValues(atomix, name, options.valueCodec(), options.keepOnClassChange());
