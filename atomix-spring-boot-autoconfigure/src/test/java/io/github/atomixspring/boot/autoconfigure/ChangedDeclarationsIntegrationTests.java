@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mockito.AdditionalAnswers;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -50,7 +51,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.BDDMockito.willDoNothing;
 import static org.mockito.Mockito.mock;
 
@@ -61,7 +61,7 @@ import static org.mockito.Mockito.mock;
 @ExtendWith({ SingleMember.class, OutputCaptureExtension.class })
 class ChangedDeclarationsIntegrationTests {
 
-	private final Atomix node = mock(Atomix.class, delegatesTo(SingleMember.atomix()));
+	private final Atomix node = mock(Atomix.class, AdditionalAnswers.delegatesTo(SingleMember.atomix()));
 
 	private final String name = "n" + UUID.randomUUID();
 

@@ -177,15 +177,14 @@ class UnknownPropertiesTests {
 	@ValueSource(strings = { "security.secrt", "secret", "secrt", "securty.secrt", "security.previous",
 			"previous-secrt", "cluster.key", "security.secret.value", "security" })
 	void misspelledSecretIsNotShown(String name, CapturedOutput output) {
-		this.contextRunner.withPropertyValues("atomix." + name + "=k7Qz9w").run((context) -> {
-			assertThat(context).getFailure()
+		this.contextRunner.withPropertyValues("atomix." + name + "=k7Qz9w")
+			.run((context) -> assertThat(context).getFailure()
 				.isInstanceOf(InvalidConfigurationException.class)
 				.hasMessageContaining("'atomix." + name + "'")
 				.hasMessageNotContaining("k7Qz9w")
 				.cause()
 				.isInstanceOfSatisfying(UnboundConfigurationPropertiesException.class,
-						(cause) -> assertThat(cause.getUnboundProperties()).asString().doesNotContain("k7Qz9w"));
-		});
+						(cause) -> assertThat(cause.getUnboundProperties()).asString().doesNotContain("k7Qz9w")));
 		assertThat(output).doesNotContain("k7Qz9w");
 	}
 
