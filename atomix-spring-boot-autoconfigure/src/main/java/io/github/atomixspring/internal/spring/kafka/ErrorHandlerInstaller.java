@@ -106,7 +106,7 @@ public final class ErrorHandlerInstaller implements SmartLifecycle {
 
 	// In a transaction, an error handler would take the place of the rollback.
 	@SuppressWarnings("removal")
-	private static boolean isTransactional(ContainerProperties properties) {
+	static boolean isTransactional(ContainerProperties properties) {
 		return properties.getKafkaAwareTransactionManager() != null || properties.getTransactionManager() != null;
 	}
 

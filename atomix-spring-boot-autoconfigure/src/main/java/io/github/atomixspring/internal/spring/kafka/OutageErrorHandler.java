@@ -41,6 +41,7 @@ import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.support.TopicPartitionOffset;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.backoff.FixedBackOff;
 
 /**
@@ -84,6 +85,7 @@ final class OutageErrorHandler implements CommonErrorHandler {
 	@Override
 	public void handleRemaining(Exception failure, List<ConsumerRecord<?, ?>> records, Consumer<?, ?> consumer,
 			MessageListenerContainer container) {
+		rethrowInTransaction(failure, container);
 		CommonErrorHandler handler = (noticeOutage(failure, container)) ? this.waiting : this.standard;
 		handler.handleRemaining(failure, records, consumer, container);
 	}
@@ -91,6 +93,7 @@ final class OutageErrorHandler implements CommonErrorHandler {
 	@Override
 	public void handleBatch(Exception failure, ConsumerRecords<?, ?> records, Consumer<?, ?> consumer,
 			MessageListenerContainer container, Runnable listener) {
+		rethrowInTransaction(failure, container);
 		Exception outage = (noticeOutage(failure, container)) ? failure
 				: retryBatch(failure, records, consumer, container, listener);
 		if (outage == null) {
@@ -106,6 +109,15 @@ final class OutageErrorHandler implements CommonErrorHandler {
 		// forever if the batch then failed for another reason.
 		this.waiting.handleBatch(new BatchListenerFailedException("The cluster is unavailable", outage, 0), records,
 				consumer, container, listener);
+	}
+
+	/**
+	 * Lets a container roll back that got its transaction manager after this handler.
+	 */
+	private static void rethrowInTransaction(Exception failure, MessageListenerContainer container) {
+		if (ErrorHandlerInstaller.isTransactional(container.getContainerProperties())) {
+			ReflectionUtils.rethrowRuntimeException(failure);
+		}
 	}
 
 	/**

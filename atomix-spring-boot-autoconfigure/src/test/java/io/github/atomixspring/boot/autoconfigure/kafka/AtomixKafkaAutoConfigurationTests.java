@@ -37,6 +37,7 @@ import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.transaction.KafkaAwareTransactionManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -90,6 +91,22 @@ class AtomixKafkaAutoConfigurationTests {
 				(container) -> container.getContainerProperties().setKafkaAwareTransactionManager(manager));
 		this.withListener.withBean(KafkaAwareTransactionManager.class, () -> manager)
 			.run((context) -> assertThat(handlers(context)).containsOnlyNulls());
+	}
+
+	@Test
+	void containerThatBecomesTransactionalLaterRollsBack() {
+		this.withListener.run((context) -> {
+			ConcurrentMessageListenerContainer<?, ?> later = this.factory.createContainer("later");
+			later.getContainerProperties().setKafkaAwareTransactionManager(mock());
+			CommonErrorHandler handler = later.getCommonErrorHandler();
+			RuntimeException failure = new IllegalStateException();
+			assertThatIllegalStateException()
+				.isThrownBy(() -> handler.handleRemaining(failure, List.of(), mock(), later))
+				.isSameAs(failure);
+			assertThatIllegalStateException()
+				.isThrownBy(() -> handler.handleBatch(failure, mock(), mock(), later, mock()))
+				.isSameAs(failure);
+		});
 	}
 
 	@Test
