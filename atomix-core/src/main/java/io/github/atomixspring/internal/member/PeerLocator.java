@@ -64,7 +64,8 @@ final class PeerLocator {
 			List<String> addresses = addresses(peer, others);
 			if (addresses.size() > 1 && !peer.node().equals(this.context.config().self().id())
 					&& this.asked.add(peer.id())) {
-				ask(peer, addresses, 0).thenCompose((done) -> this.context.scheduler().delay(PAUSE))
+				ask(peer, addresses, 0, hasOwnAddress(peers))
+					.thenCompose((done) -> this.context.scheduler().delay(PAUSE))
 					.whenComplete((paused, failure) -> this.asked.remove(peer.id()));
 			}
 		}
@@ -84,7 +85,13 @@ final class PeerLocator {
 		return Stream.concat(own, reported).distinct().toList();
 	}
 
-	private CompletableFuture<Void> ask(PeerInfo peer, List<String> addresses, int attempt) {
+	/**
+	 * Tries the addresses in turn. A copy of a whole cluster must not mix with the
+	 * original, which has the same peer ids and still runs at the addresses in the log. A
+	 * member that has moved therefore only trusts an unexpected address if the peer there
+	 * knows of the move.
+	 */
+	private CompletableFuture<Void> ask(PeerInfo peer, List<String> addresses, int attempt, boolean unmoved) {
 		if (attempt == addresses.size()) {
 			// The roll call reports a peer that answers nowhere.
 			return CompletableFuture.completedFuture(null);
@@ -93,24 +100,19 @@ final class PeerLocator {
 		return this.describer
 			.describe(new PeerInfo(peer.id(), address).toMember(), this.context.view().requestWithoutMembers(), TIMEOUT)
 			.handle((answer, failure) -> failure == null && answer.peer().equals(peer.id())
-					&& (attempt == 0 || expectsThisMemberHere(answer)))
+					&& (attempt == 0 || unmoved || hasOwnAddress(answer.peers())))
 			.thenCompose((found) -> {
 				if (!found) {
-					return ask(peer, addresses, attempt + 1);
+					return ask(peer, addresses, attempt + 1, unmoved);
 				}
 				this.context.memberList().reached(peer, address);
 				return CompletableFuture.completedFuture(null);
 			});
 	}
 
-	/**
-	 * Keeps a copy of a whole cluster from mixing with the original, which has the same
-	 * peer ids and still runs at the addresses in the log.
-	 */
-	private boolean expectsThisMemberHere(NodeDescription answer) {
+	private boolean hasOwnAddress(List<PeerInfo> peers) {
 		Member self = this.context.config().self();
-		return answer.peers()
-			.stream()
+		return peers.stream()
 			.anyMatch((peer) -> peer.node().equals(self.id()) && peer.address().equals(self.address()));
 	}
 

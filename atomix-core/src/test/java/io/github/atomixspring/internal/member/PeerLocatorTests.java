@@ -83,6 +83,13 @@ class PeerLocatorTests {
 	}
 
 	@Test
+	void membersWhoseListsAreOutdatedAboutEachOtherMeet() {
+		run("logged", "b@1", "former:1");
+		this.locator.advance(List.of(new PeerInfo("a@1", "here:1"), PEER), List.of());
+		assertThat(this.members.current(PEER).address()).isEqualTo("logged:1");
+	}
+
+	@Test
 	void peersWithOneAddressAreNotAsked() {
 		assertThat(locate(new PeerInfo("b@1", "listed:1"))).isEqualTo("listed:1");
 		assertThat(locate(new PeerInfo("d@1", "added:1"))).isEqualTo("added:1");
