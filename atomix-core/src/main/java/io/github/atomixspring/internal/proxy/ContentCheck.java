@@ -18,9 +18,14 @@ package io.github.atomixspring.internal.proxy;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -30,6 +35,7 @@ import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.primitive.ReadConsistency;
+import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +53,14 @@ public final class ContentCheck {
 	public static final int PAGE_ENTRIES = 16;
 
 	private static final Logger logger = LoggerFactory.getLogger(ContentCheck.class);
+
+	private static final int MAX_REMEMBERED = 1000;
+
+	/**
+	 * The hashes of the keys' encodings that each session has checked, so that code which
+	 * closes a primitive after each use pays only once.
+	 */
+	private static final Map<PrimitiveSession, Set<Integer>> checked = Collections.synchronizedMap(new WeakHashMap<>());
 
 	private final AbstractPrimitive primitive;
 
@@ -87,12 +101,22 @@ public final class ContentCheck {
 	}
 
 	private void runAtNextKey(Encoding<?> encoding) {
-		encoding.atNextKey(() -> run().whenComplete((done, failure) -> {
-			if (failure != null) {
-				logger.debug("The entries of the {} cannot be checked yet", this.primitive, failure);
-				this.primitive.session().schedule(Declaration.PAUSE, () -> runAtNextKey(encoding));
+		encoding.atNextKey(() -> {
+			Set<Integer> hashes = checked.computeIfAbsent(this.primitive.session(),
+					(session) -> ConcurrentHashMap.newKeySet());
+			if (hashes.size() > MAX_REMEMBERED) {
+				hashes.clear();
 			}
-		}));
+			if (hashes.add(encoding.hash())) {
+				run().whenComplete((done, failure) -> {
+					if (failure != null) {
+						logger.debug("The entries of the {} cannot be checked yet", this.primitive, failure);
+						hashes.remove(encoding.hash());
+						this.primitive.session().schedule(Declaration.PAUSE, () -> runAtNextKey(encoding));
+					}
+				});
+			}
+		});
 	}
 
 	@Nullable String problem() {

@@ -103,6 +103,8 @@ class ContentCheckTests {
 		map.get(new Key("north", 1));
 		map.get(new Key("north", 2));
 		assertThat(node.queried()).hasSize(5);
+		map(node, Key.class).get(new Key("north", 3));
+		assertThat(node.queried()).as("after the map was opened again").hasSize(6);
 	}
 
 	private FakeSession node() {
