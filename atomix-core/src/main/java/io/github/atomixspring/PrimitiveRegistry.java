@@ -212,7 +212,7 @@ final class PrimitiveRegistry {
 					return (P) primitive;
 				}
 			}
-			else {
+			else if (!(primitive instanceof SharedPrimitive shared && shared.finishClose())) {
 				throw new IllegalArgumentException(type + " '" + name + "' is in use on this instance with "
 						+ instance.options + " and cannot be obtained with " + options + ": use the same options "
 						+ "everywhere, or close it first");

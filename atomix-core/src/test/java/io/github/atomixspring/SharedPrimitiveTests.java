@@ -126,6 +126,38 @@ class SharedPrimitiveTests {
 	}
 
 	@Test
+	void threadThatOnlyObtainsAnObjectDoesNotKeepItOpenForLong() throws Exception {
+		try (DistributedSemaphore semaphore = inWorker(() -> this.node.semaphore("a", 1));
+				DistributedLeaderElection election = inWorker(() -> this.node.election("a"))) {
+			semaphore.acquire();
+			election.campaign("first");
+		}
+		this.cluster.advance(Duration.ofSeconds(6));
+		assertThat(this.node.size()).isZero();
+	}
+
+	@Test
+	void closedSemaphoreCanBeObtainedWithAnotherNumber() throws Exception {
+		try (DistributedSemaphore semaphore = inWorker(() -> this.node.semaphore("a", 3))) {
+			semaphore.acquire();
+		}
+		assertThat(this.node.semaphore("a", 2).availablePermits()).isEqualTo(2);
+		assertThatExceptionOfType(IllegalArgumentException.class).isThrownBy(() -> this.node.semaphore("a", 3));
+	}
+
+	@Test
+	void closeOutsideABlockEndsAllHandlesOfItsThread() {
+		for (int i = 0; i < 3; i++) {
+			this.node.semaphore("a", 3).async().acquire().join();
+			this.node.lock("a").async().tryLock().join();
+		}
+		this.node.semaphore("a", 3).close();
+		this.node.lock("a").close();
+		assertThat(this.other.semaphore("a", 3).availablePermits()).isEqualTo(3);
+		assertThat(this.other.lock("a").isLocked()).isFalse();
+	}
+
+	@Test
 	void semaphoreKeepsThePermitsAndWaitsOfOtherThreads() throws Exception {
 		inWorker(() -> this.node.semaphore("a", 2).tryAcquire());
 		CompletableFuture<PermitHandle> wait;

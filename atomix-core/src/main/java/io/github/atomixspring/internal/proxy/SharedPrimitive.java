@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.proxy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -40,12 +41,25 @@ public abstract class SharedPrimitive extends AbstractPrimitive {
 
 	private static final Logger logger = LoggerFactory.getLogger(SharedPrimitive.class);
 
-	/** Guards itself, {@link #threads} and {@link #retired}. */
+	/**
+	 * How long a closed object stays open for a thread that has obtained it. That thread
+	 * may never make a call.
+	 */
+	private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
+
+	/** Guards itself and the other fields. */
 	private final Map<Thread, ThreadUse> uses = new WeakHashMap<>(2);
 
 	private long threads;
 
 	private boolean retired;
+
+	/** Whether a thread has closed this object, and none has obtained it since. */
+	private boolean closePending;
+
+	private long closes;
+
+	private boolean graceRunning;
 
 	protected SharedPrimitive(PrimitiveSession session, PrimitiveType type, String name,
 			@Nullable List<Setting> configuration, Runnable onClose) {
@@ -59,6 +73,7 @@ public abstract class SharedPrimitive extends AbstractPrimitive {
 	public final boolean obtain() {
 		synchronized (this.uses) {
 			if (!this.retired) {
+				this.closePending = false;
 				use().obtained();
 				return true;
 			}
@@ -117,6 +132,41 @@ public abstract class SharedPrimitive extends AbstractPrimitive {
 	private boolean retireIfUnused() {
 		synchronized (this.uses) {
 			this.retired |= !isUsed() && !isKeptOpen() && !expectsOtherThreads();
+			this.closePending = true;
+			this.closes++;
+			if (!this.retired && !this.graceRunning && type() != PrimitiveType.LOCK) {
+				beginGracePeriod();
+			}
+			return this.retired;
+		}
+	}
+
+	private void beginGracePeriod() {
+		long before = this.closes;
+		this.graceRunning = true;
+		session().schedule(GRACE_PERIOD, () -> closeLaterIf(() -> {
+			synchronized (this.uses) {
+				if (this.closes != before) {
+					beginGracePeriod();
+					return false;
+				}
+				this.graceRunning = false;
+				return retireIfClosePending();
+			}
+		}));
+	}
+
+	/**
+	 * Closes this object if it only stayed open for threads that have not used it.
+	 * @return whether it was closed
+	 */
+	public final boolean finishClose() {
+		return closeIf(this::retireIfClosePending);
+	}
+
+	private boolean retireIfClosePending() {
+		synchronized (this.uses) {
+			this.retired |= this.closePending && !isUsed() && !isKeptOpen();
 			return this.retired;
 		}
 	}

@@ -36,6 +36,9 @@ public final class ThreadUse {
 
 	private int cleanupSize;
 
+	/** Counts the pieces of work for which the thread has made requests. */
+	private long block;
+
 	private boolean attempted;
 
 	private boolean justObtained;
@@ -86,10 +89,11 @@ public final class ThreadUse {
 	}
 
 	/**
-	 * Leaves the asynchronous requests that the thread has made so far to their handles.
+	 * Leaves the asynchronous requests that the thread has made so far to their handles,
+	 * when its current block ends.
 	 */
 	public void disownRequests() {
-		this.requests.clear();
+		this.block++;
 	}
 
 	void addRequest(BooleanSupplier active, Runnable withdrawal) {
@@ -97,7 +101,7 @@ public final class ThreadUse {
 			this.requests.removeIf((request) -> !request.active().getAsBoolean());
 			this.cleanupSize = 2 * this.requests.size();
 		}
-		this.requests.add(new Request(active, withdrawal));
+		this.requests.add(new Request(this.block, active, withdrawal));
 	}
 
 	/**
@@ -116,9 +120,11 @@ public final class ThreadUse {
 		this.expected = false;
 		this.listeners.forEach(Registration::close);
 		this.listeners.clear();
-		// The latest first, so that a release is not granted to a wait that is about to
-		// end.
-		while (!this.requests.isEmpty()) {
+		// atomix.lock(name).close() is not the end of a block, and ends all requests.
+		long first = (this.justObtained) ? 0 : this.block;
+		// The latest request goes first, so that a release is not granted to a wait that
+		// is about to end.
+		while (!this.requests.isEmpty() && this.requests.get(this.requests.size() - 1).block() >= first) {
 			Request request = this.requests.remove(this.requests.size() - 1);
 			if (request.active().getAsBoolean()) {
 				request.withdrawal().run();
@@ -126,7 +132,7 @@ public final class ThreadUse {
 		}
 	}
 
-	private record Request(BooleanSupplier active, Runnable withdrawal) {
+	private record Request(long block, BooleanSupplier active, Runnable withdrawal) {
 	}
 
 }
