@@ -30,6 +30,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.transaction.PlatformTransactionManager;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that lets Kafka listeners with the
@@ -38,7 +39,7 @@ import org.springframework.kafka.listener.DefaultErrorHandler;
  * @since 0.1.0
  */
 @AutoConfiguration(after = AtomixAutoConfiguration.class)
-@ConditionalOnClass(DefaultErrorHandler.class)
+@ConditionalOnClass({ DefaultErrorHandler.class, PlatformTransactionManager.class })
 @ConditionalOnBooleanProperty(name = "atomix.kafka.enabled", matchIfMissing = true)
 @ConditionalOnBean(Atomix.class)
 @EnableConfigurationProperties(AtomixKafkaProperties.class)
