@@ -101,7 +101,7 @@ class MissingMembersIntegrationTests {
 	private List<String> lines(String output, int index, String text) {
 		return output.lines()
 			.filter((line) -> line.contains("Instance '" + this.members.get(index) + "' " + WAITING)
-					&& line.endsWith(text))
+					&& line.contains(text))
 			.toList();
 	}
 
@@ -130,7 +130,7 @@ class MissingMembersIntegrationTests {
 				+ this.members.get(2) + "]";
 		Awaitility.await("line about those who have not come back")
 			.atMost(Limits.TIMEOUT)
-			.until(() -> !lines(output.toString().substring(before), 0, left).isEmpty());
+			.until(() -> !lines(output.toString().substring(before), 0, left + "; a majority").isEmpty());
 		close(again);
 	}
 
