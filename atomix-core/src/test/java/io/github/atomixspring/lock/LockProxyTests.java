@@ -454,6 +454,16 @@ class LockProxyTests {
 	}
 
 	@Test
+	void grantIsKeptBackByALockThatWasCreatedWhileSuspended() {
+		this.session.suspend();
+		CompletableFuture<LockHandle> wait = create(this.session).async().lock();
+		assertThat(this.other.isLocked()).isTrue();
+		assertThat(wait).isNotDone();
+		this.session.resume();
+		assertThat(wait.join().isHeld()).isTrue();
+	}
+
+	@Test
 	void grantKeptBackIsNothingWorthAfterExpiry() {
 		LockHandle holder = this.other.async().lock().join();
 		CompletableFuture<LockHandle> wait = this.lock.async().lock();

@@ -447,6 +447,16 @@ class SemaphoreProxyTests {
 	}
 
 	@Test
+	void grantIsKeptBackByASemaphoreThatWasCreatedWhileSuspended() {
+		this.session.suspend();
+		CompletableFuture<PermitHandle> wait = create(this.session, 3).async().acquire();
+		assertThat(this.other.availablePermits()).isEqualTo(2);
+		assertThat(wait).isNotDone();
+		this.session.resume();
+		assertThat(wait.join().isHeld()).isTrue();
+	}
+
+	@Test
 	void grantInTheMomentOfASuspensionIsLost() {
 		List<Runnable> callbacks = new CopyOnWriteArrayList<>();
 		this.session.withCallbackExecutor(callbacks::add);

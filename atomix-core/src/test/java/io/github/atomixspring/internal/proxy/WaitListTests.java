@@ -411,6 +411,19 @@ class WaitListTests {
 	}
 
 	@Test
+	void grantIsToldWhenASuspensionEndsWithoutAnEvent() {
+		this.session.suspend();
+		Wait<Long> wait = new LockWaits(this.session).begin();
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(wait.outcome()).isNotDone();
+		this.session.withTransport(new ArrayList<Runnable>()::add);
+		this.session.resume();
+		assertThat(wait.outcome()).isNotDone();
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(token(wait)).isPositive();
+	}
+
+	@Test
 	void grantWhileSuspendedIsToldAtOnceWhereItIsForGood() {
 		this.own.lost = new UnknownOutcomeException("?", "test", null);
 		Wait<Long> first = this.other.begin();
