@@ -30,6 +30,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.lock.LockLostException;
+import io.github.atomixspring.primitive.UnavailableException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -153,6 +155,17 @@ class KafkaListenerTests {
 	@Test
 	void recipeForAnOwnHandlerLosesNoRecord() throws SQLException {
 		assertRecipe("handler", KafkaRecipes.OwnHandler.class);
+	}
+
+	@Test
+	void recipeForAnOwnHandlerRetriesAnotherFailureAtTheEndOfAnOutage() {
+		ApplicationContextRunner shop = new ApplicationContextRunner().withUserConfiguration(ShopDatabase.Shop.class)
+			.withPropertyValues("atomix.enabled=false");
+		listening(shop, "aftermath", KafkaRecipes.OwnHandler.class, Aftermath.class).run((context) -> {
+			send("aftermath", "1");
+			this.await.until(() -> offset("aftermath", "batch") == 1);
+			assertThat(context.getBean(Bookings.class).booked("batch")).containsExactly("1");
+		});
 	}
 
 	@Test
@@ -281,6 +294,23 @@ class KafkaListenerTests {
 		void batch(List<String> orders) {
 			this.bookings.attempts("batch").add(orders.toString());
 			orders.forEach((order) -> this.bookings.bookLocked("batch", order));
+		}
+
+	}
+
+	static class Aftermath {
+
+		@Autowired
+		private Bookings bookings;
+
+		@KafkaListener(id = "batch", groupId = "${topic}-batch", topics = "${topic}", batch = "true")
+		void batch(List<String> orders) {
+			this.bookings.attempts("batch").add(orders.toString());
+			switch (this.bookings.attempts("batch").size()) {
+				case 1, 2 -> throw new UnavailableException("The cluster is paused", null);
+				case 3 -> throw new LockLostException("The session is suspended");
+				default -> orders.forEach((order) -> this.bookings.book("batch", order));
+			}
 		}
 
 	}

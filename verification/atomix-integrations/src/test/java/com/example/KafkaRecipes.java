@@ -53,7 +53,10 @@ final class KafkaRecipes {
 		@Bean
 		DefaultErrorHandler errorHandler(KafkaTemplate<?, ?> template) {
 			ConsumerRecordRecoverer recoverer = unlessOutage(new DeadLetterPublishingRecoverer(template));
-			return new DefaultErrorHandler(recoverer, new FixedBackOff(1000, 2));
+			DefaultErrorHandler handler = new DefaultErrorHandler(recoverer, new FixedBackOff(1000, 2));
+			// Otherwise, an outage can use up the attempts of a batch.
+			handler.setResetStateOnExceptionChange(true);
+			return handler;
 		}
 		// end::handler[]
 
