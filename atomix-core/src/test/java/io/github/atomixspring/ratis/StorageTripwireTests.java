@@ -17,7 +17,9 @@
 package io.github.atomixspring.ratis;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +32,10 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
 
 /**
  * Asserts the defects in how Ratis opens and maintains its files; see
@@ -112,6 +118,26 @@ class StorageTripwireTests extends AbstractServerTripwireTests {
 		await().until(() -> !isExecuting(worker, "SegmentedRaftLogWorker.run"));
 		assertThat(reply).isNotDone();
 		assertThat(info().isAlive()).isTrue();
+	}
+
+	@Test
+	void asksForTheSizeOfTheSegmentBeforeEachEntry() throws Exception {
+		try (SegmentedRaftLogOutputStream segment = new SegmentedRaftLogOutputStream(
+				writeSegment("log_0-1", 0, 1).toFile(), false, 4096, 4096, ByteBuffer.allocate(4096))) {
+			Object buffer = field(segment, "out").get(segment);
+			Field field = field(buffer, "fileChannel");
+			FileChannel channel = mock(FileChannel.class, delegatesTo(field.get(buffer)));
+			field.set(buffer, channel);
+			segment.write(entry(0));
+			segment.write(entry(1));
+			then(channel).should(times(2)).size();
+		}
+	}
+
+	private static Field field(Object owner, String name) throws NoSuchFieldException {
+		Field field = owner.getClass().getDeclaredField(name);
+		field.setAccessible(true);
+		return field;
 	}
 
 	@Test

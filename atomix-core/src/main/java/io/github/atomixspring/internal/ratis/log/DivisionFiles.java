@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.internal.ratis.patch.UnsyncedLog;
+import io.github.atomixspring.internal.ratis.patch.OpenSegment;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.DurableFiles;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -196,10 +196,11 @@ public final class DivisionFiles {
 	}
 
 	/**
-	 * Makes the coming flush of the log skip its fsync.
+	 * Saves the needless system calls of the coming flush of the log.
+	 * @param fsync whether the flush waits for the disk
 	 */
-	public void skipFsync() {
-		UnsyncedLog.skipFsync(this.division.getRaftLog());
+	public void prepareFlush(boolean fsync) {
+		OpenSegment.prepareFlush(this.division.getRaftLog(), fsync);
 	}
 
 	/**

@@ -29,11 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
- * Tests for {@link UnsyncedChannel}.
+ * Tests for {@link SegmentChannel}.
  */
-class UnsyncedChannelTests {
+class SegmentChannelTests {
 
 	@TempDir
 	private Path directory;
@@ -41,7 +42,7 @@ class UnsyncedChannelTests {
 	@Test
 	void positionAndSizeAreThoseOfTheFileAfterEachCall() throws IOException {
 		Random random = new Random(1);
-		try (FileChannel file = open(); FileChannel channel = new UnsyncedChannel(file)) {
+		try (FileChannel file = open(); FileChannel channel = new SegmentChannel(file, true)) {
 			for (int step = 0; step < 2000; step++) {
 				ByteBuffer buffer = ByteBuffer.allocate(random.nextInt(8));
 				long offset = random.nextInt(40);
@@ -63,12 +64,34 @@ class UnsyncedChannelTests {
 	@Test
 	void failedWriteLeavesNothingRemembered() throws IOException {
 		FileChannel file = open();
-		try (FileChannel channel = new UnsyncedChannel(file)) {
+		try (FileChannel channel = new SegmentChannel(file, true)) {
 			channel.write(ByteBuffer.allocate(1));
 			file.close();
 			assertThatExceptionOfType(ClosedChannelException.class)
 				.isThrownBy(() -> channel.write(ByteBuffer.allocate(1)));
 			assertThatExceptionOfType(ClosedChannelException.class).isThrownBy(channel::position);
+		}
+	}
+
+	@Test
+	void sizeIsRememberedAcrossAWriteAndItsFsync() throws IOException {
+		FileChannel file = open();
+		try (FileChannel channel = new SegmentChannel(file, true)) {
+			channel.write(ByteBuffer.allocate(3));
+			channel.force(false);
+			file.close();
+			assertThat(channel.size()).isEqualTo(3);
+		}
+	}
+
+	@Test
+	void failureOfAnFsyncReachesTheCaller() throws IOException {
+		FileChannel file = open();
+		try (FileChannel synced = new SegmentChannel(file, true);
+				FileChannel unsynced = new SegmentChannel(file, false)) {
+			file.close();
+			assertThatExceptionOfType(ClosedChannelException.class).isThrownBy(() -> synced.force(false));
+			assertThatNoException().isThrownBy(() -> unsynced.force(false));
 		}
 	}
 

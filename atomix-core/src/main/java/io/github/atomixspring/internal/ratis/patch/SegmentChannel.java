@@ -27,27 +27,32 @@ import java.nio.channels.WritableByteChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file channel that passes on everything but {@link #force}, see {@link UnsyncedLog}.
- * It also remembers its position and size, for which Ratis asks before each entry. Used
- * by one thread at a time, which must be the only writer of the file.
+ * A file channel that remembers its position and size, and can ignore {@link #force}.
+ * {@link OpenSegment} gives the reasons. It is used by one thread at a time, which must
+ * be the only writer of the file.
  */
-final class UnsyncedChannel extends FileChannel {
+final class SegmentChannel extends FileChannel {
 
 	private static final long UNKNOWN = -1;
 
 	private final FileChannel file;
 
+	private final boolean fsync;
+
 	private long position = UNKNOWN;
 
 	private long size = UNKNOWN;
 
-	UnsyncedChannel(FileChannel file) {
+	SegmentChannel(FileChannel file, boolean fsync) {
 		this.file = file;
+		this.fsync = fsync;
 	}
 
 	@Override
-	public void force(boolean metaData) {
-		// The operating system writes the file back when it sees fit.
+	public void force(boolean metaData) throws IOException {
+		if (this.fsync) {
+			this.file.force(metaData);
+		}
 	}
 
 	@Override
