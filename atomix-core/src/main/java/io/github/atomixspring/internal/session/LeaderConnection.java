@@ -203,8 +203,13 @@ final class LeaderConnection {
 		}
 	}
 
+	void sessionConnected() {
+		this.problem.connected(this.section.now());
+	}
+
 	/**
-	 * Returns whether a link had been ready between the start and a monotonic time.
+	 * Returns whether a session had been connected between the start and a monotonic
+	 * time.
 	 */
 	boolean hadConnectedBy(long time) {
 		return this.problem.hadConnectedBy(time);

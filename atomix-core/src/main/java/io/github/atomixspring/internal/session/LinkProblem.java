@@ -66,10 +66,16 @@ final class LinkProblem {
 			this.since = now;
 			this.loggedAt = now;
 		}
-		if (problem.isEmpty() && this.firstConnectedAt == null) {
+		this.text = problem;
+	}
+
+	/**
+	 * Takes note that a session is connected, which ends the start of the node.
+	 */
+	void connected(long now) {
+		if (this.firstConnectedAt == null) {
 			this.firstConnectedAt = now;
 		}
-		this.text = problem;
 	}
 
 	boolean hadConnectedBy(long time) {

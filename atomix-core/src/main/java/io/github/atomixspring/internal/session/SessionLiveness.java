@@ -61,11 +61,6 @@ final class SessionLiveness {
 	 */
 	private boolean established;
 
-	/**
-	 * Whether any session has been connected since the start.
-	 */
-	private boolean wasConnected;
-
 	SessionLiveness(CriticalSection section, SessionConfig config, LeaderConnection connection,
 			PendingOperations operations, AnnouncedState announced) {
 		this.section = section;
@@ -82,7 +77,6 @@ final class SessionLiveness {
 	 * Begins to send keep-alives.
 	 */
 	void start() {
-		this.wasConnected = false;
 		if (!this.announced.is(SessionState.SUSPENDED)) {
 			this.announced.enter(0, SessionState.SUSPENDED);
 		}
@@ -171,12 +165,13 @@ final class SessionLiveness {
 		boolean news = !this.announced.is(SessionState.CONNECTED);
 		if (news) {
 			logger.debug("Session {} of instance '{}' is connected", this.session, this.config.node());
-			if (this.wasConnected || this.connection.hasLoggedProblem()) {
+			boolean again = this.connection.hadConnectedBy(this.section.now());
+			this.connection.sessionConnected();
+			if (again || this.connection.hasLoggedProblem()) {
 				logger.info("Instance '{}' is connected to cluster '{}'{}", this.config.node(), this.config.cluster(),
-						(this.wasConnected) ? " again" : "");
+						(again) ? " again" : "");
 			}
 		}
-		this.wasConnected = true;
 		this.announced.connected(this.session, this.lease.deadline());
 		if (news) {
 			awaitLeaseEnd();

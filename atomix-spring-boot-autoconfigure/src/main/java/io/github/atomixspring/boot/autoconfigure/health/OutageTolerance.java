@@ -20,6 +20,8 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.problem.ProblemKind;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 
 import org.springframework.boot.health.contributor.Health;
@@ -36,24 +38,21 @@ final class OutageTolerance {
 
 	private final Atomix node;
 
-	private volatile boolean hasConnected;
-
 	private volatile boolean hasJoined;
 
 	OutageTolerance(Atomix node) {
 		this.node = node;
-		node.session().addListener((session, state) -> sessionIs(state));
-		sessionIs(node.session().state());
+		node.session().addListener((session, state) -> {
+			if (state == SessionState.CLOSED) {
+				this.hasJoined = false;
+			}
+		});
 	}
 
-	private void sessionIs(SessionState state) {
-		if (state == SessionState.CONNECTED) {
-			this.hasConnected = true;
-		}
-		else if (state == SessionState.CLOSED) {
-			this.hasConnected = false;
-			this.hasJoined = false;
-		}
+	private boolean hasConnected() {
+		Session session = this.node.session();
+		return session.state() != SessionState.CLOSED
+				&& !(session instanceof SchedulerProvider provider && provider.isStarting());
 	}
 
 	/**
@@ -69,9 +68,9 @@ final class OutageTolerance {
 
 	private boolean isTolerant() {
 		if (!(this.node instanceof AtomixReplica replica)) {
-			return this.hasConnected;
+			return hasConnected();
 		}
-		if (!this.hasJoined && this.hasConnected && replica.status().state() == NodeState.RUNNING) {
+		if (!this.hasJoined && hasConnected() && replica.status().state() == NodeState.RUNNING) {
 			this.hasJoined = true;
 		}
 		// The other instances can serve the requests of one that is cut off.

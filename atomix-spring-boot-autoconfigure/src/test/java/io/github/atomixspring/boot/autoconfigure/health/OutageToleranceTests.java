@@ -27,6 +27,7 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.problem.ProblemKind;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -55,8 +56,8 @@ class OutageToleranceTests {
 
 	private final AtomixReplica node = mock(AtomixReplica.class, RETURNS_DEEP_STUBS);
 
-	private final Session session = mock(Session.class,
-			withSettings().defaultAnswer(RETURNS_DEEP_STUBS).extraInterfaces(ProblemKind.Provider.class));
+	private final Session session = mock(Session.class, withSettings().defaultAnswer(RETURNS_DEEP_STUBS)
+		.extraInterfaces(ProblemKind.Provider.class, SchedulerProvider.class));
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(AtomixHealthContributorAutoConfiguration.class))
@@ -118,6 +119,13 @@ class OutageToleranceTests {
 	@Test
 	void nodeThatHasNeverJoinedIsNotUp() {
 		nodeIs(NodeState.JOINING, "Waiting to join");
+		afterJoining((health) -> assertThat(statuses(health)).contains(Status.OUT_OF_SERVICE));
+	}
+
+	@Test
+	void nodeThatHasNeverConnectedIsNotUp() {
+		given(((SchedulerProvider) this.session).isStarting()).willReturn(true);
+		given(this.session.state()).willReturn(SessionState.SUSPENDED);
 		afterJoining((health) -> assertThat(statuses(health)).contains(Status.OUT_OF_SERVICE));
 	}
 
