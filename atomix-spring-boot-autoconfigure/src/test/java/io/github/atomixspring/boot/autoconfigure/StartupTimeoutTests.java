@@ -152,7 +152,7 @@ class StartupTimeoutTests {
 	}
 
 	@Test
-	@DisabledOnOs(OS.WINDOWS)
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no SIGTERM")
 	void signalEndsTheWait() throws Exception {
 		Path log = this.directory.resolve("log");
 		List<String> command = new ArrayList<>(
