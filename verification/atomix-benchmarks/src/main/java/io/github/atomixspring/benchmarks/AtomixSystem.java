@@ -60,6 +60,11 @@ final class AtomixSystem implements KeyValueSystem {
 	 */
 	static final String PARTITIONS = "benchmark.partitions";
 
+	/**
+	 * The system property with the secret that turns on TLS for fixed members.
+	 */
+	static final String SECRET = "benchmark.secret";
+
 	private static final String CLUSTER = "benchmark";
 
 	private static final int BALLAST_BATCH = 2_000;
@@ -106,7 +111,16 @@ final class AtomixSystem implements KeyValueSystem {
 	}
 
 	static AtomixSystem fixedMember(Topology topology, String self, Path directory) {
-		return member(AtomixReplica.builder().members(members(topology)), topology, self, directory);
+		AtomixReplica.Builder builder = AtomixReplica.builder().members(members(topology));
+		if (hasSecret()) {
+			builder.secret(System.getProperty(SECRET));
+		}
+		return member(builder, topology, self, directory);
+	}
+
+	// The builders of earlier releases have no method for a secret.
+	private static boolean hasSecret() {
+		return System.getProperty(SECRET) != null;
 	}
 
 	/**
@@ -152,10 +166,12 @@ final class AtomixSystem implements KeyValueSystem {
 	}
 
 	private static AtomixClient newClient(Topology topology) {
-		// The first operation waits for the members to start, however slow the machine
-		// is.
-		return AtomixClient.builder()
-			.clusterName(CLUSTER)
+		AtomixClient.Builder builder = AtomixClient.builder();
+		if (hasSecret()) {
+			builder.secret(System.getProperty(SECRET));
+		}
+		// The first operation waits for the members to start, even on a slow machine.
+		return builder.clusterName(CLUSTER)
 			.operationTimeout(Polling.LIMIT)
 			.members(members(topology))
 			.partitions(partitions())

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -37,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 final class BenchmarkOptions {
 
 	static final String USAGE = """
-			Usage: ClusterBenchmark [--quick | --full | --goals | --tasks | --annotations | --published] [options]
+			Usage: ClusterBenchmark [--quick | --full | --goals | --tasks | --annotations | --published
+			                         | --fixed-members] [options]
 			  --quick                  about a minute for each system (the default)
 			  --full                   up to three minutes of warm-up for each system, seven rounds of 2 s
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
@@ -47,6 +49,8 @@ final class BenchmarkOptions {
 			                           and crashes; with --release, about an hour, and also tasks and puts
 			  --published              about 30 minutes: --tasks, and the other figures of
 			                           the recommended setup that the manual and the README show
+			  --fixed-members          about 15 minutes: fixed members with and without TLS, beside
+			                           ZooKeeper and Hazelcast
 			  --round-trip-micros N    the round trip between all processes, in all steps; needs root unless 0,
 			                           the default; --annotations and --published take times at 1000, and
 			                           rates on loopback
@@ -211,6 +215,7 @@ final class BenchmarkOptions {
 			case "--tasks" -> tasks();
 			case "--annotations" -> annotations();
 			case "--published" -> published();
+			case "--fixed-members" -> fixedMembers();
 			case "--backlog" -> this.backlog = Integer.parseInt(value(name, rest));
 			case "--release" -> this.release = SystemSpec.requireCore(Path.of(value(name, rest)));
 			case "--round-trip-micros" ->
@@ -291,6 +296,18 @@ final class BenchmarkOptions {
 		this.otherTrials = Map.of(Step.Kind.TASK_HEAP, 1);
 		this.minWarmUp = Duration.ofSeconds(70);
 		this.maxWarmUp = this.minWarmUp;
+	}
+
+	private void fixedMembers() {
+		this.defaultSystems = List.of("atomix", "atomix:secret:-D" + AtomixSystem.SECRET + "=" + UUID.randomUUID(),
+				"zookeeper", "hazelcast");
+		this.steps = List.of(Step.PUT_1, Step.PUT_32, Step.GET_1, Step.GET_32, Step.LOCK_1, Step.LOCK_32,
+				Step.HANDOVER_8, Step.FAILOVER);
+		this.rounds = 7;
+		this.trials = 5;
+		this.step = Duration.ofSeconds(1);
+		this.minWarmUp = Duration.ofSeconds(90);
+		this.maxWarmUp = Duration.ofMinutes(5);
 	}
 
 	private static String value(String name, List<String> rest) {

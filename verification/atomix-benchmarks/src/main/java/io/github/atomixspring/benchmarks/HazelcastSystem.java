@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.benchmarks;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,12 +25,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
+import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.cp.CPGroup;
+import com.hazelcast.cp.CPMember;
+import com.hazelcast.cp.CPSubsystemManagementService;
 import com.hazelcast.cp.IAtomicReference;
 import com.hazelcast.cp.internal.RaftService;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
@@ -137,6 +141,29 @@ final class HazelcastSystem implements KeyValueSystem {
 		RaftService raft = ((HazelcastInstanceProxy) this.hazelcast).getOriginal().node.getNodeEngine()
 			.getService(RaftService.SERVICE_NAME);
 		return raft.getLeadedGroups().stream().anyMatch((group) -> group.getName().equals(CPGroup.DEFAULT_GROUP_NAME));
+	}
+
+	/**
+	 * Replaces the member that was killed. Without persistence, a restarted process has a
+	 * new identity, and does not vote until it is promoted.
+	 */
+	@Override
+	public void awaitCaughtUp() throws IOException {
+		CPSubsystemManagementService management = this.hazelcast.getCPSubsystem().getCPSubsystemManagementService();
+		Member self = this.hazelcast.getCluster().getLocalMember();
+		for (CPMember member : management.getCPMembers().toCompletableFuture().join()) {
+			if (member.getAddress().equals(self.getAddress())) {
+				management.removeCPMember(member.getUuid()).toCompletableFuture().join();
+			}
+		}
+		Polling.await("the discovery of the CP members", management::isDiscoveryCompleted);
+		management.promoteToCPMember().toCompletableFuture().join();
+		Polling.await("the member to join the default group",
+				() -> management.getCPGroup(CPGroup.DEFAULT_GROUP_NAME)
+					.toCompletableFuture()
+					.join()
+					.members()
+					.contains(management.getLocalCPMember()));
 	}
 
 	@Override

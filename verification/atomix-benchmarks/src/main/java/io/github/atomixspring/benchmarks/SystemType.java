@@ -97,7 +97,7 @@ enum SystemType {
 			case INSERT -> this == PERSISTENT;
 			case IDLE, HEAP -> !members().isEmpty();
 			case START -> this == ATOMIX || this == ZOOKEEPER;
-			case FAILOVER -> this == ATOMIX || this == PERSISTENT || this == ZOOKEEPER;
+			case FAILOVER -> this == ATOMIX || this == PERSISTENT || this == ZOOKEEPER || this == HAZELCAST;
 			case PUBLISH_TO_ONE, PUBLISH_TO_FIFTY, QUEUE, LARGE_STATE -> this == ATOMIX;
 		};
 	}

@@ -59,7 +59,9 @@ final class Turns implements AutoCloseable {
 		}
 		this.previous = cluster;
 		for (Cluster other : this.clusters) {
-			if (other != cluster && other.system().type().survivesSuspension() && this.suspended.add(other)) {
+			// The trials of the other systems together outlast an election timeout.
+			if (other != cluster && !step.isTrial() && other.system().type().survivesSuspension()
+					&& this.suspended.add(other)) {
 				other.signal("STOP");
 			}
 		}

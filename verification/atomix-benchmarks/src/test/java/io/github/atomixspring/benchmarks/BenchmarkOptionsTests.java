@@ -46,6 +46,16 @@ class BenchmarkOptionsTests {
 	}
 
 	@Test
+	void fixedMembersAreComparedWithBothConsensusSystemsInEachStep() {
+		BenchmarkOptions options = BenchmarkOptions.parse("--fixed-members");
+		assertThat(options.steps()).contains(Step.PUT_1, Step.HANDOVER_8, Step.FAILOVER);
+		assertThat(options.systems()).allSatisfy(
+				(system) -> assertThat(options.steps()).allMatch((step) -> options.places(system, step).size() == 1))
+			.extracting(SystemSpec::name)
+			.containsExactly("atomix", "secret", "zookeeper", "hazelcast");
+	}
+
+	@Test
 	void variantsHaveNamesAndOptions() {
 		BenchmarkOptions options = BenchmarkOptions.parse("--system", "redisson", "--system",
 				"atomix:fast:-Da=b:c;-Dd=e", "--steps", "put_1,get_32", "--places", "leader", "--rounds", "5");
