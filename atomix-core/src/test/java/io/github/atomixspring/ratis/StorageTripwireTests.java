@@ -28,11 +28,11 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.junit.jupiter.api.Test;
+import org.mockito.AdditionalAnswers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
-import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.times;
@@ -126,7 +126,7 @@ class StorageTripwireTests extends AbstractServerTripwireTests {
 				writeSegment("log_0-1", 0, 1).toFile(), false, 4096, 4096, ByteBuffer.allocate(4096))) {
 			Object buffer = field(segment, "out").get(segment);
 			Field field = field(buffer, "fileChannel");
-			FileChannel channel = mock(FileChannel.class, delegatesTo(field.get(buffer)));
+			FileChannel channel = mock(FileChannel.class, AdditionalAnswers.delegatesTo(field.get(buffer)));
 			field.set(buffer, channel);
 			segment.write(entry(0));
 			segment.write(entry(1));
