@@ -77,8 +77,6 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<!-- These are not unit tests, so they also run with -DskipUnitTests. -->
-					<skipTests>${skipTests}</skipTests>
 					<systemPropertyVariables>
 						<h2.bindAddress>127.0.0.1</h2.bindAddress>
 					</systemPropertyVariables>
