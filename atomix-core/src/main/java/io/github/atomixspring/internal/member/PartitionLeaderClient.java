@@ -127,10 +127,19 @@ final class PartitionLeaderClient implements PartitionLeaders {
 		}
 		// Below the level RESTORE a partition has no pieces to discard.
 		return (piece.number() == BackupRequest.NO_PIECE) ? CompletableFuture.completedFuture(new RestoreProgress(0, 0))
-				: this.levels.require(partition, FeatureLevel.RESTORE).exceptionally((failure) -> {
-					throw new BackupException(
-							"The backup cannot be restored yet: " + FeatureLevelUpgrader.message(failure), failure);
-				}).thenCompose((raised) -> engine.backups().restore(piece));
+				: requireRestoreLevel(partition).thenCompose((raised) -> engine.backups().restore(piece));
+	}
+
+	private CompletableFuture<Void> requireRestoreLevel(int partition) {
+		// A new cluster raises its level by itself, and refuses another raise meanwhile.
+		return this.engines.get(partition)
+			.backups()
+			.awaitBootstrap()
+			.thenComposeAsync((level) -> this.levels.require(partition, FeatureLevel.RESTORE))
+			.exceptionally((failure) -> {
+				throw new BackupException("The backup cannot be restored yet: " + FeatureLevelUpgrader.message(failure),
+						failure);
+			});
 	}
 
 	private CompletableFuture<BackupReply> call(int partition, LogEntry.@Nullable Restore piece) {

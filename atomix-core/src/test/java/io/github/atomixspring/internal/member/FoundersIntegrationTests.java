@@ -19,9 +19,14 @@ package io.github.atomixspring.internal.member;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.consensus.EngineContext;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.ratis.TestEngines;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestCluster;
@@ -33,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of the feature level at which members of different releases form a cluster.
+ * Tests of the feature level at which members form a cluster.
  */
 @Tag("full-length")
 class FoundersIntegrationTests {
@@ -56,6 +61,34 @@ class FoundersIntegrationTests {
 			assertThat(newer.engine(0).level()).isEqualTo(FeatureLevel.KEY_MIGRATION);
 			TestCluster.atOnce(List.of(newer, older), RaftMember::terminate);
 		}
+	}
+
+	@Test
+	void restoreIntoANewClusterWaitsUntilTheMembersArePrepared(@TempDir Path directory) {
+		List<Member> members = List.of(new Member("n1", "127.0.0.1", FreePorts.find(1).get(0)));
+		ServerConfig config = TestConfig.of("new", "n1", members, directory.resolve("n1")).build();
+		CompletableFuture<Void> answers = new CompletableFuture<>();
+		try (RaftMember member = new RaftMember(config, preparingAfter(answers), null)) {
+			TestMembers.start(member);
+			Awaitility.await().until(() -> member.statistics().gateway().serving() == 1);
+			// The preparation excludes other changes while it waits for the members.
+			CompletableFuture<Void> exclusion = new CompletableFuture<>();
+			CompletableFuture<Void> released = member.levels().exclusively(() -> exclusion);
+			Backups backups = member.backups().orElseThrow();
+			Path backup = directory.resolve("backup");
+			backups.write(backup).join();
+			CompletableFuture<Void> restore = backups.restore(backup, Set.of());
+			Awaitility.await().until(() -> restore.isDone() || member.statistics().gateway().queued() > 0);
+			released.thenAccept(answers::complete);
+			exclusion.complete(null);
+			assertThat(restore).succeedsWithin(TestCluster.TIMEOUT);
+			assertThat(member.engine(0).level()).isEqualTo(FeatureLevel.LATEST);
+		}
+	}
+
+	private static Function<EngineContext, Engine> preparingAfter(CompletableFuture<Void> answers) {
+		return (context) -> new Engine(new EngineContext(context.config(), context.durability(), context.lease(),
+				() -> answers.thenCompose((answered) -> context.founders().get())));
 	}
 
 	private static RaftMember create(ServerConfig config, int known) {
