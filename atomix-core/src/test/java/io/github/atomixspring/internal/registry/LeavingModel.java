@@ -17,11 +17,15 @@
 package io.github.atomixspring.internal.registry;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.internal.net.calls.Gossip;
+import io.github.atomixspring.internal.registry.TakeoverPolicy.Decision;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,23 +46,26 @@ final class LeavingModel {
 
 	static StateSearch.Outcome<World> search(Flaw flaw) {
 		Node spare = new Node(Life.STAYING, Seat.NONE, false, 0, 0);
+		// Many states look the same to a node, and the policy takes most of the time.
+		Map<View, Decision> decisions = new HashMap<>();
+		Function<View, Decision> policy = (view) -> decisions.computeIfAbsent(view, (unknown) -> decide(view, flaw));
 		return StateSearch.run(new World(List.of(spare.voting(1), spare, spare), Event.NONE),
-				(world) -> steps(world, flaw), (world) -> check(world, flaw));
+				(world) -> steps(world, policy), (world) -> check(world, policy));
 	}
 
-	private static @Nullable String check(World world, Flaw flaw) {
+	private static @Nullable String check(World world, Function<View, Decision> policy) {
 		if (world.event() == Event.NEWER_LOG_IGNORED || world.event() == Event.TOOK_OVER_FOR_NOBODY) {
 			return world.event().toString();
 		}
 		List<Integer> living = world.living();
 		boolean stays = living.stream().anyMatch((node) -> world.node(node).life() == Life.STAYING);
 		boolean acts = living.stream()
-			.map((node) -> decide(world, node, living, true, flaw))
-			.anyMatch((decision) -> decision.compareTo(TakeoverPolicy.Decision.SEAL) >= 0);
+			.map((node) -> policy.apply(world.view(node, world.others(node), true)))
+			.anyMatch((decision) -> decision.compareTo(Decision.SEAL) >= 0);
 		return (stays && !acts) ? "all wait for each other" : null;
 	}
 
-	private static List<World> steps(World world, Flaw flaw) {
+	private static List<World> steps(World world, Function<View, Decision> policy) {
 		List<World> next = new ArrayList<>();
 		for (int index : world.living()) {
 			Node node = world.node(index);
@@ -67,11 +74,9 @@ final class LeavingModel {
 			if (world.isServing()) {
 				next.add(world.served(index));
 			}
-			for (int mask = 0; mask < (1 << NODES); mask++) {
-				int chosen = mask;
-				List<Integer> heard = world.living().stream().filter((other) -> (chosen & (1 << other)) != 0).toList();
+			for (List<Integer> heard : world.heardBy(index)) {
 				for (boolean expired : List.of(false, true)) {
-					switch (decide(world, index, heard, expired, flaw)) {
+					switch (policy.apply(world.view(index, heard, expired))) {
 						case SEAL -> next.add(world.with(index, node.afterSealing()));
 						case TAKE_OVER -> next.add(claim(world, index, heard, false));
 						case START_OVER -> next.add(claim(world, index, heard, true));
@@ -85,7 +90,7 @@ final class LeavingModel {
 
 	private static World claim(World world, int index, List<Integer> heard, boolean lossy) {
 		Node winner = world.node(index);
-		List<Node> others = heard.stream().filter((other) -> other != index).map(world::node).toList();
+		List<Node> others = heard.stream().map(world::node).toList();
 		Event event = Event.NONE;
 		// Otherwise it has all that was committed, as the other model shows.
 		if (lossy && others.stream().anyMatch((other) -> other.newest() > winner.newest())) {
@@ -106,23 +111,21 @@ final class LeavingModel {
 			.toList(), event);
 	}
 
-	private static TakeoverPolicy.Decision decide(World world, int index, List<Integer> heard, boolean expired,
-			Flaw flaw) {
-		String sketch = names(world, Seat.VOTER, " ") + names(world, Seat.JOINING, " +");
-		return TakeoverPolicy.decide(Sketches.record(sketch), gossip(world, index, flaw),
-				heard.stream().filter((other) -> other != index).map((other) -> gossip(world, other, flaw)).toList(),
-				expired, true);
+	private static Decision decide(View view, Flaw flaw) {
+		String sketch = names(view, Seat.VOTER, " ") + names(view, Seat.JOINING, " +");
+		return TakeoverPolicy.decide(Sketches.record(sketch), gossip(view, view.self(), flaw),
+				view.heard().stream().map((other) -> gossip(view, other, flaw)).toList(), view.expired(), true);
 	}
 
-	private static String names(World world, Seat seat, String prefix) {
+	private static String names(View view, Seat seat, String prefix) {
 		return IntStream.range(0, NODES)
-			.filter((node) -> world.node(node).seat() == seat)
+			.filter((node) -> view.nodes().get(node).seat() == seat)
 			.mapToObj((node) -> prefix + "n" + node)
 			.collect(Collectors.joining());
 	}
 
-	private static Gossip gossip(World world, int index, Flaw flaw) {
-		Node node = world.node(index);
+	private static Gossip gossip(View view, int index, Flaw flaw) {
+		Node node = view.nodes().get(index);
 		Gossip gossip = Sketches.node("n" + index, (node.sealed()) ? Gossip.Log.SEALED : Gossip.Log.VOTING, 1,
 				(node.log() > 0) ? node.log() : -1);
 		if (node.superseded() > 0 && flaw != Flaw.SUPERSEDED_LOGS_IGNORED) {
@@ -180,6 +183,14 @@ final class LeavingModel {
 
 	}
 
+	/**
+	 * What a node knows of a {@link World}. Of the nodes that it has not heard, it knows
+	 * only the seats, from the record.
+	 */
+	private record View(int self, List<Integer> heard, List<Node> nodes, boolean expired) {
+
+	}
+
 	record World(List<Node> nodes, Event event) {
 
 		Node node(int index) {
@@ -188,6 +199,27 @@ final class LeavingModel {
 
 		List<Integer> living() {
 			return IntStream.range(0, NODES).filter((index) -> node(index).life() != Life.GONE).boxed().toList();
+		}
+
+		List<Integer> others(int index) {
+			return living().stream().filter((other) -> other != index).toList();
+		}
+
+		// A node may hear any subset of the living others.
+		List<List<Integer>> heardBy(int index) {
+			List<Integer> others = others(index);
+			return IntStream.range(0, 1 << NODES)
+				.mapToObj((mask) -> others.stream().filter((other) -> (mask & (1 << other)) != 0).toList())
+				.distinct()
+				.toList();
+		}
+
+		View view(int index, List<Integer> heard, boolean expired) {
+			List<Node> known = IntStream.range(0, NODES)
+				.mapToObj(
+						(other) -> (other == index || heard.contains(other)) ? node(other) : node(other).in(Life.GONE))
+				.toList();
+			return new View(index, heard, known, expired);
 		}
 
 		World with(int index, Node node) {

@@ -17,9 +17,14 @@
 package io.github.atomixspring.internal.registry;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.net.calls.Gossip;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +53,10 @@ class TakeoverModelTests {
 	private static final int ALL = (1 << NODES) - 1;
 
 	private static final int NOBODY = -1;
+
+	private static final List<List<Integer>> SUBSETS = IntStream.rangeClosed(0, ALL)
+		.mapToObj((set) -> IntStream.rangeClosed(0, set).filter((subset) -> (subset & ~set) == 0).boxed().toList())
+		.toList();
 
 	@Test
 	void aSurvivorHasEverythingAndTheOthersCanCommitNothing() {
@@ -82,7 +91,10 @@ class TakeoverModelTests {
 	}
 
 	private static StateSearch.Outcome<World> search(Flaw flaw) {
-		return StateSearch.run(new World(1, 1, 1, 1, 0, 0, NOBODY), (world) -> steps(world, flaw),
+		// Many states look the same to a node, and the policy takes most of the time.
+		Map<View, Boolean> decisions = new HashMap<>();
+		Predicate<View> claims = (view) -> decisions.computeIfAbsent(view, (unknown) -> takesOver(view, flaw));
+		return StateSearch.run(new World(1, 1, 1, 1, 0, 0, NOBODY), (world) -> steps(world, flaw, claims),
 				TakeoverModelTests::check);
 	}
 
@@ -98,9 +110,9 @@ class TakeoverModelTests {
 		return (skips || isMajority(~world.sealed(), world.log())) ? "two clusters can answer" : null;
 	}
 
-	private static List<World> steps(World w, Flaw flaw) {
+	private static List<World> steps(World w, Flaw flaw, Predicate<View> claims) {
 		List<World> next = new ArrayList<>();
-		for (int reached : subsets(ALL & ~w.sealed())) {
+		for (int reached : SUBSETS.get(ALL & ~w.sealed())) {
 			for (int log : List.of(w.log(), w.after())) {
 				boolean possible = log == w.log() || !w.isAdding() || w.involved() != 0;
 				if (possible && isMajority(reached, log) && (reached & ~(w.before() | w.after())) == 0) {
@@ -122,7 +134,7 @@ class TakeoverModelTests {
 			if (has(w.before() | w.after(), node)) {
 				next.add(new World(w.before(), w.after(), w.log(), w.upToDate(), w.sealed() | (1 << node), w.involved(),
 						w.claimant()));
-				if (w.claimant() == NOBODY && has(w.sealed(), node) && mayClaim(w, node, flaw)) {
+				if (w.claimant() == NOBODY && has(w.sealed(), node) && w.views(node).anyMatch(claims)) {
 					next.add(new World(w.before(), w.after(), w.log(), w.upToDate(), w.sealed(), w.involved(), node));
 				}
 			}
@@ -130,24 +142,18 @@ class TakeoverModelTests {
 		return next.stream().map(World::withNewNodes).toList();
 	}
 
-	private static boolean mayClaim(World world, int node, Flaw flaw) {
+	private static boolean takesOver(View view, Flaw flaw) {
 		String change = (flaw == Flaw.CHANGE_IGNORED) ? ""
-				: names(world.after() & ~world.before(), " +") + names(world.before() & ~world.after(), " -");
-		ClusterRecord record = Sketches.record(names(world.before(), " ") + change);
-		List<Gossip> nodes = IntStream.range(0, NODES)
-			.mapToObj((other) -> Sketches.node("n" + other, new Gossip.Log(Sketches.GROUP,
-					(has(world.sealed(), other) || flaw == Flaw.OTHERS_NOT_SEALED) ? Gossip.Log.SEALED
-							: Gossip.Log.VOTING,
-					1, (has(world.upToDate(), other) && flaw != Flaw.LOGS_NOT_COMPARED) ? 2 : 1, record.oldVoters(),
-					List.of(), !has(world.involved(), other) || flaw == Flaw.VOTES_IGNORED)))
-			.toList();
-		return subsets((world.before() | world.after()) & ~(1 << node)).stream()
-			.anyMatch((heard) -> TakeoverPolicy.decide(record, nodes.get(node),
-					members(heard).mapToObj(nodes::get).toList(), false, true) == TakeoverPolicy.Decision.TAKE_OVER);
-	}
-
-	private static List<Integer> subsets(int set) {
-		return IntStream.rangeClosed(0, set).filter((subset) -> (subset & ~set) == 0).boxed().toList();
+				: names(view.after() & ~view.before(), " +") + names(view.before() & ~view.after(), " -");
+		ClusterRecord record = Sketches.record(names(view.before(), " ") + change);
+		IntFunction<Gossip> gossip = (node) -> Sketches.node("n" + node,
+				new Gossip.Log(Sketches.GROUP,
+						(has(view.sealed(), node) || flaw == Flaw.OTHERS_NOT_SEALED) ? Gossip.Log.SEALED
+								: Gossip.Log.VOTING,
+						1, (has(view.upToDate(), node) && flaw != Flaw.LOGS_NOT_COMPARED) ? 2 : 1, record.oldVoters(),
+						List.of(), !has(view.involved(), node) || flaw == Flaw.VOTES_IGNORED));
+		return TakeoverPolicy.decide(record, gossip.apply(view.node()), members(view.heard()).mapToObj(gossip).toList(),
+				false, true) == TakeoverPolicy.Decision.TAKE_OVER;
 	}
 
 	private static String names(int set, String prefix) {
@@ -196,6 +202,22 @@ class TakeoverModelTests {
 			return new World(this.before, this.after, this.log, this.upToDate & named, this.sealed & named,
 					this.involved, this.claimant);
 		}
+
+		Stream<View> views(int node) {
+			return SUBSETS.get((this.before | this.after) & ~(1 << node)).stream().map((heard) -> {
+				int known = heard | (1 << node);
+				return new View(this.before, this.after, node, heard, this.upToDate & known, this.sealed & known,
+						this.involved & known);
+			});
+		}
+
+	}
+
+	/**
+	 * What a node knows of a {@link World}: the record, itself, and the nodes that it has
+	 * heard.
+	 */
+	private record View(int before, int after, int node, int heard, int upToDate, int sealed, int involved) {
 
 	}
 
