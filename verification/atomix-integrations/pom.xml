@@ -84,4 +84,14 @@
 			</plugin>
 		</plugins>
 	</build>
+	<profiles>
+		<!-- No other step of CI builds this module, so this one must run all its tests, whatever their tags are. -->
+		<profile>
+			<id>only-slow</id>
+			<properties>
+				<groups />
+				<surefire.failIfNoTests>true</surefire.failIfNoTests>
+			</properties>
+		</profile>
+	</profiles>
 </project>
