@@ -23,7 +23,7 @@ jobs:
       fail-fast: false
       matrix:
         java: [17, 25]
-        step: [quick_tests, slow_core, slow_modules, faults, jpa_tests, release, style]
+        step: [quick_tests, slow_core, slow_modules, faults, boot_versions, release, style]
         include:
           - java: 17
             step: mysql
