@@ -39,6 +39,11 @@ class BytecodeTripwireTests {
 	}
 
 	@Test
+	void timeoutOfAnEarlierLeadershipTransfer() throws IOException {
+		assertThat(MethodDigest.of("server.impl.TransferLeadership#start")).isEqualTo("a185276d");
+	}
+
+	@Test
 	void firstElectionWithSlowVotes() throws IOException {
 		assertThat(MethodDigest.of("server.impl.RaftServerImpl#getRandomElectionTimeout",
 				"server.impl.LeaderElection#waitForResults", "server.impl.LeaderElection#askForVotes"))
