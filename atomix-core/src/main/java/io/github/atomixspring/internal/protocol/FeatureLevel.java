@@ -173,9 +173,14 @@ public final class FeatureLevel {
 	public static final int SET_ASIDE_TASKS = 6;
 
 	/**
+	 * The events that one log entry publishes to listeners have a limit.
+	 */
+	public static final int BOUNDED_EVENTS = 7;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
-	public static final int LATEST = EXCUSED_ATTEMPTS;
+	public static final int LATEST = BOUNDED_EVENTS;
 
 	private FeatureLevel() {
 	}
