@@ -19,10 +19,12 @@ package io.github.atomixspring.benchmarks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -47,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Our system, as its users see it, with its defaults.
  */
-final class AtomixSystem implements KeyValueSystem {
+final class AtomixSystem implements CrowdClient {
 
 	/**
 	 * System properties with this prefix are settings of Ratis for the members, to try
@@ -173,6 +175,7 @@ final class AtomixSystem implements KeyValueSystem {
 		// The first operation waits for the members to start, even on a slow machine.
 		return builder.clusterName(CLUSTER)
 			.operationTimeout(Polling.LIMIT)
+			.sessionTimeout(SESSION_TIMEOUT)
 			.members(members(topology))
 			.partitions(partitions())
 			.build();
@@ -268,6 +271,31 @@ final class AtomixSystem implements KeyValueSystem {
 				.boxed()
 				.collect(Collectors.toMap(Workload::key, (i) -> value)));
 		}
+	}
+
+	@Override
+	public void listen(String key, Consumer<byte[]> listener) {
+		map(key).addListener(key, (event) -> {
+			byte[] value = event.newValue();
+			if (value != null) {
+				listener.accept(value);
+			}
+		});
+	}
+
+	@Override
+	public int waiting(String lock) {
+		return this.atomix.lock(lock).queueLength();
+	}
+
+	@Override
+	public long sessionId() {
+		return this.atomix.session().id();
+	}
+
+	@Override
+	public long countLogSyncs(Duration period) {
+		return RatisLogSyncs.count((AtomixReplica) this.atomix, period);
 	}
 
 	@Override

@@ -39,7 +39,7 @@ final class BenchmarkOptions {
 
 	static final String USAGE = """
 			Usage: ClusterBenchmark [--quick | --full | --goals | --tasks | --annotations | --published
-			                         | --fixed-members] [options]
+			                         | --fixed-members | --many-clients] [options]
 			  --quick                  about a minute for each system (the default)
 			  --full                   up to three minutes of warm-up for each system, seven rounds of 2 s
 			  --goals                  about 13 minutes: all systems and steps that the goals need;
@@ -51,6 +51,9 @@ final class BenchmarkOptions {
 			                           the recommended setup that the manual and the README show
 			  --fixed-members          about 15 minutes: fixed members with and without TLS, beside
 			                           ZooKeeper and Hazelcast
+			  --many-clients           about 10 minutes: fixed members beside ZooKeeper, with many clients;
+			                           --trials counts the failovers of each size, and may be 0
+			  --clients A,B,...        the numbers of clients of --many-clients (default 20,200,1000)
 			  --round-trip-micros N    the round trip between all processes, in all steps; needs root unless 0,
 			                           the default; --annotations and --published take times at 1000, and
 			                           rates on loopback
@@ -84,7 +87,8 @@ final class BenchmarkOptions {
 			  --trials N               how often start, idle, snapshots, failover, backlogs and young
 			                           JVMs are measured (default 3; with --annotations 2, and 5 for crashes)
 			  --backlog N              the number of tasks in a backlog (default 50000); jobrunr gets a tenth
-			  --idle-seconds N         length of each measurement of the idle time (default 10)
+			  --idle-seconds N         length of each measurement of the idle time (default 10; with
+			                           --many-clients 20)
 			  --snapshot-entries N     the size of the state in a snapshot (default 1000000)
 			  --step-millis N          length of a step
 			  --warm-up-seconds MIN MAX
@@ -111,6 +115,8 @@ final class BenchmarkOptions {
 	private List<Step> steps = Stream.of(Step.values()).filter(Step::isLoad).toList();
 
 	private List<Place> places = List.of();
+
+	private List<Integer> clients = List.of();
 
 	private boolean goals;
 
@@ -177,12 +183,32 @@ final class BenchmarkOptions {
 		if (options.release != null) {
 			options.addRelease(options.release);
 		}
+		options.checkClients();
 		if (options.systems.stream().map(SystemSpec::name).distinct().count() < options.systems.size()) {
 			throw new IllegalArgumentException("Two systems have the same name: use --system TYPE:NAME");
 		}
 		// A jar that is missing is reported now, not after minutes.
 		options.systems.forEach(SystemSpec::jarsOfOtherBuild);
 		return options;
+	}
+
+	private void checkClients() {
+		if (this.clients.isEmpty()) {
+			return;
+		}
+		if (!this.steps.isEmpty()) {
+			throw new IllegalArgumentException("--clients needs --many-clients, which has no --steps");
+		}
+		if (this.clients.get(0) < 2) {
+			throw new IllegalArgumentException(
+					"--clients has " + this.clients.get(0) + ", but a handover needs at least 2 clients");
+		}
+		for (SystemSpec system : this.systems) {
+			if (!system.type().supportsCrowd()) {
+				throw new IllegalArgumentException(
+						"--many-clients measures atomix and zookeeper, but not " + system.name());
+			}
+		}
 	}
 
 	private void addRelease(Path core) {
@@ -216,6 +242,9 @@ final class BenchmarkOptions {
 			case "--annotations" -> annotations();
 			case "--published" -> published();
 			case "--fixed-members" -> fixedMembers();
+			case "--many-clients" -> manyClients();
+			case "--clients" ->
+				this.clients = list(value(name, rest), Integer::valueOf).stream().distinct().sorted().toList();
 			case "--backlog" -> this.backlog = Integer.parseInt(value(name, rest));
 			case "--release" -> this.release = SystemSpec.requireCore(Path.of(value(name, rest)));
 			case "--round-trip-micros" ->
@@ -310,6 +339,18 @@ final class BenchmarkOptions {
 		this.maxWarmUp = Duration.ofMinutes(5);
 	}
 
+	private void manyClients() {
+		this.defaultSystems = List.of("atomix", "zookeeper");
+		this.steps = List.of();
+		if (this.clients.isEmpty()) {
+			this.clients = List.of(20, 200, 1000);
+		}
+		this.step = Duration.ofSeconds(1);
+		this.idle = Duration.ofSeconds(20);
+		this.minWarmUp = Duration.ofSeconds(50);
+		this.maxWarmUp = this.minWarmUp;
+	}
+
 	private static String value(String name, List<String> rest) {
 		if (rest.isEmpty()) {
 			throw new IllegalArgumentException(name + " needs a value");
@@ -323,6 +364,13 @@ final class BenchmarkOptions {
 
 	List<SystemSpec> systems() {
 		return this.systems;
+	}
+
+	/**
+	 * Returns the numbers of clients in ascending order, or none for the other loads.
+	 */
+	List<Integer> clients() {
+		return this.clients;
 	}
 
 	List<String> jvmOptions() {
@@ -470,7 +518,10 @@ final class BenchmarkOptions {
 	}
 
 	WarmUp beginWarmUp(SystemSpec system) {
-		int percent = (this.published || this.annotations) ? publishedWarmUpPercent(system.type()) : 100;
+		return beginWarmUp((this.published || this.annotations) ? publishedWarmUpPercent(system.type()) : 100);
+	}
+
+	WarmUp beginWarmUp(int percent) {
 		return new WarmUp(this.minWarmUp.multipliedBy(percent).dividedBy(100),
 				this.maxWarmUp.multipliedBy(percent).dividedBy(100));
 	}

@@ -124,6 +124,37 @@ final class Cluster implements AutoCloseable {
 		return Duration.ofNanos(System.nanoTime() - begun);
 	}
 
+	/**
+	 * Starts the members and a process for many clients, instead of {@link #start()}.
+	 * @return that process, which has no clients yet
+	 * @throws IOException if it does not start
+	 */
+	Worker startWithCrowd() throws IOException {
+		for (String member : this.members) {
+			launch(member);
+		}
+		Worker crowd = launch(WorkerProcess.CROWD);
+		for (Worker worker : this.workers.values()) {
+			worker.awaitReady();
+		}
+		awaitLeader();
+		return crowd;
+	}
+
+	Worker leader() throws IOException {
+		return worker(awaitLeader());
+	}
+
+	/**
+	 * Starts a member that has been killed, and waits until it has caught up.
+	 * @throws IOException if it does not start
+	 */
+	void restart(Worker killed) throws IOException {
+		String member = this.members.stream().filter((name) -> worker(name) == killed).findFirst().orElseThrow();
+		launch(member).awaitReady();
+		worker(member).awaitCaughtUp();
+	}
+
 	private void startServer() throws IOException {
 		if (this.server != null) {
 			int port = Topology.withFreePorts(List.of("server")).port("server");
@@ -244,8 +275,7 @@ final class Cluster implements AutoCloseable {
 		}
 		StepResult result = client.endProbe();
 		if (step == Step.FAILOVER) {
-			launch(leader).awaitReady();
-			worker(leader).awaitCaughtUp();
+			restart(worker(leader));
 			client.run(Step.PUT_1, RECOVERY);
 		}
 		return result;

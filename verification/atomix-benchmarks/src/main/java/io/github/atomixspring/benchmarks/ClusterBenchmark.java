@@ -72,6 +72,8 @@ public final class ClusterBenchmark {
 
 	private final Measurements measurements;
 
+	private final CrowdReport crowdReport;
+
 	private final List<String> environment = new ArrayList<>();
 
 	/** The clusters that have not been closed. */
@@ -89,6 +91,8 @@ public final class ClusterBenchmark {
 		this.network = network;
 		this.options = options;
 		this.measurements = new Measurements(options.subjects());
+		this.crowdReport = new CrowdReport(options.systems().stream().map(SystemSpec::name).toList(),
+				options.clients());
 	}
 
 	/**
@@ -142,6 +146,9 @@ public final class ClusterBenchmark {
 		attempt("annotations", () -> measureMethods(directory));
 		attempt("tasks", () -> measureTasks(directory));
 		attempt("maps and locks", () -> measureCalls(directory));
+		if (!this.options.clients().isEmpty()) {
+			attempt("many clients", () -> measureCrowds(directory));
+		}
 		System.out.println(writeReport());
 		say("Written to " + this.options.output().toAbsolutePath());
 		if (this.failed) {
@@ -181,6 +188,23 @@ public final class ClusterBenchmark {
 		this.environment.add("FAILED: " + what + ": " + cause);
 		LoggerFactory.getLogger(ClusterBenchmark.class).error("FAILED: {}", what, cause);
 		writeReport();
+	}
+
+	/**
+	 * Runs one system after the other, because even idle clients would disturb the system
+	 * that has its turn.
+	 */
+	private void measureCrowds(Path directory) throws IOException {
+		this.network.setRoundTrip(this.options.roundTrip());
+		for (SystemSpec system : this.options.systems()) {
+			Cluster cluster = newCluster(system, system.type().members(), directory);
+			CrowdBenchmark benchmark = new CrowdBenchmark(cluster, this.options, this.crowdReport, this::say);
+			attempt(cluster, "many clients", () -> {
+				this.environment.addAll(benchmark.run());
+				close(cluster);
+			});
+			writeReport();
+		}
 	}
 
 	private void measureMethods(Path directory) throws IOException {
@@ -452,7 +476,8 @@ public final class ClusterBenchmark {
 			// What was measured while the processes were ending is wrong.
 			throw new IOException("The run was stopped");
 		}
-		String report = new Report(this.measurements, this.options.steps()).format(this.environment);
+		String report = new Report(this.measurements, this.options.steps()).format(this.environment)
+				+ this.crowdReport.format();
 		Path output = this.options.output().toAbsolutePath();
 		Files.createDirectories(output.getParent());
 		Files.writeString(output, report);

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.benchmarks;
 
+import java.time.Duration;
+
 /**
  * A member or a client of a system, in the process of a worker. Load can run in those
  * that are a {@link KeyValueSystem}.
@@ -41,6 +43,13 @@ interface Node {
 	 */
 	default void snapshot() {
 		throw new UnsupportedOperationException("There are no snapshots on demand");
+	}
+
+	/**
+	 * Waits for a period, and returns how often this member has synced its log meanwhile.
+	 */
+	default long countLogSyncs(Duration period) {
+		throw new UnsupportedOperationException("The fsyncs are not counted");
 	}
 
 }

@@ -212,4 +212,19 @@ enum SystemType {
 		};
 	}
 
+	boolean supportsCrowd() {
+		return this == ATOMIX || this == ZOOKEEPER;
+	}
+
+	/**
+	 * Starts one of many clients in this process.
+	 */
+	CrowdClient crowdClient(Topology topology) {
+		return switch (this) {
+			case ATOMIX -> AtomixSystem.client(topology);
+			case ZOOKEEPER -> ZooKeeperSystem.connectToAny(topology);
+			default -> throw new UnsupportedOperationException(this + " is not measured with many clients");
+		};
+	}
+
 }

@@ -53,7 +53,7 @@ final class Worker implements AutoCloseable {
 
 	/**
 	 * Starts a process.
-	 * @param self the member or {@link WorkerProcess#CLIENT}
+	 * @param self the member, {@link WorkerProcess#CLIENT} or {@link WorkerProcess#CROWD}
 	 * @param topology the members
 	 * @param directory where it keeps its data and log
 	 * @param jvmOptions the options of the virtual machine
@@ -114,6 +114,38 @@ final class Worker implements AutoCloseable {
 		return Long.parseLong(ask("heap", Polling.LIMIT));
 	}
 
+	int threads() throws IOException {
+		return Integer.parseInt(ask("threads", Polling.LIMIT));
+	}
+
+	long countLogSyncs(Duration period) throws IOException {
+		return Long.parseLong(ask("log-syncs " + period, period.plus(Polling.LIMIT)));
+	}
+
+	void resize(int clients) throws IOException {
+		ask("resize " + clients, Polling.LIMIT);
+	}
+
+	void staggerTimers() throws IOException {
+		ask("stagger", Polling.LIMIT);
+	}
+
+	void writeFromAll() throws IOException {
+		ask("write-from-all", Polling.LIMIT);
+	}
+
+	StepResult handOver(Duration duration) throws IOException {
+		return StepResult.parse(ask("hand-over " + duration, duration.plus(Polling.LIMIT)));
+	}
+
+	StepResult broadcast(Duration duration) throws IOException {
+		return StepResult.parse(ask("broadcast " + duration, duration.plus(Polling.LIMIT)));
+	}
+
+	int lostSessions() throws IOException {
+		return Integer.parseInt(ask("lost-sessions", Polling.LIMIT));
+	}
+
 	void ballast(int entries) throws IOException {
 		ask("ballast " + entries, Polling.LIMIT);
 	}
@@ -143,6 +175,10 @@ final class Worker implements AutoCloseable {
 		if (kill.onExit().join().exitValue() != 0) {
 			throw new IOException("The signal " + signal + " cannot be sent to " + this.name);
 		}
+	}
+
+	long pid() {
+		return this.process.pid();
 	}
 
 	void kill() {

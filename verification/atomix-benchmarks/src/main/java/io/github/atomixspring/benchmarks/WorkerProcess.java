@@ -44,6 +44,11 @@ public final class WorkerProcess {
 
 	static final String CLIENT = "client";
 
+	static final String CROWD = "clients";
+
+	/** This is the interval of our keep-alives. */
+	private static final Duration STAGGER = CrowdClient.SESSION_TIMEOUT.dividedBy(4);
+
 	private final Node node;
 
 	private final String self;
@@ -57,7 +62,8 @@ public final class WorkerProcess {
 
 	/**
 	 * Runs the process.
-	 * @param args system, member or {@value #CLIENT}, topology, directory
+	 * @param args system, member or {@value #CLIENT} or {@value #CROWD}, topology,
+	 * directory
 	 */
 	public static void main(String[] args) {
 		// The threads of the node would keep the process; what it wrote is thrown away.
@@ -65,7 +71,11 @@ public final class WorkerProcess {
 			SystemType type = SystemType.valueOf(args[0]);
 			String self = args[1];
 			Topology topology = Topology.parse(args[2]);
-			Node node = self.equals(CLIENT) ? type.client(topology) : type.member(topology, self, Path.of(args[3]));
+			Node node = switch (self) {
+				case CLIENT -> type.client(topology);
+				case CROWD -> new Crowd(() -> type.crowdClient(topology), STAGGER, Duration.ofMinutes(1));
+				default -> type.member(topology, self, Path.of(args[3]));
+			};
 			new WorkerProcess(node, self).serve(System.out);
 			System.exit(0);
 		}
@@ -87,6 +97,11 @@ public final class WorkerProcess {
 		return switch (words[0]) {
 			case "leader" -> Boolean.toString(this.node.isLeader());
 			case "heap" -> Long.toString(reachableHeap());
+			case "threads" -> Integer.toString(ManagementFactory.getThreadMXBean().getThreadCount());
+			case "log-syncs" -> Long.toString(this.node.countLogSyncs(Duration.parse(words[1])));
+			case "hand-over" -> crowd().handOver(Duration.parse(words[1])).format();
+			case "broadcast" -> crowd().broadcast(Duration.parse(words[1])).format();
+			case "lost-sessions" -> Integer.toString(crowd().lostSessions());
 			case "run" -> workload().run(Step.valueOf(words[1]), Duration.ofMillis(Long.parseLong(words[2]))).format();
 			case "call" -> ((MethodSystem) this.node)
 				.run(Step.valueOf(words[1]), Integer.parseInt(words[2]), Duration.parse(words[3]))
@@ -108,6 +123,9 @@ public final class WorkerProcess {
 			case "ballast" -> workload().ballast(Integer.parseInt(words[1]));
 			case "probe" ->
 				this.probe = (this.node instanceof MethodSystem methods) ? methods.probe() : workload().probe();
+			case "resize" -> crowd().resize(Integer.parseInt(words[1]));
+			case "stagger" -> crowd().staggerTimers();
+			case "write-from-all" -> crowd().writeFromAll();
 			case "snapshot" -> this.node.snapshot();
 			case "catch-up" -> this.node.awaitCaughtUp();
 			default -> throw new IllegalArgumentException("Unknown line " + words[0]);
@@ -118,6 +136,10 @@ public final class WorkerProcess {
 		MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
 		memory.gc();
 		return memory.getHeapMemoryUsage().getUsed();
+	}
+
+	private Crowd crowd() {
+		return (Crowd) this.node;
 	}
 
 	private Workload workload() {

@@ -50,7 +50,7 @@ final class Workload {
 
 	private static final int FILLED_AT_ONCE = 200;
 
-	private static final int VALUE_BYTES = 100;
+	static final int VALUE_BYTES = 100;
 
 	private static final long MAX_LATENCY = TimeUnit.MINUTES.toNanos(2);
 
@@ -147,7 +147,7 @@ final class Workload {
 			throw ex;
 		}
 		catch (Exception ex) {
-			Run run = new Run(new ConcurrentHistogram(MAX_LATENCY, DIGITS), duration);
+			Run run = new Run(duration);
 			run.failed(ex);
 			return run.result();
 		}
@@ -185,8 +185,7 @@ final class Workload {
 	 * Also counts the calls that end after the time is over. A thread that an unfair lock
 	 * has starved only gets its turn then.
 	 */
-	private static StepResult repeatToTheEnd(int threads, Duration duration, Operation operation)
-			throws InterruptedException {
+	static StepResult repeatToTheEnd(int threads, Duration duration, Operation operation) throws InterruptedException {
 		long begun = System.nanoTime();
 		StepResult result = parallel(threads, duration, (thread, run) -> {
 			do {
@@ -244,7 +243,7 @@ final class Workload {
 
 	private static StepResult parallel(int threads, Duration duration, Contender contender)
 			throws InterruptedException {
-		Run run = new Run(new ConcurrentHistogram(MAX_LATENCY, DIGITS), duration);
+		Run run = new Run(duration);
 		ExecutorService executor = Executors.newFixedThreadPool(threads);
 		try {
 			CountDownLatch ready = new CountDownLatch(threads);
@@ -275,7 +274,7 @@ final class Workload {
 	}
 
 	private StepResult async(Step step, Duration duration, AsyncOperation operation) throws InterruptedException {
-		Run run = new Run(new ConcurrentHistogram(MAX_LATENCY, DIGITS), duration);
+		Run run = new Run(duration);
 		Semaphore slots = new Semaphore(step.concurrency());
 		run.begin();
 		while (run.goesOn()) {
@@ -344,9 +343,9 @@ final class Workload {
 	/**
 	 * A step that is running.
 	 */
-	private static final class Run {
+	static final class Run {
 
-		private final Histogram histogram;
+		private final Histogram histogram = new ConcurrentHistogram(MAX_LATENCY, DIGITS);
 
 		private final Duration duration;
 
@@ -360,8 +359,7 @@ final class Workload {
 
 		private volatile long end;
 
-		Run(Histogram histogram, Duration duration) {
-			this.histogram = histogram;
+		Run(Duration duration) {
 			this.duration = duration;
 		}
 
@@ -409,7 +407,7 @@ final class Workload {
 	/**
 	 * Measures from the start of unlock to the return of the next holder's lock.
 	 */
-	private static final class HandOver {
+	static final class HandOver {
 
 		private final AtomicInteger holders = new AtomicInteger();
 

@@ -19,10 +19,13 @@ package io.github.atomixspring.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
 
+import org.apache.zookeeper.server.ServerMetrics;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
+import org.apache.zookeeper.server.metric.AvgMinMaxCounter;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
@@ -42,6 +45,8 @@ final class ZooKeeperMember extends QuorumPeerMain implements Node {
 		Properties properties = new Properties();
 		properties.putAll(Map.of("tickTime", "2000", "initLimit", "10", "syncLimit", "5", "forceSync", "yes",
 				"admin.enableServer", "false", "dataDir", directory.toString()));
+		// All clients come from one address, which may have only 60 by default.
+		properties.put("maxClientCnxns", "0");
 		for (String member : topology.members()) {
 			properties.put("server." + id(topology, member), Topology.HOST + ":" + topology.port(member, 1) + ":"
 					+ topology.port(member, 2) + ";" + Topology.HOST + ":" + topology.port(member));
@@ -74,6 +79,18 @@ final class ZooKeeperMember extends QuorumPeerMain implements Node {
 	@Override
 	public boolean isLeader() {
 		return this.peer.getPeerState() == QuorumPeer.ServerState.LEADING;
+	}
+
+	@Override
+	public long countLogSyncs(Duration period) {
+		// A dump of all metrics would use more CPU time than the idle server.
+		AvgMinMaxCounter syncs = (AvgMinMaxCounter) ServerMetrics.getMetrics().FSYNC_TIME;
+		long before = syncs.getCount();
+		if (before == 0) {
+			throw new IllegalStateException("ZooKeeper has not counted the fsyncs of the loads");
+		}
+		Polling.sleep(period);
+		return syncs.getCount() - before;
 	}
 
 	@Override

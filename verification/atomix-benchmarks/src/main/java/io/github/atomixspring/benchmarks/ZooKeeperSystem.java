@@ -23,11 +23,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.BackgroundCallback;
 import org.apache.curator.framework.api.transaction.CuratorOp;
+import org.apache.curator.framework.recipes.cache.CuratorCache;
+import org.apache.curator.framework.recipes.cache.CuratorCacheListener;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryUntilElapsed;
 import org.apache.zookeeper.KeeperException;
@@ -35,7 +39,7 @@ import org.apache.zookeeper.KeeperException;
 /**
  * A client of ZooKeeper with Curator: a node for each key, and Curator's mutex.
  */
-final class ZooKeeperSystem implements KeyValueSystem {
+final class ZooKeeperSystem implements CrowdClient {
 
 	/**
 	 * The system property that says which server the client uses: {@code follower}, as
@@ -43,6 +47,8 @@ final class ZooKeeperSystem implements KeyValueSystem {
 	 * run.
 	 */
 	static final String SERVER = "benchmark.zookeeper.server";
+
+	private static final String LOCKS = "/locks/";
 
 	private static final int CREATED_AT_ONCE = 500;
 
@@ -71,8 +77,20 @@ final class ZooKeeperSystem implements KeyValueSystem {
 			.filter((member) -> leaders.contains(member) == mode.equals("leader"))
 			.map((member) -> Topology.HOST + ":" + topology.port(member))
 			.toList();
-		CuratorFramework curator = CuratorFrameworkFactory.builder()
-			.connectString(String.join(",", servers))
+		return start(CuratorFrameworkFactory.builder(), servers);
+	}
+
+	/**
+	 * Connects to a server at random, so that many clients spread over all of them.
+	 */
+	static ZooKeeperSystem connectToAny(Topology topology) {
+		int timeout = (int) SESSION_TIMEOUT.toMillis();
+		return start(CuratorFrameworkFactory.builder().sessionTimeoutMs(timeout).connectionTimeoutMs(timeout),
+				topology.members().stream().map((member) -> Topology.HOST + ":" + topology.port(member)).toList());
+	}
+
+	private static ZooKeeperSystem start(CuratorFrameworkFactory.Builder builder, List<String> servers) {
+		CuratorFramework curator = builder.connectString(String.join(",", servers))
 			.ensembleTracker(false)
 			.retryPolicy(new RetryUntilElapsed(60_000, 20))
 			.build();
@@ -157,7 +175,7 @@ final class ZooKeeperSystem implements KeyValueSystem {
 
 	@Override
 	public BenchmarkLock lock(String name) {
-		InterProcessMutex mutex = new InterProcessMutex(this.curator, "/locks/" + name);
+		InterProcessMutex mutex = new InterProcessMutex(this.curator, LOCKS + name);
 		return new BenchmarkLock() {
 
 			@Override
@@ -171,6 +189,33 @@ final class ZooKeeperSystem implements KeyValueSystem {
 			}
 
 		};
+	}
+
+	/**
+	 * Uses Curator's cache of one node, which reads the value after each notification,
+	 * because a watch does not carry it.
+	 */
+	@Override
+	public void listen(String key, Consumer<byte[]> listener) throws InterruptedException {
+		CountDownLatch loaded = new CountDownLatch(1);
+		CuratorCache cache = CuratorCache.build(this.curator, "/" + key, CuratorCache.Options.SINGLE_NODE_CACHE);
+		cache.listenable()
+			.addListener(CuratorCacheListener.builder()
+				.forChanges((before, after) -> listener.accept(after.getData()))
+				.forInitialized(loaded::countDown)
+				.build());
+		cache.start();
+		loaded.await();
+	}
+
+	@Override
+	public int waiting(String lock) throws Exception {
+		return this.curator.checkExists().forPath(LOCKS + lock).getNumChildren() - 1;
+	}
+
+	@Override
+	public long sessionId() throws Exception {
+		return this.curator.getZookeeperClient().getZooKeeper().getSessionId();
 	}
 
 	@Override

@@ -56,6 +56,27 @@ class BenchmarkOptionsTests {
 	}
 
 	@Test
+	void manyClientsRunNoOtherLoad() {
+		BenchmarkOptions options = BenchmarkOptions.parse("--many-clients");
+		assertThat(options.clients()).containsExactly(20, 200, 1000);
+		assertThat(options.systems()).extracting(SystemSpec::name).containsExactly("atomix", "zookeeper");
+		assertThat(options.steps()).isEmpty();
+		assertThat(BenchmarkOptions.parse("--clients", "50,5", "--many-clients").clients()).containsExactly(5, 50);
+	}
+
+	@Test
+	void clientsThatCannotBeMeasuredAreRefused() {
+		assertThatIllegalArgumentException().isThrownBy(() -> BenchmarkOptions.parse("--clients", "20"))
+			.withMessageContaining("--many-clients");
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> BenchmarkOptions.parse("--many-clients", "--clients", "1"))
+			.withMessageContaining("--clients");
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> BenchmarkOptions.parse("--many-clients", "--system", "hazelcast"))
+			.withMessageContaining("hazelcast");
+	}
+
+	@Test
 	void variantsHaveNamesAndOptions() {
 		BenchmarkOptions options = BenchmarkOptions.parse("--system", "redisson", "--system",
 				"atomix:fast:-Da=b:c;-Dd=e", "--steps", "put_1,get_32", "--places", "leader", "--rounds", "5");
