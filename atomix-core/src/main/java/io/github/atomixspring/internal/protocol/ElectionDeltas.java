@@ -57,7 +57,7 @@ public final class ElectionDeltas {
 	 */
 	public List<NumberedEvent> encode(List<NumberedEvent> events, Shared shared) {
 		return replace(events, (event) -> {
-			if (event instanceof Event.Resync) {
+			if (event.replacesEarlierEvents()) {
 				// The link drops the events before it that have not left yet.
 				clear();
 			}

@@ -41,16 +41,39 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 	}
 
 	/**
-	 * Events before this one were dropped: reload everything that was kept by events.
+	 * Returns whether this event only tells listeners of data, so that a {@link Resync}
+	 * may replace it in a bulk operation.
+	 */
+	default boolean isForListeners() {
+		return this instanceof EntryChanged || this instanceof LongMessages.Changed
+				|| this instanceof TopicMessages.Published || this instanceof Resync;
+	}
+
+	/**
+	 * Returns whether this event stands for all earlier events of its session, which may
+	 * therefore be dropped.
+	 */
+	default boolean replacesEarlierEvents() {
+		return false;
+	}
+
+	/**
+	 * Events were dropped: reload everything that was kept by events.
+	 *
+	 * @param source the only primitive whose events were dropped, or null if any earlier
+	 * event of the session may have been. A session of an earlier release ignores it, and
+	 * reloads all of its primitives
 	 */
 	@Kind(1)
-	record Resync() implements Event {
-
-		@Override
-		public @Nullable PrimitiveId source() {
-			return null;
+	record Resync(@OmitIfNull @Nullable PrimitiveId source) implements Event {
+		public Resync() {
+			this(null);
 		}
 
+		@Override
+		public boolean replacesEarlierEvents() {
+			return this.source == null;
+		}
 	}
 
 	/**

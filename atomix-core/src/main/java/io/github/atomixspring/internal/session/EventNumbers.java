@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.session;
 import java.util.List;
 
 import io.github.atomixspring.internal.protocol.ElectionDeltas;
-import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import org.jspecify.annotations.Nullable;
 
@@ -64,8 +63,7 @@ final class EventNumbers {
 			if (event.number() <= this.seen) {
 				continue;
 			}
-			// A resync stands for all events before it.
-			if (event.number() != last + 1 && !(event.event() instanceof Event.Resync)) {
+			if (event.number() != last + 1 && !event.event().replacesEarlierEvents()) {
 				return new Gap(last + 1, event.number() - 1);
 			}
 			last = event.number();

@@ -65,7 +65,7 @@ final class HeldAnswers {
 	 * @return the event to show now, or null
 	 */
 	@Nullable NumberedEvent offer(NumberedEvent event, long barrier, long index) {
-		if (event.event() instanceof Event.Resync) {
+		if (event.event().replacesEarlierEvents()) {
 			this.events.remove((held) -> true);
 			return event;
 		}

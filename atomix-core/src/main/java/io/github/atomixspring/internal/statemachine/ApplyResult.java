@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param opened the sessions opened by token
  * @param ended the sessions that ended, or were named but do not exist
  * @param stopped the sessions whose commands were left alone because they have too many
- * answers to acknowledge; they are to send them again
+ * answers to acknowledge, or have sent too many messages; they are to send them again
  * @param failure why the whole entry was refused, or null
  * @param expired how many of the sessions ended because their time ran out
  * @param verify whether the digest of the state at this index is to be computed
@@ -84,6 +85,8 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 
 		private final int size;
 
+		private long events;
+
 		private int expired;
 
 		private boolean verify;
@@ -124,15 +127,36 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 			this.verify = true;
 		}
 
-		void event(long session, NumberedEvent event) {
-			delivery(session).events().add(event);
+		void event(Long session, NumberedEvent event) {
+			List<NumberedEvent> events = delivery(session).events();
+			events.add(event);
+			if (++this.events > EventFanout.MAX_EVENTS && event.event().replacesEarlierEvents()) {
+				dropReplaced(events);
+			}
+		}
+
+		/**
+		 * Drops the events for listeners that the last one, a resync, stands for. This
+		 * limits the memory of an entry at every feature level, since it leaves the state
+		 * as it is. The other events follow the resync, so that a grant does not overtake
+		 * the news that changes were missed.
+		 */
+		private static void dropReplaced(List<NumberedEvent> events) {
+			NumberedEvent resync = events.get(events.size() - 1);
+			List<Event> kept = events.stream().map(NumberedEvent::event).filter((event) -> !event.isForListeners()).toList();
+			events.clear();
+			long number = resync.number() - kept.size();
+			events.add(new NumberedEvent(number, resync.event()));
+			for (Event event : kept) {
+				events.add(new NumberedEvent(++number, event));
+			}
 		}
 
 		void result(long session, NumberedResult result) {
 			delivery(session).results().add(result);
 		}
 
-		private Delivery delivery(long session) {
+		private Delivery delivery(Long session) {
 			return this.deliveries.computeIfAbsent(session, (id) -> new Delivery(new ArrayList<>(), new ArrayList<>()));
 		}
 

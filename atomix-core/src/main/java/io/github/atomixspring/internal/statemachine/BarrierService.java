@@ -24,7 +24,6 @@ import java.util.List;
 import io.github.atomixspring.internal.protocol.BarrierMessages;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
-import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
@@ -117,7 +116,7 @@ final class BarrierService extends Service {
 	@Override
 	void destroy(Context context) {
 		end(true, context);
-		publish(new Event.Destroyed(id()), context);
+		publishDestroyed(context);
 	}
 
 	@Override

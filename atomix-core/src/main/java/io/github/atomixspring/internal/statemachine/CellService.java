@@ -23,7 +23,6 @@ import java.util.List;
 
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyForms;
-import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MapMessages;
@@ -103,7 +102,7 @@ abstract class CellService extends Service {
 	@Override
 	final void destroy(Context context) {
 		this.cells.stopTimers(context);
-		publish(new Event.Destroyed(id()), context);
+		publishDestroyed(context);
 	}
 
 	@Override

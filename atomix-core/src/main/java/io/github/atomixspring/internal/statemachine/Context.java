@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.internal.statemachine;
 
+import java.util.function.Supplier;
+
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Event;
@@ -79,6 +81,21 @@ interface Context {
 	 * @param session the session; one that has ended is ignored
 	 */
 	void send(long session, Event event);
+
+	/**
+	 * Sends a change of a primitive to its {@linkplain Service#recipients() recipients}.
+	 * A service must not send changes to each of them itself, because only these are
+	 * limited by the {@link EventFanout}.
+	 * @param event creates the event before this method returns, unless it is not needed
+	 */
+	void publish(Service service, Supplier<Event> event);
+
+	/**
+	 * Counts a message that must reach each of its recipients. After too many of them,
+	 * the sender's further commands wait for a later log entry.
+	 * @param sender the session that has sent it
+	 */
+	void countMessage(long sender, int recipients);
 
 	/**
 	 * Sets a timer.

@@ -150,14 +150,21 @@ final class ElectionService extends Service {
 	}
 
 	private void changed(Context context) {
-		Event event = new ElectionMessages.Changed(id(), leadership(context), null);
-		concerned().forEach((session) -> context.send(session, event));
+		context.publish(this, () -> change(context));
 	}
 
-	private TreeSet<Long> concerned() {
+	/**
+	 * Returns the event that shows the present state.
+	 */
+	Event change(Context context) {
+		return new ElectionMessages.Changed(id(), leadership(context), null);
+	}
+
+	@Override
+	List<Long> recipients() {
 		TreeSet<Long> sessions = new TreeSet<>(listeners());
 		this.candidates.forEach((candidate) -> sessions.add(candidate.session));
-		return sessions;
+		return List.copyOf(sessions);
 	}
 
 	private ElectionMessages.Leadership leadership(Context context) {
@@ -206,7 +213,7 @@ final class ElectionService extends Service {
 
 	@Override
 	void destroy(Context context) {
-		concerned().forEach((session) -> context.send(session, new Event.Destroyed(id())));
+		publishDestroyed(context);
 	}
 
 	@Override

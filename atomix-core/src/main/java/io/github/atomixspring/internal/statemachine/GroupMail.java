@@ -69,6 +69,12 @@ final class GroupMail {
 	 */
 	private final TreeMap<String, TreeMap<String, GroupQueue>> channels = new TreeMap<>();
 
+	/**
+	 * The attached consumers by channel, so that each message need not search for them.
+	 * An entry is removed when they change.
+	 */
+	private final TreeMap<String, List<String>> consumers = new TreeMap<>();
+
 	private int queues;
 
 	private long bytes;
@@ -116,6 +122,7 @@ final class GroupMail {
 		if (refusal != null) {
 			return refusal;
 		}
+		context.countMessage(session, addressed.size());
 		TreeSet<Long> awaited = new TreeSet<>();
 		for (String consumer : addressed) {
 			Message message = new Message(context.nextNumber(), request.session(), request.number(), send.delivery(),
@@ -165,13 +172,23 @@ final class GroupMail {
 	 * @return the member, or that of no member if there is no consumer
 	 */
 	private String choose(String channel, long chance) {
+		List<String> attached = this.consumers.computeIfAbsent(channel, this::findConsumers);
+		return (attached != null) ? attached.get((int) Math.floorMod(chance, (long) attached.size())) : NOBODY;
+	}
+
+	private @Nullable List<String> findConsumers(String channel) {
 		List<String> attached = new ArrayList<>();
 		queues(channel).forEach((member, queue) -> {
 			if (queue.isAttached()) {
 				attached.add(member);
 			}
 		});
-		return attached.isEmpty() ? NOBODY : attached.get((int) Math.floorMod(chance, (long) attached.size()));
+		return attached.isEmpty() ? null : attached;
+	}
+
+	private void setPresence(String channel, GroupQueue queue, int presence) {
+		queue.presence(presence);
+		this.consumers.remove(channel);
 	}
 
 	private @Nullable Result checkRoom(String channel, List<String> addressed, int length, boolean waits) {
@@ -241,7 +258,7 @@ final class GroupMail {
 		if (!queues(channel).containsKey(member.id()) && this.queues >= MAX_QUEUES) {
 			return limit(MAX_QUEUES + " consumers");
 		}
-		queue(channel, member.id()).presence(GroupQueue.ATTACHED);
+		setPresence(channel, queue(channel, member.id()), GroupQueue.ATTACHED);
 		GroupQueue unclaimed = queues(channel).get(NOBODY);
 		if (unclaimed != null) {
 			remove(channel, NOBODY);
@@ -261,7 +278,7 @@ final class GroupMail {
 		if (queue == null || !queue.isAttached()) {
 			return false;
 		}
-		queue.presence(GroupQueue.VACANT);
+		setPresence(channel, queue, GroupQueue.VACANT);
 		List<Stray> strays = new ArrayList<>();
 		vacate(channel, queue, strays);
 		for (Message message : queue.take((waiting) -> waiting.delivery() == Send.BROADCAST)) {
@@ -331,7 +348,7 @@ final class GroupMail {
 
 	private void lost(String channel, String member, GroupQueue queue, List<Stray> strays, Context context) {
 		if (this.members.get(member) != null) {
-			queue.presence(queue.isAttached() ? GroupQueue.REMEMBERED : queue.presence());
+			setPresence(channel, queue, queue.isAttached() ? GroupQueue.REMEMBERED : queue.presence());
 			vacate(channel, queue, strays);
 			for (Message message : queue.messages()) {
 				if (message.delivery() == Send.BROADCAST) {
@@ -340,7 +357,7 @@ final class GroupMail {
 			}
 		}
 		else {
-			queue.presence(GroupQueue.VACANT);
+			setPresence(channel, queue, GroupQueue.VACANT);
 			vacate(channel, queue, strays);
 			queue.take((message) -> true).forEach((message) -> drop(member, message, context));
 		}

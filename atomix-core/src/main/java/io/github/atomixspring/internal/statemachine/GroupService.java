@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.TreeSet;
 
 import io.github.atomixspring.internal.protocol.Command;
-import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.GroupMessages.Member;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -129,7 +128,7 @@ final class GroupService extends Service {
 	void destroy(Context context) {
 		this.members.stopTimers(context);
 		this.mail.requests().abort(context);
-		publish(new Event.Destroyed(id()), context);
+		publishDestroyed(context);
 	}
 
 	@Override

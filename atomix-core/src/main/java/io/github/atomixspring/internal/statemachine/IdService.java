@@ -21,7 +21,6 @@ import java.util.List;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
-import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.IdMessages;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -65,7 +64,7 @@ final class IdService extends Service {
 
 	@Override
 	void destroy(Context context) {
-		publish(new Event.Destroyed(id()), context);
+		publishDestroyed(context);
 	}
 
 	@Override

@@ -20,7 +20,6 @@ import java.util.Iterator;
 import java.util.List;
 
 import io.github.atomixspring.internal.protocol.Command;
-import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -116,7 +115,7 @@ final class LongService extends Service {
 	@Override
 	void destroy(Context context) {
 		setDeadline(0, context);
-		publish(new Event.Destroyed(id()), context);
+		publishDestroyed(context);
 	}
 
 	@Override

@@ -359,7 +359,7 @@ final class MultimapService extends Service {
 	@Override
 	void destroy(Context context) {
 		this.expiring.forEach((timer, entry) -> context.stopTimer(id(), timer, entry.deadline));
-		publish(new Event.Destroyed(id()), context);
+		publishDestroyed(context);
 	}
 
 	@Override

@@ -270,11 +270,11 @@ final class PrimitiveTable {
 			return limit(service, limit.limits(), session.id());
 		}
 		if (command instanceof Command.Listen) {
-			service.listeners().add(session.id());
+			service.addListener(session.id());
 			return new Result.Done();
 		}
 		if (command instanceof Command.Unlisten) {
-			service.listeners().remove(session.id());
+			service.removeListener(session.id());
 			service.unlistened(session.id(), this.context);
 			return new Result.Done();
 		}
@@ -355,7 +355,7 @@ final class PrimitiveTable {
 		for (PrimitiveId interest : session.interests()) {
 			Service service = this.services.get(interest);
 			if (service != null) {
-				service.listeners().remove(session.id());
+				service.removeListener(session.id());
 				service.release(session.id(), this.context);
 				service.choose(session.id(), List.of(), this.context);
 				dispose(service);
@@ -464,7 +464,7 @@ final class PrimitiveTable {
 		parts.add(this.marks.capture());
 		for (Service service : this.services.values()) {
 			parts.add(List.of(new SnapshotPart.Primitive(service.id(), service.isExplicit(), service.settings(),
-					List.copyOf(service.listeners())))
+					service.listeners()))
 				.iterator());
 			parts.add(service.chosenLimits().capture());
 			parts.add(service.capture());
@@ -481,7 +481,7 @@ final class PrimitiveTable {
 		if (part.explicit()) {
 			service.configure(part.settings());
 		}
-		service.listeners().addAll(part.listeners());
+		part.listeners().forEach(service::addListener);
 		this.services.put(service.id(), service);
 		return service;
 	}

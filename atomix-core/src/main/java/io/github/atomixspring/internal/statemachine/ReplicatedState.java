@@ -52,7 +52,8 @@ import org.jspecify.annotations.Nullable;
  * result is kept until the session acknowledges it. A repeated command gets the kept
  * result. A command after a gap is ignored until the session sends it again. New commands
  * are also ignored while their session has too many unacknowledged results, which limits
- * the memory for those results.
+ * the memory for those results, or once it has sent too many messages in one entry (see
+ * {@link EventFanout}).
  * <p>
  * Invalid input does not stop the state machine. A malformed entry, a malformed command
  * or an argument out of range has no effect, and causes the same failure on all members.
@@ -71,6 +72,8 @@ public final class ReplicatedState {
 	private final SessionTable sessions = new SessionTable(this.timers);
 
 	private final Context context = new StateContext();
+
+	private final EventFanout fanout = new EventFanout(this.context, this::append);
 
 	private final PrimitiveTable primitives;
 
@@ -163,6 +166,7 @@ public final class ReplicatedState {
 		for (LogEntry.Item item : entry.items()) {
 			apply(item);
 		}
+		this.fanout.flush();
 		if (this.level >= FeatureLevel.SESSION_TOTALS) {
 			this.sessions.limitOutboxes();
 		}
@@ -267,6 +271,7 @@ public final class ReplicatedState {
 	 */
 	public void endSessions() {
 		this.sessions.ids().forEach(this::end);
+		this.fanout.flush();
 	}
 
 	/**
@@ -301,6 +306,7 @@ public final class ReplicatedState {
 	 */
 	public void clearCaches() {
 		this.primitives.clearCaches();
+		this.fanout.flush();
 	}
 
 	public boolean hasCacheEntries() {
@@ -355,13 +361,26 @@ public final class ReplicatedState {
 				this.outcome.result(session.id(), kept);
 			}
 		}
-		else if (session.isFull(this.level)) {
-			// The command is ignored. The session sends it again together with an
-			// acknowledgment, which makes room for the result.
+		else if (session.isFull(this.level) || this.fanout.mustWait(session.id())) {
+			// The command is ignored. The session sends it again for a later entry,
+			// together with an acknowledgment, which makes room for the result.
 			this.outcome.stopped(session.id());
 		}
 		else if (sequence == session.sequence() + 1) {
 			this.outcome.result(session.id(), session.record(command.get()));
+		}
+	}
+
+	private void append(Long id, Event event) {
+		SessionRecord session = this.sessions.get(id);
+		if (session == null) {
+			return;
+		}
+		NumberedEvent appended = session.append(event);
+		this.outcome.event(id, appended);
+		// A resync has taken its place, since the outbox was full.
+		if (appended.event() != event && !event.isForListeners() && this.level >= FeatureLevel.BOUNDED_EVENTS) {
+			this.outcome.event(id, session.append(event));
 		}
 	}
 
@@ -740,10 +759,17 @@ public final class ReplicatedState {
 
 		@Override
 		public void send(long session, Event event) {
-			SessionRecord state = ReplicatedState.this.sessions.get(session);
-			if (state != null) {
-				ReplicatedState.this.outcome.event(session, state.append(event));
-			}
+			ReplicatedState.this.fanout.send(session, event);
+		}
+
+		@Override
+		public void publish(Service service, Supplier<Event> event) {
+			ReplicatedState.this.fanout.publish(service, event);
+		}
+
+		@Override
+		public void countMessage(long sender, int recipients) {
+			ReplicatedState.this.fanout.countMessage(sender, recipients);
 		}
 
 		@Override

@@ -47,6 +47,11 @@ abstract class Service {
 
 	private final ChosenLimits chosenLimits = new ChosenLimits();
 
+	/**
+	 * A copy of the listeners that all events share, or null if they have changed since.
+	 */
+	private @Nullable List<Long> listenerList;
+
 	private List<Setting> settings = List.of();
 
 	private boolean explicit;
@@ -234,8 +239,36 @@ abstract class Service {
 		return this.listeners.contains(session) || isHolder(session) || this.chosenLimits.sessions().contains(session);
 	}
 
-	final TreeSet<Long> listeners() {
-		return this.listeners;
+	/**
+	 * Returns the sessions that listen now, in order, as a list that never changes.
+	 */
+	final List<Long> listeners() {
+		List<Long> copy = this.listenerList;
+		if (copy == null) {
+			copy = List.copyOf(this.listeners);
+			this.listenerList = copy;
+		}
+		return copy;
+	}
+
+	final void addListener(long session) {
+		if (this.listeners.add(session)) {
+			this.listenerList = null;
+		}
+	}
+
+	final void removeListener(long session) {
+		if (this.listeners.remove(session)) {
+			this.listenerList = null;
+		}
+	}
+
+	/**
+	 * Returns the sessions that get the changes of this primitive, in order, as a list
+	 * that never changes.
+	 */
+	List<Long> recipients() {
+		return listeners();
 	}
 
 	final List<Setting> settings() {
@@ -298,10 +331,22 @@ abstract class Service {
 		return defaultValue;
 	}
 
+	/**
+	 * Sends a change to the listeners.
+	 */
 	final void publish(Event event, Context context) {
-		for (long listener : this.listeners) {
-			context.send(listener, event);
+		if (!this.listeners.isEmpty()) {
+			context.publish(this, () -> event);
 		}
+	}
+
+	/**
+	 * Tells the recipients of changes that the primitive is destroyed. Unlike a change,
+	 * that is never merged with other events.
+	 */
+	final void publishDestroyed(Context context) {
+		Event destroyed = new Event.Destroyed(this.id);
+		recipients().forEach((session) -> context.send(session, destroyed));
 	}
 
 	/**

@@ -16,17 +16,18 @@
 
 package io.github.atomixspring.internal.statemachine;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
-import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
@@ -55,9 +56,10 @@ final class TopicService extends Service {
 	private final TreeMap<Long, Publication> publications = new TreeMap<>();
 
 	/**
-	 * The numbers of the messages that sessions have not acknowledged, in order.
+	 * The number of the first message that each session has not acknowledged. It has not
+	 * acknowledged any later one either, since it listens.
 	 */
-	private final TreeMap<Long, ArrayDeque<Long>> unacknowledged = new TreeMap<>();
+	private final TreeMap<Long, Long> unacknowledged = new TreeMap<>();
 
 	TopicService(PrimitiveId id) {
 		super(id);
@@ -70,8 +72,7 @@ final class TopicService extends Service {
 		}
 		if (command instanceof TopicMessages.Received received) {
 			settle(session, received.number(), context);
-			ArrayDeque<Long> numbers = this.unacknowledged.get(session);
-			return new Result.Number((numbers != null) ? numbers.getLast() : 0);
+			return new Result.Number(this.unacknowledged.containsKey(session) ? this.publications.lastKey() : 0);
 		}
 		// A destroyed topic has no subscribers who could have missed anything.
 		Result result = this.receipts.apply(command, session, Long.MIN_VALUE);
@@ -89,37 +90,46 @@ final class TopicService extends Service {
 					+ " messages that are awaited and not received by all");
 		}
 		long number = context.nextNumber();
+		context.countMessage(request.session(), listeners().size());
 		publish(new TopicMessages.Published(id(), number, await, publish.message()), context);
 		if (!await) {
 			return new Receipt(number, Receipt.DONE);
 		}
 		this.receipts.await(request, number);
-		this.publications.put(number, new Publication(request, listeners().size()));
-		for (long listener : listeners()) {
-			this.unacknowledged.computeIfAbsent(listener, (key) -> new ArrayDeque<>()).add(number);
+		Publication publication = new Publication(request);
+		this.publications.put(number, publication);
+		for (Long listener : listeners()) {
+			if (this.unacknowledged.putIfAbsent(listener, number) == null) {
+				publication.nextFor++;
+			}
 		}
 		return new Receipt(number, Receipt.AWAITED);
 	}
 
 	private void settle(long session, long upTo, Context context) {
-		ArrayDeque<Long> numbers = this.unacknowledged.get(session);
-		if (numbers == null) {
+		Long first = this.unacknowledged.get(session);
+		if (first == null || first > upTo) {
 			return;
 		}
-		while (!numbers.isEmpty() && numbers.element() <= upTo) {
-			received(numbers.remove(), context);
+		this.unacknowledged.remove(session);
+		publication(first).nextFor--;
+		Long next = this.publications.higherKey(upTo);
+		if (next != null) {
+			expect(session, next);
 		}
-		if (numbers.isEmpty()) {
-			this.unacknowledged.remove(session);
+		while (!this.publications.isEmpty() && this.publications.firstEntry().getValue().nextFor == 0) {
+			Map.Entry<Long, Publication> received = this.publications.pollFirstEntry();
+			this.receipts.done(received.getValue().request, received.getKey(), context);
 		}
 	}
 
-	private void received(long number, Context context) {
-		Publication publication = this.publications.get(number);
-		if (publication != null && --publication.missing == 0) {
-			this.publications.remove(number);
-			this.receipts.done(publication.request, number, context);
-		}
+	private void expect(long session, long number) {
+		this.unacknowledged.put(session, number);
+		publication(number).nextFor++;
+	}
+
+	private Publication publication(long number) {
+		return Objects.requireNonNull(this.publications.get(number));
 	}
 
 	@Override
@@ -136,7 +146,7 @@ final class TopicService extends Service {
 	@Override
 	void destroy(Context context) {
 		this.receipts.destroy(Receipt.DONE, context);
-		publish(new Event.Destroyed(id()), context);
+		publishDestroyed(context);
 	}
 
 	@Override
@@ -167,13 +177,17 @@ final class TopicService extends Service {
 			return List.<SnapshotPart>of().iterator();
 		}
 		List<Awaited> awaited = new ArrayList<>(this.publications.size());
-		this.publications.forEach((number,
-				publication) -> awaited.add(new Awaited(number,
-						this.receipts.isAwaited(publication.request, number) ? publication.request : null,
-						publication.missing)));
+		int missing = 0;
+		for (Map.Entry<Long, Publication> entry : this.publications.entrySet()) {
+			Request request = entry.getValue().request;
+			missing += entry.getValue().nextFor;
+			awaited.add(new Awaited(entry.getKey(), this.receipts.isAwaited(request, entry.getKey()) ? request : null,
+					missing));
+		}
+		List<Long> numbers = List.copyOf(this.publications.keySet());
 		List<Unacknowledged> bySession = new ArrayList<>(this.unacknowledged.size());
-		this.unacknowledged
-			.forEach((session, numbers) -> bySession.add(new Unacknowledged(session, List.copyOf(numbers))));
+		this.unacknowledged.forEach((session, first) -> bySession.add(
+				new Unacknowledged(session, numbers.subList(Collections.binarySearch(numbers, first), numbers.size()))));
 		return List.<SnapshotPart>of(new Part(awaited, bySession)).iterator();
 	}
 
@@ -181,13 +195,12 @@ final class TopicService extends Service {
 	void restore(SnapshotPart part, Context context) {
 		Part topic = (Part) part;
 		for (Awaited awaited : topic.awaited()) {
-			this.publications.put(awaited.number(), new Publication(awaited.request(), awaited.missing()));
+			this.publications.put(awaited.number(), new Publication(awaited.request()));
 			if (awaited.request() != null) {
 				this.receipts.await(awaited.request(), awaited.number());
 			}
 		}
-		topic.unacknowledged()
-			.forEach((entry) -> this.unacknowledged.put(entry.session(), new ArrayDeque<>(entry.numbers())));
+		topic.unacknowledged().forEach((entry) -> expect(entry.session(), entry.numbers().get(0)));
 	}
 
 	/**
@@ -197,11 +210,13 @@ final class TopicService extends Service {
 
 		private final @Nullable Request request;
 
-		private int missing;
+		/**
+		 * The number of sessions whose first unacknowledged message this is.
+		 */
+		private int nextFor;
 
-		Publication(@Nullable Request request, int missing) {
+		Publication(@Nullable Request request) {
 			this.request = request;
-			this.missing = missing;
 		}
 
 	}

@@ -76,7 +76,7 @@ final class WaitingFrames {
 	}
 
 	private static boolean hasResync(ServerFrame.Applied applied) {
-		return applied.events().stream().anyMatch((event) -> event.event() instanceof Event.Resync);
+		return applied.events().stream().anyMatch((event) -> event.event().replacesEarlierEvents());
 	}
 
 	/**
