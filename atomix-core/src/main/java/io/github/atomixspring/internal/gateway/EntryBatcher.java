@@ -37,7 +37,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Merges the submissions of all links into log entries and appends them, with at most two
  * in flight: what arrives in the meantime shares the next entry. It appends an empty
- * entry when a deadline of the state has come.
+ * entry when a deadline of the state has come, and none while the {@link DeliveryBacklog}
+ * is full.
  * <p>
  * A connection's thread appends what it has brought itself, see {@link DeferredTasks}.
  * Everything else is appended by the event loop, since application threads must never
@@ -82,6 +83,8 @@ final class EntryBatcher {
 
 	private final GatewayCounts counts;
 
+	private final DeliveryBacklog backlog;
+
 	private final Consumer<ServingPeriod> endServingPeriod;
 
 	/**
@@ -115,11 +118,12 @@ final class EntryBatcher {
 	 * @param endServingPeriod called without the lock when an entry could not be appended
 	 */
 	EntryBatcher(GatewayInfo info, EventLoop loop, LongSupplier nanoClock, GatewayCounts counts,
-			Consumer<ServingPeriod> endServingPeriod) {
+			DeliveryBacklog backlog, Consumer<ServingPeriod> endServingPeriod) {
 		this.info = info;
 		this.loop = loop;
 		this.nanoClock = nanoClock;
 		this.counts = counts;
+		this.backlog = backlog;
 		this.endServingPeriod = endServingPeriod;
 		loop.repeat(CHECK_INTERVAL, this.step);
 	}
@@ -312,6 +316,9 @@ final class EntryBatcher {
 		}
 		if (current.bootstrap().nextItem() != null) {
 			return (current.bootstrap().isPrepared() && current.entriesInFlight() == 0) ? 0 : CHECK_INTERVAL;
+		}
+		if (this.backlog.isFull()) {
+			return CHECK_INTERVAL;
 		}
 		// An entry costs about the same whatever its size, so a second one waits until it
 		// has as many commands as the one in flight.

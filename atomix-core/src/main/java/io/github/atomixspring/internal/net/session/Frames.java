@@ -20,13 +20,13 @@ import io.github.atomixspring.internal.protocol.BusMessages;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.GroupMessages;
-import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.protocol.ReceiptMessages;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.TopicMessages;
+import io.github.atomixspring.primitive.PrimitiveType;
 
 /**
  * Tells the queues in which frames wait how large a frame is, and whether a keep-alive
@@ -37,7 +37,7 @@ public final class Frames {
 	/**
 	 * What a frame, and each event and result in it, takes of the heap beside its weight.
 	 */
-	static final int OVERHEAD = 96;
+	public static final int OVERHEAD = 96;
 
 	private Frames() {
 	}
@@ -77,9 +77,16 @@ public final class Frames {
 				&& applied.events().stream().allMatch((event) -> isBulk(event.event())));
 	}
 
-	private static boolean isBulk(Event event) {
-		return event instanceof TopicMessages.Published || event instanceof Event.EntryChanged
-				|| event instanceof LongMessages.Changed || event instanceof DeliveryMessages.Assigned
+	/**
+	 * Returns whether a session may renew its lease before it has an event.
+	 */
+	public static boolean isBulk(Event event) {
+		if (event instanceof Event.Resync resync) {
+			// The dropped changes of a group may have included one of its leader.
+			PrimitiveId source = resync.source();
+			return source != null && source.type() != PrimitiveType.GROUP.code();
+		}
+		return event.isForListeners() || event instanceof DeliveryMessages.Assigned
 				|| event instanceof BusMessages.Replied || event instanceof ReceiptMessages.Ended
 				|| event instanceof QueueMessages.Granted || event instanceof QueueMessages.Ready
 				|| event instanceof GroupMessages.Delivered || event instanceof GroupMessages.Completed;
