@@ -155,12 +155,30 @@ public final class MapMessages {
 	 * Reads the number of entries. Answers {@link Result.Number}.
 	 *
 	 * @param target the map
+	 * @param usage whether to answer {@link Usage} instead. Earlier releases ignore it
 	 */
 	@Kind(4)
-	public record Size(PrimitiveId target) implements Query {
+	public record Size(PrimitiveId target, boolean usage) implements Query {
 		public Size {
 			RequiredFields.check(target);
 		}
+
+		public Size(PrimitiveId target) {
+			this(target, false);
+		}
+
+	}
+
+	/**
+	 * How large the map of a cache is.
+	 *
+	 * @param values the number of entries that are no claims
+	 * @param valueBytes the bytes of their keys and values
+	 * @param claims the number of entries that stand for a value which is being loaded
+	 * @param claimBytes the bytes of their keys and values
+	 */
+	@Kind(270)
+	public record Usage(long values, long valueBytes, long claims, long claimBytes) implements Result {
 
 	}
 

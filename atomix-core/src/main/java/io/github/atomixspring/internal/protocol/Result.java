@@ -30,7 +30,7 @@ public sealed interface Result
 		SemaphoreMessages.State, LongMessages.Versioned, TransactionMessages.Outcome, ReceiptMessages.Receipt,
 		DeliveryMessages.Assignments, TaskMessages.Counts, BarrierMessages.Reply, BarrierMessages.State, Result.Values,
 		QueueMessages.Reply, TreeMessages.Outcome, TreeMessages.Listing, GroupMessages.Joined, GroupMessages.State,
-		GroupMessages.Sent, TaskMessages.Listing, TaskControlMessages.Exported {
+		GroupMessages.Sent, TaskMessages.Listing, TaskControlMessages.Exported, MapMessages.Usage {
 
 	/**
 	 * Returns about how many bytes the result takes beside its fixed part.

@@ -23,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 
+import io.github.atomixspring.internal.bridge.MeasurableMap;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyFormIndex;
 import io.github.atomixspring.internal.keyform.KeyForms;
@@ -31,6 +32,7 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event.EntryChanged;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migration;
 import io.github.atomixspring.internal.protocol.Kind;
+import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.OmitIfNull;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ValueFormat;
@@ -52,7 +54,14 @@ final class Cells {
 
 	private final KeyFormIndex index = new KeyFormIndex();
 
-	private long footprint;
+	/**
+	 * The bytes of all keys and values.
+	 */
+	private long bytes;
+
+	private long claims;
+
+	private long claimBytes;
 
 	Cells(Service service) {
 		this.service = service;
@@ -63,11 +72,27 @@ final class Cells {
 	}
 
 	long footprint() {
-		return this.footprint;
+		return (long) Footprint.ENTRY * this.cells.size() + this.bytes;
 	}
 
-	private static long footprint(@Nullable Cell cell) {
-		return (cell != null) ? Footprint.ENTRY + cell.key.length() + cell.value.length : 0;
+	MapMessages.Usage usage() {
+		return new MapMessages.Usage(this.cells.size() - this.claims, this.bytes - this.claimBytes, this.claims,
+				this.claimBytes);
+	}
+
+	/**
+	 * Keeps the totals up to date, so that no query has to look at all cells.
+	 * @param sign 1 for a cell that was added, and -1 for one that was removed
+	 */
+	private void count(@Nullable Cell cell, int sign) {
+		if (cell != null) {
+			long size = cell.key.length() + cell.value.length;
+			this.bytes += sign * size;
+			if (cell.value.length > 0 && cell.value[0] == MeasurableMap.CLAIM) {
+				this.claims += sign;
+				this.claimBytes += sign * size;
+			}
+		}
 	}
 
 	Bytes resolve(KeyForm asked) {
@@ -79,7 +104,8 @@ final class Cells {
 	 */
 	private void store(Cell cell) {
 		Cell old = this.cells.put(cell.key, cell);
-		this.footprint += footprint(cell) - footprint(old);
+		count(old, -1);
+		count(cell, 1);
 		if (old == null) {
 			this.index.add(cell.key.form());
 		}
@@ -156,7 +182,8 @@ final class Cells {
 			return new Cell((present != null) ? present.key : key, value, version, deadline);
 		}));
 		Cell old = replaced[0];
-		this.footprint += footprint(cell) - footprint(old);
+		count(old, -1);
+		count(cell, 1);
 		if (old == null) {
 			this.index.add(key.form());
 		}
@@ -169,7 +196,7 @@ final class Cells {
 
 	void remove(Bytes key, int kind, Context context) {
 		Cell old = this.cells.remove(key);
-		this.footprint -= footprint(old);
+		count(old, -1);
 		if (old != null) {
 			this.index.remove(old.key.form());
 			this.service.stopTimer(key, old.deadline, context);
@@ -203,7 +230,7 @@ final class Cells {
 			// It may be that of another key.
 			return;
 		}
-		this.footprint -= footprint(this.cells.remove(former));
+		count(this.cells.remove(former), -1);
 		this.index.remove(old.key.form());
 		forget(old, context);
 		// After the other: the key is there all the time.

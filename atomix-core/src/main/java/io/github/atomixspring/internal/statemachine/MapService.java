@@ -91,8 +91,8 @@ class MapService extends CellService {
 		if (query instanceof MapMessages.Get get) {
 			return get(get.keys(), get.forms(), context);
 		}
-		if (query instanceof MapMessages.Size) {
-			return new Result.Number(map.size());
+		if (query instanceof MapMessages.Size size) {
+			return size.usage() ? cells().usage() : new Result.Number(map.size());
 		}
 		if (query instanceof MapMessages.ContainsValue contains) {
 			return new Result.Flag(map.values()

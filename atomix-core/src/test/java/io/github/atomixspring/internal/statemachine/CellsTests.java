@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
+import io.github.atomixspring.internal.bridge.MeasurableMap;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.ErrorCode;
@@ -69,6 +70,32 @@ class CellsTests {
 	@Test
 	void valueBehavesLikeTheModel() {
 		behavesLikeTheModel(VALUE, new Random(19));
+	}
+
+	@Test
+	void usageFollowsWritesRemovalsExpiriesAndSnapshots() {
+		Random random = new Random(23);
+		for (int step = 0; step < 500; step++) {
+			byte[] key = new byte[1 + random.nextInt(8)];
+			byte[] value = new byte[random.nextInt(5)];
+			Arrays.fill(value, random.nextBoolean() ? MeasurableMap.CLAIM : 1);
+			switch (random.nextInt(25)) {
+				case 0 -> this.log.submit(this.session, new MapMessages.Clear(MAP));
+				case 1 -> this.log.restart();
+				case 2, 3 -> this.log.tick(10);
+				default -> this.log.submit(this.session, new MapMessages.Update(MAP, key,
+						(random.nextInt(4) > 0) ? value : null, random.nextInt(20), Condition.always(), false));
+			}
+			long[] counts = new long[4];
+			for (KeyValue entry : ((Result.Entries) this.log.state().read(new MapMessages.Page(MAP, null, 100)))
+				.entries()) {
+				int kind = (entry.value().length > 0 && entry.value()[0] == MeasurableMap.CLAIM) ? 2 : 0;
+				counts[kind]++;
+				counts[kind + 1] += entry.key().length + entry.value().length;
+			}
+			assertThat(this.log.state().read(new MapMessages.Size(MAP, true)))
+				.isEqualTo(new MapMessages.Usage(counts[0], counts[1], counts[2], counts[3]));
+		}
 	}
 
 	private void behavesLikeTheModel(PrimitiveId target, Random random) {

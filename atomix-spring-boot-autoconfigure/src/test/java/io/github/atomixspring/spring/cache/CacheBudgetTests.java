@@ -141,4 +141,15 @@ class CacheBudgetTests {
 		});
 	}
 
+	@Test
+	void smallWritesAreRefusedOnceTheLargeValuesOfAnotherNodeFillTheCache() {
+		this.cache.put("large", "x".repeat(79_000));
+		AtomixCache other = (AtomixCache) manager().getCache("pages");
+		await().atMost(TIMEOUT).until(() -> {
+			other.put("small", "x".repeat(1_000));
+			other.evict("small");
+			return other.usage().rejections() > 0;
+		});
+	}
+
 }

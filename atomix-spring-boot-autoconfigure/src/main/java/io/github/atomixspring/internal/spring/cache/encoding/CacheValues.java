@@ -32,6 +32,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.bridge.MeasurableMap;
 import io.github.atomixspring.internal.keyform.HiddenPropertyException;
 import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.keyform.KeyFormCodec;
@@ -61,7 +62,7 @@ public final class CacheValues {
 	 */
 	private static final byte UNKNOWN_FORMAT = 1;
 
-	private static final byte CLAIM = 2;
+	private static final byte CLAIM = MeasurableMap.CLAIM;
 
 	private static final byte TEXT = 3;
 

@@ -58,10 +58,6 @@ public final class CacheBudget {
 		return this.maxBytes - this.caches.stream().mapToLong(used).sum();
 	}
 
-	void inspect() {
-		this.caches.forEach(CacheUsage::inspectIfDue);
-	}
-
 	/**
 	 * Counts all caches again, since the entries of an idle one may have expired.
 	 */

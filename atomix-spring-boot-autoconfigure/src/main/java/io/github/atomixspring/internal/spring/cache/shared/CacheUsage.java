@@ -17,11 +17,12 @@
 package io.github.atomixspring.internal.spring.cache.shared;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.bridge.MeasurableMap;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -29,20 +30,15 @@ import io.github.atomixspring.internal.spring.cache.CacheFutures;
 import io.github.atomixspring.internal.spring.cache.CacheLogs;
 import io.github.atomixspring.internal.spring.cache.encoding.CacheValues;
 import io.github.atomixspring.map.DistributedMap;
-import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the heap that one cache takes on a member, and keeps it within the
+ * Knows about how much heap one cache takes on a member, and keeps it within the
  * {@link CacheBudget}.
  * <p>
- * This node knows the sizes of its own writes. It learns of expired entries and of those
- * of other nodes by counting all entries in the background, and takes the latter to be as
- * large as its own recent ones.
- * <p>
- * That count includes the claims of misses, which are small. So before entries of an
- * unknown kind make the cache full, this node reads them to count the values.
+ * This node asks the cluster for the size in the background, and adds its own writes in
+ * between. The claims of misses are counted apart, so that they keep no values out.
  */
 public final class CacheUsage {
 
@@ -60,18 +56,9 @@ public final class CacheUsage {
 
 	private static final int COUNTS_PER_BUDGET = 64;
 
-	private static final int AVERAGED_WRITES = 64;
+	private static final int AVERAGED_WRITES = 1024;
 
 	private static final long COUNT_INTERVAL = Duration.ofSeconds(1).toNanos();
-
-	private static final long INSPECTION_INTERVAL = Duration.ofSeconds(30).toNanos();
-
-	private static final int INSPECTIONS_PER_BUDGET = 16;
-
-	/**
-	 * So few entries of an unknown kind, relative to the values, are taken for values.
-	 */
-	private static final double NEGLIGIBLE_SHARE = 0.1;
 
 	private static final double SHARE_FOR_LASTING_CLAIMS = 0.1;
 
@@ -89,45 +76,17 @@ public final class CacheUsage {
 
 	private final Mutex lock = new Mutex();
 
-	private long ownEntries;
+	private final Tally values = new Tally();
 
-	private long ownBytes;
-
-	private long otherEntries;
+	private final Tally claims = new Tally();
 
 	private int samples;
 
 	private double averageBytes;
 
-	private long entriesSinceCount;
-
-	private long bytesSinceCount;
-
 	private boolean counting;
 
 	private long counted;
-
-	/** How many of the other entries are known to be values. */
-	private long otherValues;
-
-	private long ownClaims;
-
-	private double averageClaim;
-
-	private boolean inspecting;
-
-	private long inspected;
-
-	private long bytesSinceInspection;
-
-	/** The heap of the known values. */
-	private volatile long bytes;
-
-	/** The heap if all other entries are claims. */
-	private volatile long leastBytes;
-
-	/** The heap if all other entries are values. */
-	private volatile long mostBytes;
 
 	private volatile long rejections;
 
@@ -138,7 +97,6 @@ public final class CacheUsage {
 		this.name = name;
 		this.budget = budget;
 		this.map = map;
-		this.inspected = this.counted - INSPECTION_INTERVAL;
 	}
 
 	public long rejections() {
@@ -162,7 +120,6 @@ public final class CacheUsage {
 		return decide(() -> {
 			this.samples = Math.min(this.samples + 1, AVERAGED_WRITES);
 			this.averageBytes += (size - this.averageBytes) / this.samples;
-			estimate();
 			return take(size, SHARE_FOR_NEW_KEYS) || reject();
 		});
 	}
@@ -174,19 +131,16 @@ public final class CacheUsage {
 	boolean admitClaim(byte[] key, byte[] claim) {
 		long size = size(key, claim);
 		return decide(() -> {
-			if (!fits(size, SHARE_FOR_NEW_KEYS) || this.budget.left((cache) -> cache.leastBytes) < size) {
+			if (!fits(size, SHARE_FOR_NEW_KEYS) || this.budget.left(CacheUsage::totalBytes) < size) {
 				return reject();
 			}
-			this.averageClaim += (size - this.averageClaim) / ((this.averageClaim > 0) ? AVERAGED_WRITES : 1);
-			this.ownClaims++;
-			this.bytesSinceCount += size;
+			this.claims.add(size);
 			return true;
 		});
 	}
 
 	boolean hasManyClaims() {
-		return this.lock
-			.get(() -> this.ownClaims * this.averageClaim > this.budget.maxBytes() * SHARE_FOR_LASTING_CLAIMS);
+		return this.claims.bytes > this.budget.maxBytes() * SHARE_FOR_LASTING_CLAIMS;
 	}
 
 	/**
@@ -203,34 +157,31 @@ public final class CacheUsage {
 	 * @param value the value, or null if there was none
 	 */
 	void release(byte[] key, byte @Nullable [] value) {
-		if (value != null && !CacheValues.isValue(value)) {
-			this.lock.run(() -> this.ownClaims = Math.max(0, this.ownClaims - 1));
-		}
-		else if (value != null) {
-			this.lock.run(() -> add(-1, -size(key, value)));
+		if (value != null) {
+			Tally tally = CacheValues.isValue(value) ? this.values : this.claims;
+			this.lock.run(() -> tally.add(-size(key, value)));
 		}
 	}
 
 	void cleared() {
 		this.full.resolve();
 		this.lock.run(() -> {
-			add(-this.ownEntries - this.otherEntries, -this.ownBytes);
-			this.otherEntries = 0;
-			estimate();
+			this.values.add(-this.values.bytes);
+			this.claims.add(-this.claims.bytes);
 		});
 	}
 
+	private long totalBytes() {
+		return this.values.bytes + this.claims.bytes;
+	}
+
 	String describeShortage() {
-		return "Cache '" + this.name + "' is full: it uses about " + this.leastBytes + " bytes of the "
+		return "Cache '" + this.name + "' is full: it uses about " + totalBytes() + " bytes of the "
 				+ this.budget.maxBytes() + " that 'atomix.cache.max-size' allows for all caches on each member";
 	}
 
 	private boolean decide(BooleanSupplier decision) {
 		boolean room = this.lock.get(decision::getAsBoolean);
-		if (!room || this.mostBytes > (this.budget.left((cache) -> cache.mostBytes) + this.mostBytes)
-				* SHARE_FOR_NEW_KEYS) {
-			this.budget.inspect();
-		}
 		if (room) {
 			recountIfDue();
 		}
@@ -241,37 +192,16 @@ public final class CacheUsage {
 	}
 
 	private boolean fits(long size, double share) {
-		return this.bytes + size <= (this.budget.left((cache) -> cache.bytes) + this.bytes) * share;
+		long own = this.values.bytes;
+		return own + size <= (this.budget.left((cache) -> cache.values.bytes) + own) * share;
 	}
 
 	private boolean take(long size, double share) {
 		boolean fits = fits(size, share);
 		if (fits) {
-			add(1, size);
+			this.values.add(size);
 		}
 		return fits;
-	}
-
-	private void add(long entries, long size) {
-		this.entriesSinceCount += entries;
-		this.bytesSinceCount += size;
-		this.bytesSinceInspection += size;
-		this.ownEntries = Math.max(0, this.ownEntries + entries);
-		this.ownBytes = (this.ownEntries > 0) ? Math.max(0, this.ownBytes + size) : 0;
-		estimate();
-	}
-
-	private void estimate() {
-		this.otherValues = Math.min(this.otherValues, this.otherEntries);
-		long unknown = unknownEntries();
-		this.bytes = this.ownBytes + (long) ((this.otherEntries - unknown) * this.averageBytes);
-		this.leastBytes = this.bytes + (long) (unknown * this.averageClaim);
-		this.mostBytes = this.bytes + (long) (unknown * this.averageBytes);
-	}
-
-	private long unknownEntries() {
-		long unknown = this.otherEntries - this.otherValues;
-		return (unknown > (this.ownEntries + this.otherValues) * NEGLIGIBLE_SHARE) ? unknown : 0;
 	}
 
 	private boolean reject() {
@@ -287,76 +217,69 @@ public final class CacheUsage {
 		this.lock.lock();
 		try {
 			if (this.counting || (this.scheduler.nanoTime() - this.counted < COUNT_INTERVAL
-					&& this.bytesSinceCount < this.budget.maxBytes() / COUNTS_PER_BUDGET)) {
+					&& this.values.sinceCount + this.claims.sinceCount < this.budget.maxBytes() / COUNTS_PER_BUDGET)) {
 				return;
 			}
 			this.counting = true;
-			this.entriesSinceCount = 0;
-			this.bytesSinceCount = 0;
+			this.values.sinceCount = 0;
+			this.claims.sinceCount = 0;
 		}
 		finally {
 			this.lock.unlock();
 		}
-		CacheFutures.attempt(() -> this.map.async().size())
-			.whenComplete((entries, failure) -> this.lock.run(() -> counted(entries, failure)));
+		CacheFutures.attempt(this::measure)
+			.whenComplete((answer, failure) -> this.lock.run(() -> counted(answer, failure)));
 	}
 
-	private void counted(@Nullable Integer count, @Nullable Throwable failure) {
+	private CompletableFuture<MeasurableMap.Size> measure() {
+		// An application may have wrapped its node, and with it the map.
+		return (this.map instanceof MeasurableMap measurable) ? measurable.measure()
+				: this.map.async().size().thenApply(MeasurableMap.Count::new);
+	}
+
+	private void counted(MeasurableMap.@Nullable Size answer, @Nullable Throwable failure) {
 		this.counting = false;
 		this.counted = this.scheduler.nanoTime();
-		if (count == null) {
-			logger.debug("The entries of cache '" + this.name + "' could not be counted", failure);
-			return;
+		if (answer instanceof MeasurableMap.Exact usage) {
+			this.values.counted(usage.values() * ENTRY_OVERHEAD + usage.valueBytes());
+			this.claims.counted(usage.claims() * ENTRY_OVERHEAD + usage.claimBytes());
 		}
-		this.otherEntries = beyondOwn(Math.max(0, count + this.entriesSinceCount));
-		this.ownClaims = Math.min(this.ownClaims, this.otherEntries);
-		estimate();
-	}
-
-	/**
-	 * Returns how many entries are not values of this node, and forgets those that are
-	 * gone.
-	 */
-	private long beyondOwn(long entries) {
-		if (entries < this.ownEntries) {
-			this.ownBytes = (long) (this.ownBytes * ((double) entries / this.ownEntries));
-			this.ownEntries = entries;
+		else if (answer instanceof MeasurableMap.Count count) {
+			// A member of an earlier release only knows the number of entries. To protect
+			// its heap, each is taken for a value like those that this node writes.
+			this.values.counted((long) (count.entries() * Math.max(ENTRY_OVERHEAD, this.averageBytes)));
+			this.claims.counted(0);
 		}
-		return entries - this.ownEntries;
-	}
-
-	void inspectIfDue() {
-		this.lock.run(() -> {
-			if (!this.inspecting && unknownEntries() > 0
-					&& (this.scheduler.nanoTime() - this.inspected >= INSPECTION_INTERVAL
-							|| this.bytesSinceInspection > this.budget.maxBytes() / INSPECTIONS_PER_BUDGET)) {
-				this.inspecting = true;
-				this.bytesSinceInspection = 0;
-				long own = this.ownEntries;
-				DelayedTasks.schedule(this.scheduler, Duration.ZERO, () -> inspect(own));
-			}
-		});
-	}
-
-	private void inspect(long ownBefore) {
-		try {
-			long values = this.map.values().stream().filter(CacheValues::isValue).count();
-			this.lock.run(() -> this.otherValues = beyondOwn(values + Math.max(0, this.ownEntries - ownBefore)));
-		}
-		catch (AtomixException ex) {
-			logger.debug("The values of cache '" + this.name + "' could not be counted", ex);
-		}
-		finally {
-			this.lock.run(() -> {
-				this.inspecting = false;
-				this.inspected = this.scheduler.nanoTime();
-				estimate();
-			});
+		else {
+			logger.debug("The size of cache '" + this.name + "' could not be read", failure);
 		}
 	}
 
 	private static long size(byte[] key, byte[] value) {
 		return ENTRY_OVERHEAD + key.length + value.length;
+	}
+
+	/**
+	 * The heap that one kind of entries takes. It only changes under the lock.
+	 */
+	private static final class Tally {
+
+		private volatile long bytes;
+
+		/**
+		 * What this node has added since it last asked the cluster.
+		 */
+		private long sinceCount;
+
+		void add(long size) {
+			this.sinceCount += size;
+			this.bytes = Math.max(0, this.bytes + size);
+		}
+
+		void counted(long total) {
+			this.bytes = Math.max(0, total + this.sinceCount);
+		}
+
 	}
 
 }
