@@ -85,9 +85,11 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 	 * @param limit how many of each type to summarize
 	 * @param overview whether to leave out the primitives of Atomix itself, and to order
 	 * the others by urgency. Earlier releases ignore it
+	 * @param only the one primitive to look up instead of searching, or null. Earlier
+	 * releases ignore it, and search with the filter
 	 */
 	@Kind(190)
-	record Inspect(String filter, int limit, boolean overview) implements Query {
+	record Inspect(String filter, int limit, boolean overview, @Nullable PrimitiveId only) implements Query {
 
 		/**
 		 * The greatest limit, which keeps the answer within a frame.
@@ -98,6 +100,18 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 
 		public Inspect {
 			RequiredFields.check(filter);
+		}
+
+		public Inspect(String filter, int limit, boolean overview) {
+			this(filter, limit, overview, null);
+		}
+
+		/**
+		 * Returns a query for one primitive. The answer of an earlier release also has
+		 * those with a similar name.
+		 */
+		public static Inspect of(PrimitiveId primitive) {
+			return new Inspect(primitive.name(), MAX_LIMIT, false, primitive);
 		}
 
 		/**

@@ -121,7 +121,7 @@ final class Declaration {
 		if (this.gate == null || this.gate.isOpen() || this.primitive.type() == PrimitiveType.SEMAPHORE) {
 			return CompletableFuture.completedFuture(null);
 		}
-		Query inspect = new Query.Inspect(this.primitive.name(), Query.Inspect.MAX_LIMIT, false);
+		Query inspect = Query.Inspect.of(this.primitive.id());
 		return this.primitive.session().query(inspect, ReadConsistency.LINEARIZABLE).thenCompose((found) -> {
 			if (isIn((Result.Inspection) found)) {
 				return this.primitive.operations().pass(() -> CompletableFuture.completedFuture(found));

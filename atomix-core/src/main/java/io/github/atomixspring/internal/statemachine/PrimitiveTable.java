@@ -395,6 +395,12 @@ final class PrimitiveTable {
 		if (query.limit() < 1 || query.limit() > Query.Inspect.MAX_LIMIT) {
 			return ErrorCode.ILLEGAL.failure("The limit must be from 1 to " + Query.Inspect.MAX_LIMIT);
 		}
+		if (query.only() != null) {
+			Service service = this.services.get(query.only());
+			return new Result.Inspection((service != null)
+					? List.of(new Result.Matches(service.id().type(), 1, List.of(service.summary(this.context))))
+					: List.of());
+		}
 		return new Result.Inspection(Arrays.stream(PrimitiveType.values())
 			.map((type) -> matches(type.code(), query))
 			.filter((matches) -> matches.count() > 0)

@@ -23,6 +23,8 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.bridge.Declarable;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.Query;
+import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.CapturedLog;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
@@ -96,6 +98,19 @@ class DeclarationTests {
 		old.destroy();
 		this.cluster.advance(Declaration.PAUSE);
 		assertThat(((Declarable) updated).problem()).isNull();
+	}
+
+	@Test
+	void conflictIsFoundAmongManySimilarNamesWithoutSummarizingThem() {
+		FakeSession old = node();
+		for (int i = 0; i < Query.Inspect.MAX_LIMIT; i++) {
+			Maps.create(old, i + "-tokens", LASTING, NOTHING).put("a", "b");
+		}
+		map(old, EXPIRING).put("a", "b");
+		FakeSession node = node();
+		assertThat(((Declarable) declare(map(node, LASTING))).problem()).contains("'tokens.time-to-live'");
+		Result.Inspection answer = (Result.Inspection) this.cluster.read(node.queried().get(0));
+		assertThat(answer.types()).flatMap(Result.Matches::first).hasSize(1);
 	}
 
 	private FakeSession node() {

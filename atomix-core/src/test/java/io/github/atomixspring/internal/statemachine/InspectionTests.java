@@ -16,9 +16,12 @@
 
 package io.github.atomixspring.internal.statemachine;
 
+import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
+import com.sun.management.ThreadMXBean;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.LogEntry;
@@ -109,6 +112,28 @@ class InspectionTests {
 		assertThat(this.log.state().capture()).toIterable().noneMatch(LockService.GrantTime.class::isInstance);
 	}
 
+	@Test
+	void onePrimitiveIsFoundByItsTypeAndName() {
+		List.of("stock", "stock-1").forEach((name) -> acquire(this.one, name, 1));
+		assertThat(lookUp(PrimitiveType.LOCK, "stock")).flatMap(Result.Matches::first)
+			.extracting(Result.Summary::name)
+			.containsExactly("stock");
+		assertThat(lookUp(PrimitiveType.LOCK, "sto")).isEmpty();
+		assertThat(lookUp(PrimitiveType.MAP, "stock")).isEmpty();
+	}
+
+	@Test
+	void onePrimitiveIsFoundWithoutSummarizingTheOthers() {
+		int locks = 2_000;
+		IntStream.range(0, locks).forEach((number) -> acquire(this.one, "order-" + number, 1));
+		ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+		// The first call loads classes.
+		lookUp(PrimitiveType.LOCK, "order-7");
+		long before = threads.getCurrentThreadAllocatedBytes();
+		lookUp(PrimitiveType.LOCK, "order-7");
+		assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(locks);
+	}
+
 	@ParameterizedTest
 	@ValueSource(ints = { -1, 0, 101 })
 	void limitOutOfRangeIsRefused(int limit) {
@@ -121,6 +146,10 @@ class InspectionTests {
 
 	private List<Result.Matches> inspect(String filter, int limit) {
 		return ((Result.Inspection) this.log.state().read(new Query.Inspect(filter, limit, false))).types();
+	}
+
+	private List<Result.Matches> lookUp(PrimitiveType type, String name) {
+		return ((Result.Inspection) this.log.state().read(Query.Inspect.of(PrimitiveId.of(type, name)))).types();
 	}
 
 	private Result.Matches overview(String filter, int limit) {
