@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.Command;
@@ -38,6 +37,7 @@ import io.github.atomixspring.internal.protocol.TaskControlMessages.WholeTask;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.internal.proxy.Names;
+import io.github.atomixspring.internal.proxy.PrimitiveListing;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.settings.Arguments;
 import io.github.atomixspring.internal.task.TaskTransfer;
@@ -70,16 +70,11 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin, TaskTransfer {
 	}
 
 	private <T> CompletableFuture<List<T>> forAllQueues(Function<PrimitiveId, CompletableFuture<T>> read) {
-		Query list = new Query.ListPrimitives(PrimitiveType.TASK_QUEUE.code());
-		CompletableFuture<List<Result>> partitions = Futures.collect(IntStream.range(0, this.sessions.partitions())
-			.mapToObj((partition) -> this.sessions.of(partition).query(list, ReadConsistency.LINEARIZABLE))
-			.toList());
+		CompletableFuture<List<PrimitiveId>> queues = PrimitiveListing.read(this.sessions,
+				PrimitiveType.TASK_QUEUE.code());
 		return this.sessions.of(0)
-			.expose(partitions.thenCompose((results) -> Futures.collect(results.stream()
-				.flatMap((result) -> ((Result.Primitives) result).ids().stream())
-				.sorted(Comparator.comparing(PrimitiveId::name))
-				.map(read)
-				.toList())));
+			.expose(queues.thenCompose((ids) -> Futures
+				.collect(ids.stream().sorted(Comparator.comparing(PrimitiveId::name)).map(read).toList())));
 	}
 
 	@Override

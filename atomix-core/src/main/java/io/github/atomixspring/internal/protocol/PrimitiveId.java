@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.internal.protocol;
 
+import java.nio.charset.StandardCharsets;
+
 import io.github.atomixspring.primitive.PrimitiveType;
 
 /**
@@ -29,6 +31,11 @@ public record PrimitiveId(int type, String name) implements Comparable<Primitive
 	 * The greatest length of a name.
 	 */
 	public static final int MAX_NAME_LENGTH = 256;
+
+	/**
+	 * The most bytes that an encoded id has beside its name.
+	 */
+	private static final int OVERHEAD = 6;
 
 	public PrimitiveId {
 		PrimitiveType.ofCode(type);
@@ -53,6 +60,10 @@ public record PrimitiveId(int type, String name) implements Comparable<Primitive
 	public boolean isClaim() {
 		return this.type == PrimitiveType.LOCK.code() || this.type == PrimitiveType.ELECTION.code()
 				|| this.type == PrimitiveType.SEMAPHORE.code();
+	}
+
+	public int maxEncodedBytes() {
+		return OVERHEAD + this.name.getBytes(StandardCharsets.UTF_8).length;
 	}
 
 	@Override

@@ -52,9 +52,22 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 	 * Lists primitives in the order of their ids. Answers {@link Result.Primitives}.
 	 *
 	 * @param type the code of a type, or zero for all
+	 * @param paged whether the answer may end early. Earlier releases ignore it, and list
+	 * all primitives from the first one on
+	 * @param after the last primitive of the page before, or null for the first page
 	 */
 	@Kind(9)
-	record ListPrimitives(int type) implements Query {
+	record ListPrimitives(int type, boolean paged, @Nullable PrimitiveId after) implements Query {
+
+		/**
+		 * The size of a page of the list of primitives. Only a list that fits into one
+		 * page is read at a single instant.
+		 */
+		public static final int PAGE_BYTES = 3 << 20;
+
+		public ListPrimitives(int type) {
+			this(type, false, null);
+		}
 
 		@Override
 		public @Nullable PrimitiveId target() {

@@ -167,11 +167,17 @@ public sealed interface Result
 
 	/**
 	 * Primitives.
+	 *
+	 * @param more whether another page follows
 	 */
 	@Kind(12)
-	record Primitives(List<PrimitiveId> ids) implements Result {
+	record Primitives(List<PrimitiveId> ids, boolean more) implements Result {
 		public Primitives {
 			ids = List.copyOf(ids);
+		}
+
+		public Primitives(List<PrimitiveId> ids) {
+			this(ids, false);
 		}
 
 		@Override

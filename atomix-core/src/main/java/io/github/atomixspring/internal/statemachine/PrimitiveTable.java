@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -379,11 +380,38 @@ final class PrimitiveTable {
 	}
 
 	/**
-	 * Returns the primitives in their order.
-	 * @param type the type, or zero for all
+	 * Lists primitives in their order, and looks only at those that it lists.
 	 */
-	List<PrimitiveId> list(int type) {
-		return this.services.keySet().stream().filter((id) -> type == 0 || type == id.type()).toList();
+	Result.Primitives list(Query.ListPrimitives query) {
+		List<PrimitiveId> ids = new ArrayList<>();
+		long bytes = 0;
+		for (PrimitiveId id : remaining(query).keySet()) {
+			if (query.type() != 0 && query.type() != id.type()) {
+				break;
+			}
+			bytes += id.maxEncodedBytes();
+			if (query.paged() && bytes > Query.ListPrimitives.PAGE_BYTES) {
+				return new Result.Primitives(ids, true);
+			}
+			ids.add(id);
+		}
+		return new Result.Primitives(ids);
+	}
+
+	private Map<PrimitiveId, Service> remaining(Query.ListPrimitives query) {
+		if (query.after() != null) {
+			return this.services.tailMap(query.after(), false);
+		}
+		boolean known = Arrays.stream(PrimitiveType.values()).anyMatch((type) -> type.code() == query.type());
+		return known ? from(query.type()) : this.services;
+	}
+
+	/**
+	 * Returns the primitives from the first one of a type on.
+	 */
+	private Map<PrimitiveId, Service> from(int type) {
+		// No name comes before this one.
+		return this.services.tailMap(new PrimitiveId(type, "\0"));
 	}
 
 	/**
@@ -412,8 +440,7 @@ final class PrimitiveTable {
 		Comparator<Result.Summary> order = query.order();
 		TreeSet<Result.Summary> first = new TreeSet<>(order);
 		int count = 0;
-		// No name comes before this one.
-		for (Service service : this.services.tailMap(new PrimitiveId(type, "\0")).values()) {
+		for (Service service : from(type).values()) {
 			if (service.id().type() != type) {
 				break;
 			}

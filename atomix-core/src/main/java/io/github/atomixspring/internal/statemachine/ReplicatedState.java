@@ -433,7 +433,7 @@ public final class ReplicatedState {
 
 	public Result read(Query query) {
 		if (query instanceof Query.ListPrimitives list) {
-			return new Result.Primitives(this.primitives.list(list.type()));
+			return this.primitives.list(list);
 		}
 		if (query instanceof Query.Inspect inspect) {
 			return this.primitives.inspect(inspect);

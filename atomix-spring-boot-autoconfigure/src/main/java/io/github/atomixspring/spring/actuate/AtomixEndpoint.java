@@ -119,11 +119,9 @@ public class AtomixEndpoint implements BeanFactoryAware {
 		CompletableFuture<List<SessionInfo>> sessions = null;
 		CompletableFuture<List<PrimitiveInfo>> primitives = null;
 		CompletableFuture<List<String>> failedJobs = null;
-		CompletableFuture<List<String>> failedTasks = null;
 		if (session.state() == SessionState.CONNECTED) {
 			sessions = ask(this.atomix::sessions);
 			primitives = ask(this.atomix::primitives);
-			failedTasks = primitives.thenCompose(this::findFailedTasks);
 			ClusterJobs all = this.jobs.get();
 			failedJobs = (all != null) ? ask(() -> WORK.ofJobs(all.find("", 0, WORK.maxNamed()))) : null;
 		}
@@ -133,6 +131,8 @@ public class AtomixEndpoint implements BeanFactoryAware {
 					+ ": the sessions and primitives of the cluster are not known");
 		}
 		long deadline = this.scheduler.nanoTime() + this.timeout.toNanos();
+		CompletableFuture<List<String>> failedTasks = (primitives != null && mayHaveTaskQueues(primitives))
+				? findFailedTasks() : null;
 		ClusterReport members = await(report, "members", deadline, problems);
 		if (members != null && members.hasDiverged()) {
 			problems.add("Members have different states at the same log index");
@@ -140,15 +140,25 @@ public class AtomixEndpoint implements BeanFactoryAware {
 		List<SessionInfo> open = await(sessions, "sessions", deadline, problems);
 		List<PrimitiveInfo> found = await(primitives, "primitives", deadline, problems);
 		problems.addAll(Objects.requireNonNullElse(await(failedJobs, "jobs", deadline, problems), List.of()));
-		problems.addAll(Objects
-			.requireNonNullElse(await((found != null) ? failedTasks : null, "tasks", deadline, problems), List.of()));
+		// If the primitives are missing too, one problem already names the cause.
+		List<String> tasks = await(failedTasks, "tasks", deadline, (found != null) ? problems : new ArrayList<>());
+		problems.addAll(Objects.requireNonNullElse(tasks, List.of()));
 		return AtomixDescriptor.of(session, status, members, open, found, problems);
 	}
 
-	private CompletableFuture<List<String>> findFailedTasks(List<PrimitiveInfo> primitives) {
-		return primitives.stream().anyMatch((primitive) -> primitive.type() == PrimitiveType.TASK_QUEUE)
-				? this.atomix.inspector().overview("", WORK.maxNamed() + 1).thenApply(WORK::ofQueues)
-				: CompletableFuture.completedFuture(List.of());
+	/**
+	 * Returns whether to look for failed tasks, which costs a look at each primitive. If
+	 * the list of primitives is late or fails, they are looked for all the same.
+	 */
+	private boolean mayHaveTaskQueues(CompletableFuture<List<PrimitiveInfo>> primitives) {
+		long halfway = this.scheduler.nanoTime() + this.timeout.toNanos() / 2;
+		List<PrimitiveInfo> found = await(primitives, "primitives", halfway, new ArrayList<>());
+		return found == null || found.stream().anyMatch((primitive) -> primitive.type() == PrimitiveType.TASK_QUEUE);
+	}
+
+	private CompletableFuture<List<String>> findFailedTasks() {
+		return ask(this.atomix::inspector).thenCompose((inspector) -> inspector.overview("", WORK.maxNamed() + 1))
+			.thenApply(WORK::ofQueues);
 	}
 
 	/**

@@ -19,11 +19,15 @@ package io.github.atomixspring.spring.actuate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.Inspector;
+import io.github.atomixspring.Inventory;
 import io.github.atomixspring.SessionInfo;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
@@ -35,16 +39,21 @@ import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.cluster.StorageStatus;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.PrimitiveInfo;
+import io.github.atomixspring.primitive.PrimitiveSummary;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.anyInt;
+import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.mock;
 import static org.mockito.BDDMockito.never;
@@ -138,6 +147,35 @@ class AtomixEndpointTests {
 		assertThat(descriptor.primitives()).isNull();
 		assertThat(descriptor.sessions()).isNotEmpty();
 		assertThat(descriptor.problems()).singleElement().asString().contains("no leader");
+	}
+
+	@Test
+	void showsFailedTasksAlthoughThePrimitivesCannotBeListed() {
+		given(this.atomix.primitives()).willThrow(new LimitExceededException("too large"));
+		assertThat(problemsWithADeadTask(Duration.ofMinutes(1))).satisfiesExactly(
+				(problem) -> assertThat(problem).contains("primitives", "too large"),
+				(problem) -> assertThat(problem).contains("'mails'", "1 dead task"));
+	}
+
+	@Test
+	@Tag("full-length")
+	void showsFailedTasksAlthoughThePrimitivesAreLate() {
+		CompletableFuture<List<PrimitiveInfo>> late = new CompletableFuture<>();
+		given(this.atomix.primitives()).willAnswer((invocation) -> late.join());
+		List<String> problems = problemsWithADeadTask(Duration.ofSeconds(3));
+		late.complete(List.of());
+		assertThat(problems).satisfiesExactly((problem) -> assertThat(problem).contains("primitives within"),
+				(problem) -> assertThat(problem).contains("'mails'", "1 dead task"));
+	}
+
+	private List<String> problemsWithADeadTask(Duration timeout) {
+		PrimitiveSummary queue = new PrimitiveSummary(PrimitiveType.TASK_QUEUE, "mails", null, 0, 0, List.of(),
+				Map.of("dead", 1L));
+		Inspector inspector = mock(Inspector.class);
+		given(inspector.overview(anyString(), anyInt())).willReturn(CompletableFuture
+			.completedFuture(new Inventory(Map.of(PrimitiveType.TASK_QUEUE, 1), List.of(queue), List.of())));
+		given(this.atomix.inspector()).willReturn(inspector);
+		return new AtomixEndpoint(this.atomix, null, null, Path.of("backups"), timeout).cluster().problems();
 	}
 
 	@Test
