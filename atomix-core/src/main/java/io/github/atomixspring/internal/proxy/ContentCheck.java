@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.internal.problem.Problem;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -54,7 +55,11 @@ public final class ContentCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(ContentCheck.class);
 
-	private static final int MAX_REMEMBERED = 1000;
+	/**
+	 * How many encodings a session checks at their first key. An application with more
+	 * has a primitive for each customer or the like, and they all have the same classes.
+	 */
+	private static final int MAX_CHECKED = 1000;
 
 	/**
 	 * The hashes of the keys' encodings that each session has checked, so that code which
@@ -104,10 +109,7 @@ public final class ContentCheck {
 		encoding.atNextKey(() -> {
 			Set<Integer> hashes = checked.computeIfAbsent(this.primitive.session(),
 					(session) -> ConcurrentHashMap.newKeySet());
-			if (hashes.size() > MAX_REMEMBERED) {
-				hashes.clear();
-			}
-			if (hashes.add(encoding.hash())) {
+			if (hashes.size() < MAX_CHECKED && hashes.add(encoding.hash())) {
 				run().whenComplete((done, failure) -> {
 					if (failure != null) {
 						logger.debug("The entries of the {} cannot be checked yet", this.primitive, failure);
@@ -140,7 +142,9 @@ public final class ContentCheck {
 	 * bytes, so those of the new class may fill the first page.
 	 */
 	private CompletableFuture<List<KeyValue>> addOtherOrder(List<KeyValue> first) {
-		byte[] key = (first.isEmpty()) ? new byte[0] : first.get(0).key();
+		boolean isLastPage = first.size() < PAGE_ENTRIES
+				&& first.stream().mapToInt(KeyValue::size).sum() < MapMessages.MAX_ANSWER_BYTES;
+		byte[] key = (isLastPage) ? new byte[0] : first.get(0).key();
 		for (int i = 0; i < key.length && key[0] == '{'; i++) {
 			if (key[i] == ':') {
 				byte[] after = Arrays.copyOf(key, i + 1);

@@ -19,17 +19,20 @@ package io.github.atomixspring.internal.proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.collection.Collections;
+import io.github.atomixspring.collection.DistributedSet;
 import io.github.atomixspring.collection.MultimapOptions;
 import io.github.atomixspring.collection.SetOptions;
 import io.github.atomixspring.internal.runtime.CapturedLog;
 import io.github.atomixspring.map.CounterMapOptions;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,13 +83,14 @@ class ContentCheckTests {
 		assertThat(this.log.messages()).singleElement().asString().contains(REMEDY, "'owners'");
 	}
 
-	@Test
-	void oldEntryIsSeenBehindManyNewOnes() {
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 100_000 })
+	void oldEntryIsSeenBehindAFullPageOfNewOnes(int valueLength) {
 		Map<Ordered, String> updated = map(node(), Ordered.class);
 		Map<Key, String> old = map(node(), Key.class);
 		old.get(new Key("north", 7));
 		for (int i = 0; i < 2 * ContentCheck.PAGE_ENTRIES; i++) {
-			updated.put(new Ordered("south", i), "a");
+			updated.put(new Ordered("south", i), "a".repeat(valueLength));
 		}
 		old.put(new Key("north", 7), "a");
 		write("map", new Ordered("north", 7));
@@ -105,6 +109,32 @@ class ContentCheckTests {
 		assertThat(node.queried()).hasSize(5);
 		map(node, Key.class).get(new Key("north", 3));
 		assertThat(node.queried()).as("after the map was opened again").hasSize(6);
+	}
+
+	@Test
+	void smallMapIsCheckedWithOneQuery() {
+		write("map", new Key("north", 7));
+		FakeSession node = node();
+		map(node, Key.class).get(new Key("north", 7));
+		assertThat(node.queried()).hasSize(2);
+	}
+
+	@Test
+	@Tag("full-length")
+	void manySetsThatAreOpenedForEachUseAreCheckedOnlyOnce() {
+		FakeSession node = node();
+		int sets = 1500;
+		Runnable askEach = () -> IntStream.range(0, sets).forEach((customer) -> {
+			try (DistributedSet<Key> wishes = Collections.createSet(node, "wishes-" + customer,
+					SetOptions.of(Codecs.forType(Key.class)), NOTHING)) {
+				wishes.contains(new Key("north", 7));
+			}
+		});
+		askEach.run();
+		int atFirstVisit = node.queried().size();
+		askEach.run();
+		assertThat(node.queried().size() - atFirstVisit).as("queries at the second visit").isEqualTo(sets);
+		assertThat(atFirstVisit - sets).as("checks at the first visit").isEqualTo(1000);
 	}
 
 	private FakeSession node() {
