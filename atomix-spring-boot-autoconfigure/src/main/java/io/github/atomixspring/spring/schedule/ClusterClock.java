@@ -20,16 +20,20 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
@@ -50,6 +54,12 @@ import org.jspecify.annotations.Nullable;
  * Each node writes its time to a map now and then, and the others carry it on by their
  * monotonic clocks. A reading that is delayed makes ticks late, never early. The readings
  * also tell which nodes are alive, and what each of them can run.
+ * <p>
+ * Each reading goes to all nodes, so only the first ten nodes by name write regularly and
+ * answer a node that starts. The others are <em>quiet</em>: they write when they have
+ * news, and otherwise about once a second among them all. A node that starts finds their
+ * offers in the map, but not the age of their readings. Until it hears such a clock, it
+ * counts the time that the regular writers report for the cluster in its place.
  */
 final class ClusterClock extends AbstractLoop {
 
@@ -58,6 +68,14 @@ final class ClusterClock extends AbstractLoop {
 	private static final Duration INTERVAL = Duration.ofSeconds(10);
 
 	private static final Duration TIME_TO_LIVE = INTERVAL.multipliedBy(3);
+
+	private static final int REGULAR_WRITERS = 10;
+
+	/**
+	 * How far the wall clock of a quiet node may move from what the others make of its
+	 * last reading.
+	 */
+	private static final Duration MAX_DRIFT = Duration.ofSeconds(1);
 
 	/**
 	 * How long a stop waits for the removal of the reading, if the cluster is slow or
@@ -84,6 +102,8 @@ final class ClusterClock extends AbstractLoop {
 
 	private final DistributedMap<String, Reading> readings;
 
+	private final AbandonedReadings abandoned;
+
 	private final Clock own;
 
 	private final Supplier<JobOffer> offer;
@@ -94,6 +114,13 @@ final class ClusterClock extends AbstractLoop {
 
 	private volatile @Nullable Question question;
 
+	/**
+	 * The last reading of this node, if it is a quiet one and still in the map.
+	 */
+	private final AtomicReference<@Nullable Silence> silence = new AtomicReference<>();
+
+	private boolean mayAskAll;
+
 	ClusterClock(Atomix atomix, JobStore store, String application, Clock own, Supplier<JobOffer> offer,
 			Runnable changed) {
 		super("This instance cannot compare its clock with those of the other instances, which scheduled jobs require");
@@ -101,6 +128,7 @@ final class ClusterClock extends AbstractLoop {
 		this.process = JobDeclarationCheck.newProcess(this.scheduler.randomUuid(), application);
 		this.session = atomix.session();
 		this.readings = store.readings();
+		this.abandoned = new AbandonedReadings(atomix, this.readings, INTERVAL);
 		this.offer = offer;
 		this.own = own;
 		this.changed = changed;
@@ -132,22 +160,98 @@ final class ClusterClock extends AbstractLoop {
 		if (this.listener == null) {
 			this.listener = this.readings.addListener(this::hear);
 		}
-		boolean asks = this.mustAsk.getAndSet(false) || failure() != null;
+		if (this.mustAsk.getAndSet(false) || failure() != null) {
+			ask();
+		}
+		else {
+			tell();
+		}
+		removeAbandonedReadings();
 		Question asked = this.question;
-		if (asks || asked == null || !asked.isOpen(this.scheduler.nanoTime())) {
+		return (this.mayAskAll && asked != null)
+				? Duration.ofNanos(Math.min(INTERVAL.toNanos(), asked.untilHalfTime(this.scheduler.nanoTime())))
+				: INTERVAL;
+	}
+
+	private void ask() {
+		this.departed.clear();
+		write(true, new Presence(this.session.id(), false, null));
+		Map<String, Heard> before = Map.copyOf(this.others);
+		Map<String, Reading> stored = new HashMap<>();
+		this.readings.forEach(stored::put);
+		stored.remove(this.session.node());
+		before.keySet().stream().filter((node) -> !stored.containsKey(node)).forEach(this.others::remove);
+		stored.forEach((node, reading) -> {
+			if (reading.isQuiet()) {
+				// An event that has come meanwhile is at least as new.
+				this.others.compute(node, (same, heard) -> (heard != before.get(node) || this.departed.contains(node))
+						? heard : new Heard(reading, null));
+			}
+		});
+		this.mayAskAll = stored.values().stream().anyMatch(Reading::isQuiet);
+		this.question = new Question(Set.copyOf(stored.keySet()), this.scheduler.nanoTime(),
+				this.session.timeout().toNanos());
+		this.changed.run();
+	}
+
+	private void tell() {
+		long nanoTime = this.scheduler.nanoTime();
+		Question asked = Objects.requireNonNull(this.question);
+		if (!asked.isOpen(nanoTime)) {
 			this.departed.clear();
 		}
-		this.readings.put(this.session.node(), new Reading(this.process, this.own.instant(), asks, this.offer.get()),
-				TIME_TO_LIVE);
-		if (asks) {
-			Set<String> heardBefore = Set.copyOf(this.others.keySet());
-			Set<String> nodes = new HashSet<>(this.readings.keySet());
-			nodes.remove(this.session.node());
-			heardBefore.stream().filter((node) -> !nodes.contains(node)).forEach(this.others::remove);
-			this.question = new Question(nodes, this.scheduler.nanoTime() + this.session.timeout().toNanos());
-			this.changed.run();
+		this.mayAskAll &= !isKnown();
+		if (this.mayAskAll && asked.untilHalfTime(nanoTime) <= 0) {
+			// The regular writers seem to be dead, so the quiet nodes have to answer.
+			this.mayAskAll = false;
+			write(true, null);
 		}
-		return INTERVAL;
+		else if (mayBeQuiet()) {
+			writeNews(nanoTime);
+		}
+		else if (this.others.size() < REGULAR_WRITERS && !asked.awaitsMany(nanoTime)) {
+			write(false, null);
+		}
+		else {
+			write(false, new Presence(this.session.id(), false, (isKnown()) ? now() : null));
+		}
+	}
+
+	private boolean mayBeQuiet() {
+		String node = this.session.node();
+		return this.others.keySet().stream().filter((other) -> other.compareTo(node) < 0).count() >= REGULAR_WRITERS
+				&& this.others.values().stream().allMatch((other) -> other.reading().presence() != null);
+	}
+
+	private void write(boolean asks, @Nullable Presence presence) {
+		this.silence.set(null);
+		this.readings.put(this.session.node(), newReading(asks, presence), TIME_TO_LIVE);
+	}
+
+	private void writeNews(long nanoTime) {
+		Reading reading = newReading(false, new Presence(this.session.id(), true, null));
+		Silence last = this.silence.get();
+		if (last == null || last.endsWith(reading, nanoTime)) {
+			// The pause is random, so that nodes that start together do not write
+			// together.
+			Duration pause = Duration.ofSeconds(this.scheduler.random().nextInt(2 * this.others.size() + 1));
+			this.silence.set(new Silence(reading, nanoTime, pause));
+			this.readings.put(this.session.node(), reading, pause.plus(TIME_TO_LIVE));
+		}
+	}
+
+	private Reading newReading(boolean asks, @Nullable Presence presence) {
+		return new Reading(this.process, this.own.instant(), asks, this.offer.get(), presence);
+	}
+
+	private void removeAbandonedReadings() {
+		// A quiet node leaves this to the regular writers while there are any.
+		if (this.silence.get() == null
+				|| this.others.values().stream().allMatch((other) -> other.reading().isQuiet())) {
+			Map<String, Reading> known = new HashMap<>();
+			this.others.forEach((node, other) -> known.put(node, other.reading()));
+			this.abandoned.remove(known, this.scheduler.nanoTime());
+		}
 	}
 
 	private void hear(MapEvent<String, Reading> event) {
@@ -161,13 +265,17 @@ final class ClusterClock extends AbstractLoop {
 			this.departed.add(node);
 			this.others.remove(node);
 			this.changed.run();
+			// A quiet node may have to replace a regular writer, or its own reading.
+			if ((node.equals(this.session.node()) ? this.silence.getAndSet(null) : this.silence.get()) != null) {
+				wake();
+			}
 		}
 		else if (!node.equals(this.session.node())) {
 			Heard before = this.others.put(node, new Heard(reading, this.scheduler.nanoTime()));
 			if (before == null || !before.reading().process().equals(reading.process())) {
 				this.changed.run();
 			}
-			if (reading.asks()) {
+			if (reading.asks() && (this.silence.get() == null || reading.presence() == null)) {
 				wake();
 			}
 		}
@@ -179,25 +287,28 @@ final class ClusterClock extends AbstractLoop {
 	 * @return whether {@link #now()} can be relied on
 	 */
 	boolean isKnown() {
-		Question asked = this.question;
-		if (asked == null) {
-			return false;
-		}
-		Map<String, Heard> heard = Map.copyOf(this.others);
-		return asked.unanswered(heard, this.departed, this.scheduler.nanoTime()) <= heard.size();
+		return this.question != null && collectTimes().haveMajority();
 	}
 
 	Instant now() {
+		return collectTimes().median().truncatedTo(ChronoUnit.MILLIS);
+	}
+
+	private Times collectTimes() {
+		// The question is read first, because it is set after the quiet nodes are added.
+		Question asked = this.question;
 		Map<String, Heard> heard = Map.copyOf(this.others);
 		long nanoTime = this.scheduler.nanoTime();
-		List<Instant> times = Stream
-			.concat(Stream.of(this.own.instant()), heard.values().stream().map((other) -> other.at(nanoTime)))
-			.sorted()
-			.toList();
-		// Clocks that are still to be heard count as behind all others.
-		Question asked = this.question;
-		int unheard = (asked != null) ? asked.unanswered(heard, this.departed, nanoTime) : 0;
-		return times.get(Math.max(0, (times.size() + unheard - 1) / 2 - unheard)).truncatedTo(ChronoUnit.MILLIS);
+		List<Instant> times = new ArrayList<>(List.of(this.own.instant()));
+		List<Instant> reported = new ArrayList<>();
+		heard.values().forEach((other) -> other.addTo(times, reported, nanoTime));
+		int withoutTime = heard.size() + 1 - times.size();
+		if (!reported.isEmpty()) {
+			times.addAll(Collections.nCopies(withoutTime, new Times(reported, 0).median()));
+			withoutTime = 0;
+		}
+		return new Times(times,
+				(asked != null && asked.isOpen(nanoTime)) ? asked.unanswered(heard, this.departed) + withoutTime : 0);
 	}
 
 	Duration ownOffset() {
@@ -229,7 +340,10 @@ final class ClusterClock extends AbstractLoop {
 	}
 
 	boolean isAlive(String other) {
-		return this.readings.values().stream().anyMatch((reading) -> reading.process().equals(other));
+		// All nodes may ask this whenever one starts, so they avoid reading the whole
+		// map.
+		return this.others.values().stream().anyMatch((heard) -> heard.reading().process().equals(other))
+				|| this.readings.values().stream().anyMatch((reading) -> reading.process().equals(other));
 	}
 
 	/**
@@ -253,8 +367,15 @@ final class ClusterClock extends AbstractLoop {
 	 * @param time its wall clock
 	 * @param asks whether the others are to tell theirs now
 	 * @param offer what it can run, or null from an earlier release
+	 * @param presence null if it needs all nodes to write regularly and to answer, as an
+	 * earlier release does
 	 */
-	record Reading(String process, Instant time, boolean asks, @Nullable JobOffer offer) {
+	record Reading(String process, Instant time, boolean asks, @Nullable JobOffer offer,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Presence presence) {
+
+		boolean isQuiet() {
+			return this.presence != null && this.presence.quiet();
+		}
 
 		boolean offers(String job, @Nullable String handler) {
 			return this.offer != null && this.offer.includes(job, handler);
@@ -267,24 +388,80 @@ final class ClusterClock extends AbstractLoop {
 
 	}
 
-	private record Heard(Reading reading, long nanos) {
+	/**
+	 * What a node adds to its reading if it can do with quiet nodes.
+	 *
+	 * @param session the id of its session
+	 * @param quiet whether it may write nothing more while that session lasts
+	 * @param clusterTime the time of the cluster, if it is a regular writer that knows it
+	 */
+	record Presence(long session, boolean quiet, @Nullable Instant clusterTime) {
+	}
 
-		Instant at(long nanoTime) {
-			return this.reading.time().plusNanos(nanoTime - this.nanos);
+	/**
+	 * The last reading of another node.
+	 *
+	 * @param nanos when it came as an event, or null if it was found in the map
+	 */
+	private record Heard(Reading reading, @Nullable Long nanos) {
+
+		void addTo(List<Instant> ownTimes, List<Instant> clusterTimes, long nanoTime) {
+			if (this.nanos == null) {
+				return;
+			}
+			long age = nanoTime - this.nanos;
+			ownTimes.add(this.reading.time().plusNanos(age));
+			Presence presence = this.reading.presence();
+			if (presence != null && presence.clusterTime() != null) {
+				clusterTimes.add(presence.clusterTime().plusNanos(age));
+			}
 		}
 
 	}
 
-	private record Question(Set<String> nodes, long deadline) {
+	private record Silence(Reading last, long since, Duration length) {
 
-		boolean isOpen(long nanoTime) {
-			return nanoTime - this.deadline < 0;
+		boolean endsWith(Reading next, long nanoTime) {
+			Duration age = Duration.ofNanos(nanoTime - this.since);
+			return age.compareTo(this.length) >= 0 || !Objects.equals(next.offer(), this.last.offer())
+					|| !Objects.equals(next.presence(), this.last.presence())
+					|| Duration.between(this.last.time().plus(age), next.time()).abs().compareTo(MAX_DRIFT) > 0;
 		}
 
-		int unanswered(Map<String, Heard> heard, Set<String> departed, long nanoTime) {
-			return (isOpen(nanoTime)) ? (int) this.nodes.stream()
+	}
+
+	private record Times(List<Instant> heard, int unheard) {
+
+		boolean haveMajority() {
+			return this.unheard < this.heard.size();
+		}
+
+		Instant median() {
+			// Clocks that are still to be heard count as behind all others.
+			int index = Math.max(0, (this.heard.size() + this.unheard - 1) / 2 - this.unheard);
+			return this.heard.stream().sorted().toList().get(index);
+		}
+
+	}
+
+	private record Question(Set<String> nodes, long asked, long timeout) {
+
+		boolean isOpen(long nanoTime) {
+			return nanoTime - this.asked < this.timeout;
+		}
+
+		long untilHalfTime(long nanoTime) {
+			return this.timeout / 2 - (nanoTime - this.asked);
+		}
+
+		boolean awaitsMany(long nanoTime) {
+			return isOpen(nanoTime) && this.nodes.size() >= REGULAR_WRITERS;
+		}
+
+		int unanswered(Map<String, Heard> heard, Set<String> departed) {
+			return (int) this.nodes.stream()
 				.filter((node) -> !heard.containsKey(node) && !departed.contains(node))
-				.count() : 0;
+				.count();
 		}
 
 	}

@@ -142,7 +142,7 @@ class MissingJobsTests {
 	@Test
 	void instancesOfEarlierReleasesMayHaveAnyJob() {
 		for (JobOffer offer : Arrays.asList(null, new JobOffer(Set.of(), Set.of(), null))) {
-			ClusterClock.Reading reading = new ClusterClock.Reading("old", Instant.EPOCH, false, offer);
+			ClusterClock.Reading reading = new ClusterClock.Reading("old", Instant.EPOCH, false, offer, null);
 			assertThat(reading.mayHave("manual", null)).isTrue();
 			assertThat(reading.mayHave("digest-1", "digest")).isFalse();
 		}
