@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.codec.ReleasedKeys;
 import io.github.atomixspring.codec.ReleasedValues;
+import io.github.atomixspring.internal.net.tls.ReleasedCertificates;
 import io.github.atomixspring.testing.ClassPaths;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -71,6 +72,12 @@ class KeepReleasedDataTests {
 		Path release = Files.createDirectories(ReleasedData.ROOT.resolve(System.getProperty("keep.as")));
 		run(ReleasedKeys.class, release.resolve("keys.txt").toString());
 		run(ReleasedValues.class, release.resolve("values.txt").toString());
+	}
+
+	@Test
+	void theReleaseWritesCertificatesThatProveASecret() throws Exception {
+		Path release = Files.createDirectories(ReleasedData.ROOT.resolve(System.getProperty("keep.as")));
+		run(ReleasedCertificates.class, release.toString());
 	}
 
 	@ParameterizedTest

@@ -38,7 +38,7 @@ public record ReleasedData(Path directory) {
 	/**
 	 * Where all of it is kept, beside the sources.
 	 */
-	static final Path ROOT = Path.of("src", "test", "resources", "released");
+	public static final Path ROOT = Path.of("src", "test", "resources", "released");
 
 	private static final String ARCHIVE = "data.zip";
 
