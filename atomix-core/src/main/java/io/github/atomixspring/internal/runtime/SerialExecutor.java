@@ -16,12 +16,15 @@
 
 package io.github.atomixspring.internal.runtime;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +35,12 @@ import org.slf4j.LoggerFactory;
 public final class SerialExecutor implements Executor {
 
 	private static final Logger logger = LoggerFactory.getLogger(SerialExecutor.class);
+
+	/**
+	 * The executors for callbacks that start when the current thread has finished its
+	 * batch.
+	 */
+	private static final ThreadLocal<@Nullable List<SerialExecutor>> batch = new ThreadLocal<>();
 
 	private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
@@ -46,18 +55,18 @@ public final class SerialExecutor implements Executor {
 
 	private final Executor executor;
 
-	private final String failureMessage;
+	private final boolean forCallbacks;
 
-	private SerialExecutor(Executor executor, String failureMessage) {
+	private SerialExecutor(Executor executor, boolean forCallbacks) {
 		this.executor = executor;
-		this.failureMessage = failureMessage;
+		this.forCallbacks = forCallbacks;
 	}
 
 	/**
 	 * Creates an executor for callbacks of the application, which may block.
 	 */
 	public static SerialExecutor forCallbacks(Executor executor) {
-		return new SerialExecutor(executor, "Callback failed");
+		return new SerialExecutor(executor, true);
 	}
 
 	/**
@@ -67,14 +76,38 @@ public final class SerialExecutor implements Executor {
 	 * and the primitive call each other.
 	 */
 	public static SerialExecutor mailbox() {
-		return new SerialExecutor(Runnable::run, "Unexpected failure in a primitive");
+		return new SerialExecutor(Runnable::run, false);
+	}
+
+	/**
+	 * Runs work that submits many callbacks, and starts the idle executors for them only
+	 * at its end. A quick callback would otherwise wake a thread each time, which costs
+	 * far more than the callback.
+	 */
+	public static void inBatch(Runnable work) {
+		List<SerialExecutor> outer = batch.get();
+		List<SerialExecutor> waiting = new ArrayList<>();
+		batch.set(waiting);
+		try {
+			work.run();
+		}
+		finally {
+			batch.set(outer);
+			waiting.forEach(SerialExecutor::start);
+		}
 	}
 
 	@Override
 	public void execute(Runnable task) {
 		this.tasks.add(task);
 		if (this.pending.getAndIncrement() == 0 || (this.stranded.get() && this.stranded.getAndSet(false))) {
-			start();
+			List<SerialExecutor> waiting = (this.forCallbacks) ? batch.get() : null;
+			if (waiting != null) {
+				waiting.add(this);
+			}
+			else {
+				start();
+			}
 		}
 	}
 
@@ -99,7 +132,7 @@ public final class SerialExecutor implements Executor {
 			}
 			catch (Throwable ex) {
 				// If the counter did not go down, no later task would ever run.
-				logger.error(this.failureMessage, ex);
+				logger.error((this.forCallbacks) ? "Callback failed" : "Unexpected failure in a primitive", ex);
 			}
 		}
 		while (this.pending.decrementAndGet() > 0);

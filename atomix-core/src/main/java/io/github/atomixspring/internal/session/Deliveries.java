@@ -22,12 +22,18 @@ import java.util.Objects;
 
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 
 /**
  * Hands the answers and events of a session to the application, as soon as the archive
  * has what they show. Guarded by the lock of the session.
  */
 final class Deliveries {
+
+	/**
+	 * A listener is woken once for so many events, which is a small part of its queue.
+	 */
+	private static final int EVENTS_PER_BATCH = 256;
 
 	private final CriticalSection section;
 
@@ -128,9 +134,13 @@ final class Deliveries {
 		EventProgress progress = this.localReads.progress();
 		long complete = this.held.eventsShown(this.events.seen());
 		this.section.deliver(() -> {
-			for (NumberedEvent event : shownEvents) {
-				this.dispatcher.event(event.event());
-				progress.delivered(Math.min(complete, event.number()));
+			for (int from = 0; from < shownEvents.size(); from += EVENTS_PER_BATCH) {
+				List<NumberedEvent> batch = shownEvents.subList(from,
+						Math.min(from + EVENTS_PER_BATCH, shownEvents.size()));
+				SerialExecutor.inBatch(() -> batch.forEach((event) -> {
+					this.dispatcher.event(event.event());
+					progress.delivered(Math.min(complete, event.number()));
+				}));
 			}
 			progress.delivered(complete);
 			for (PendingCommand command : shownResults) {
