@@ -53,9 +53,13 @@ public final class VirtualMember extends MemoryMember {
 	}
 
 	VirtualEventLoop gatewayLoop() {
+		return loop("atomix-gateway");
+	}
+
+	VirtualEventLoop loop(String prefix) {
 		return this.process.eventLoops()
 			.stream()
-			.filter((loop) -> loop.name().startsWith("atomix-gateway"))
+			.filter((loop) -> loop.name().startsWith(prefix))
 			.findFirst()
 			.orElseThrow();
 	}

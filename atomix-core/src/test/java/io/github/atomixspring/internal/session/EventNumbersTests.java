@@ -69,6 +69,12 @@ class EventNumbersTests {
 	}
 
 	@Test
+	void resyncOfOnePrimitiveDoesNotHideAGap() {
+		Event resync = new Event.Resync(PrimitiveId.of(PrimitiveType.MAP, "map"));
+		assertThat(this.numbers.gap(List.of(new NumberedEvent(2, resync)))).isEqualTo(new EventNumbers.Gap(1, 1));
+	}
+
+	@Test
 	void numbersBeginAgainWithAnotherSession() {
 		this.numbers.take(events(1, 2));
 		this.numbers.clear();

@@ -96,6 +96,14 @@ class HeldAnswersTests {
 	}
 
 	@Test
+	void resyncOfOnePrimitiveKeepsTheHeldEventsOfOthers() {
+		NumberedEvent resync = new NumberedEvent(2, new Event.Resync(Y));
+		assertThat(this.held.offer(event(1, X), 5, 5)).isNull();
+		assertThat(this.held.offer(resync, 0, 6)).isEqualTo(resync);
+		assertThat(this.held.release(5).events()).map(NumberedEvent::number).containsExactly(1L);
+	}
+
+	@Test
 	void eventCountsAsShownAsSoonAsItsHandlerHasReturned() {
 		List<Boolean> caughtUp = new ArrayList<>();
 		this.dispatcher.subscribe(X, new EventHandler() {

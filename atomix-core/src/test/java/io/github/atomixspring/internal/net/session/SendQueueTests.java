@@ -120,6 +120,16 @@ class SendQueueTests {
 	}
 
 	@Test
+	void resyncOfOnePrimitiveDropsNoEventsAndIsOvertakenUnlessItIsOfAGroup() throws Exception {
+		this.queue.received(message(1, MEGABYTE));
+		this.queue.received(message(2, MEGABYTE));
+		this.queue.received(event(3, new Event.Resync(PrimitiveId.of(PrimitiveType.GROUP, "group"))));
+		this.queue.received(event(4, new Event.Resync(PrimitiveId.of(PrimitiveType.MAP, "map"))));
+		this.queue.received(alive(4));
+		assertThat(take(5)).containsExactly("Published 1", "Published 2", "Resync 3", "early alive 0", "Resync 4");
+	}
+
+	@Test
 	void newsOfTheArchiveOvertakeDataAndAreNotOvertakenByAKeepAlive() throws Exception {
 		this.queue.received(message(1, MEGABYTE));
 		this.queue.received(message(2, MEGABYTE));
