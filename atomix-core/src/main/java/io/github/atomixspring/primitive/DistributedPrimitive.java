@@ -100,6 +100,8 @@ package io.github.atomixspring.primitive;
  * <li>More than 10,000 events, or 8 MiB of them, were waiting for this instance or for
  * this listener. A listener that is too slow gets one {@code RESYNC} in place of its
  * backlog, and a warning is logged.
+ * <li>More than 25 instances listen to the primitive, and it had too many changes at once
+ * to send each of them to all, as when a large map is cleared.
  * </ul>
  *
  * <h2>Names</h2>

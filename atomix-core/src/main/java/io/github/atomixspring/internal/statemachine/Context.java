@@ -91,8 +91,9 @@ interface Context {
 	void publish(Service service, Supplier<Event> event);
 
 	/**
-	 * Counts a message that must reach each of its recipients. After too many of them,
-	 * the sender's further commands wait for a later log entry.
+	 * Counts a message, or a possible change of a leader, that should reach each of its
+	 * recipients. After too many of them, the sender's further commands wait for a later
+	 * log entry.
 	 * @param sender the session that has sent it
 	 */
 	void countMessage(long sender, int recipients);

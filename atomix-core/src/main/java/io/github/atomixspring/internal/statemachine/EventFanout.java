@@ -40,35 +40,40 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
  * events send a single one instead. Events for one session, such as grants and tasks, are
  * never merged. All events keep their order.
  * <p>
- * Merging would lose the messages of topics and groups. A session that sends too many of
- * them at once therefore has to {@linkplain #mustWait wait} for a later entry.
+ * Reading the primitive again makes up for changes of data, but not for messages, or for
+ * leaders that have been replaced. A session that causes too many of these therefore has
+ * to {@linkplain #mustWait wait} for a later entry, and they are merged last. That takes
+ * hundreds of sessions that act or end in the same entry.
  */
 final class EventFanout {
 
 	/**
-	 * The listeners of a primitive up to which its events are never merged.
+	 * The listeners of a primitive up to which the next two limits do not apply. Its
+	 * events for one instance are limited anyway.
 	 */
 	static final int FEW_RECIPIENTS = 25;
 
 	/**
-	 * The events that one log entry sends for primitives with more listeners. An event
-	 * counts once for each listener, and the first one of each primitive does not count.
-	 * Beyond that, the primitives with the most events send one {@code RESYNC} instead,
-	 * and an election sends only its latest state.
+	 * The events of one log entry. An event counts once for each listener, except for the
+	 * first event of each primitive. Beyond that, the primitives with the most events
+	 * send one {@code RESYNC} instead.
 	 */
 	static final int MAX_EVENTS = 250_000;
 
 	/**
-	 * The messages that one log entry sends to the subscribers of topics and the
-	 * consumers of groups with more listeners, counted once for each recipient. Beyond
-	 * that, an instance's next message waits for a later entry.
+	 * The messages of topics and groups, and the changes of elections and groups, in one
+	 * log entry. Each counts once for each recipient. Beyond that, the further commands
+	 * of their senders wait for a later entry.
 	 */
 	static final int MAX_MESSAGES = MAX_EVENTS / 2;
 
 	private final Map<PrimitiveId, Publisher> publishers = new TreeMap<>();
 
-	private final TreeSet<Publisher> byCost = new TreeSet<>(
-			Comparator.<Publisher>comparingLong((publisher) -> publisher.cost)
+	/**
+	 * The publishers that have a cost. The last one is merged first.
+	 */
+	private final TreeSet<Publisher> byCost = new TreeSet<>(Comparator.comparing(Publisher::hasData)
+				.thenComparingLong((publisher) -> publisher.cost)
 				.thenComparingInt((publisher) -> publisher.position));
 
 	private final Set<Long> senders = new TreeSet<>();
@@ -204,6 +209,11 @@ final class EventFanout {
 			this.position = position;
 		}
 
+		boolean hasData() {
+			return !(this.service instanceof TopicService || this.service instanceof GroupService
+					|| this.service instanceof ElectionService);
+		}
+
 		void add(Supplier<Event> event) {
 			this.published++;
 			if (!this.merged) {
@@ -226,7 +236,9 @@ final class EventFanout {
 			EventFanout.this.byCost.remove(this);
 			EventFanout.this.events += newCost - this.cost;
 			this.cost = newCost;
-			EventFanout.this.byCost.add(this);
+			if (newCost > 0) {
+				EventFanout.this.byCost.add(this);
+			}
 		}
 
 		void sendNext() {

@@ -45,6 +45,10 @@ final class GroupService extends Service {
 
 	@Override
 	Result apply(Command command, long session, Context context) {
+		if (command instanceof GroupMessages.Join || command instanceof GroupMessages.Leave
+				|| command instanceof GroupMessages.Remove) {
+			context.countMessage(session, listeners().size());
+		}
 		if (command instanceof GroupMessages.Join join) {
 			return this.members.join(join, session, context);
 		}

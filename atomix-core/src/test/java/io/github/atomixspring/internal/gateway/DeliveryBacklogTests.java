@@ -73,9 +73,11 @@ class DeliveryBacklogTests {
 		// Each event has an old and a new value, except for a few resyncs.
 		assertThat(this.member.appliedIndex() - before).isBetween(DeliveryBacklog.MAX_COST / (2 * LARGE.length), 40L);
 		this.deliveries.unblock();
-		for (int sequence = 1; sequence <= 45; sequence++) {
-			assertThat(this.writer.poll(10)).isInstanceOf(ServerFrame.Applied.class);
+		long unblocked = this.member.time().now();
+		for (int answered = 0; answered < 45;) {
+			answered += this.writer.next(ServerFrame.Applied.class).results().size();
 		}
+		assertThat(this.member.time().now()).isEqualTo(unblocked);
 	}
 
 	@Test

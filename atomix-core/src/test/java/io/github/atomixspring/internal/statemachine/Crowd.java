@@ -123,8 +123,12 @@ final class Crowd {
 		return applied;
 	}
 
-	ApplyResult tick(long millis) {
+	void elapse(long millis) {
 		this.now += millis;
+	}
+
+	ApplyResult tick(long millis) {
+		elapse(millis);
 		return append();
 	}
 

@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
@@ -174,20 +175,37 @@ class EventFanoutTests {
 	}
 
 	@Test
-	void electionWithTooManyChangesSendsItsLatestStateAfterAnEviction() {
-		Crowd crowd = new Crowd(FeatureLevel.LATEST, 200);
+	void electionWhoseCandidatesExpireTogetherSendsItsLatestStateAfterAnEviction() {
+		Crowd crowd = listening(FeatureLevel.LATEST, 200, ELECTION);
+		crowd.append(IntStream.range(0, 700)
+			.mapToObj((i) -> crowd.batch(crowd.open(1000), new ElectionMessages.Campaign(ELECTION, "dead" + i)))
+			.toArray(LogEntry.Item[]::new));
 		crowd.each((session) -> new ElectionMessages.Campaign(ELECTION, "c" + session));
-		String evicted = "c" + first(crowd);
-		crowd.listen(ELECTION);
-		ApplyResult applied = crowd.write(Crowd.commands(2001, (i) -> (i == 1000) ? new ElectionMessages.Evict(ELECTION, evicted)
-				: new ElectionMessages.Anoint(ELECTION, "c" + (10 + i % 2))));
+		crowd.acknowledge();
+		crowd.elapse(1000);
+		ApplyResult applied = crowd.write(new ElectionMessages.Evict(ELECTION, "c2"), new ElectionMessages.Evict(ELECTION, "c3"));
 		ElectionMessages.Leadership latest = (ElectionMessages.Leadership) crowd.state().read(new ElectionMessages.Info(ELECTION));
 		Event last = new ElectionMessages.Changed(ELECTION, latest, null);
-		assertThat(latest.leader()).isEqualTo("c10");
+		assertThat(latest.leader()).isEqualTo("c4");
 		assertThat(Crowd.events(applied, 10)).containsExactly(last);
-		assertThat(Crowd.events(applied, first(crowd))).satisfiesExactly(
-				(event) -> assertThat(((ElectionMessages.Changed) event).evicted()).isEqualTo(evicted),
+		assertThat(Crowd.events(applied, 2)).satisfiesExactly(
+				(event) -> assertThat(((ElectionMessages.Changed) event).evicted()).isEqualTo("c2"),
 				(event) -> assertThat(event).isEqualTo(last));
+	}
+
+	@Test
+	void burstOfNewLeadersIsSpreadOverEntriesAndOutlastsChangesOfData() {
+		Crowd crowd = listening(FeatureLevel.LATEST, 200, ELECTION);
+		crowd.listen(MAP);
+		crowd.listen(OTHER);
+		crowd.write(new ElectionMessages.Campaign(ELECTION, "c1"), new ElectionMessages.Campaign(ELECTION, "c0"));
+		ApplyResult applied = crowd.append(
+				crowd.batch(crowd.writer(), Crowd.commands(2000, (i) -> new ElectionMessages.Anoint(ELECTION, "c" + i % 2))),
+				crowd.batch(first(crowd), Crowd.putAll(MAP, 500, 0), Crowd.putAll(OTHER, 500, 0)));
+		assertThat(applied.stopped()).containsExactly(crowd.writer());
+		assertThat(Crowd.events(applied, first(crowd))).contains(new Event.Resync(MAP))
+			.filteredOn(ElectionMessages.Changed.class::isInstance)
+			.hasSameSizeAs(applied.deliveries().get(crowd.writer()).results());
 	}
 
 	@Test
