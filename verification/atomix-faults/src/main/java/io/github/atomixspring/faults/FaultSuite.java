@@ -57,8 +57,8 @@ public final class FaultSuite implements Callable<Integer> {
 
 	private static final List<String> SHORT = List.of(
 			"kill-leader+isolate-leader+pause-leader+kill-all+bridge+deaf-leader+rolling-restart+pause-followers",
-			"lagging-follower+replace-member", "persistent-short", "planned-shared-user+switchover+backup",
-			"planned-fixed-move-one+survivor");
+			"lagging-follower+replace-member", CrowdRound.SHORT_NAME, "persistent-short",
+			"planned-shared-user+switchover+backup", "planned-fixed-move-one+survivor");
 
 	/**
 	 * The faults that share a row, since each row takes its time.
@@ -157,6 +157,7 @@ public final class FaultSuite implements Callable<Integer> {
 		List<String> rows = new ArrayList<>(
 				Arrays.stream(Fault.values()).filter((fault) -> !SHARED.contains(fault)).map(Fault::id).toList());
 		rows.add(SHARED.stream().map(Fault::id).collect(Collectors.joining("+")));
+		rows.add(CrowdRound.NAME);
 		return rows;
 	}
 
@@ -356,6 +357,9 @@ public final class FaultSuite implements Callable<Integer> {
 					.contains(name) || StoreRound.NAMES.contains(name) || name.startsWith(PlannedRound.GROUP))) {
 			throw new CommandLine.ParameterException(this.spec.commandLine(),
 					"--seed-bug has no bug for the row " + name + ": use --faults fixed or --faults persistent");
+		}
+		if (name.equals(CrowdRound.NAME) || name.equals(CrowdRound.SHORT_NAME)) {
+			return CrowdRound.of(name, this.bug, slack);
 		}
 		if (name.startsWith(MemberChangesRound.NAME)) {
 			return MemberChangesRound.of(name, this.seed, slack);

@@ -94,7 +94,7 @@ final class Floods {
 		return hosts.stream().flatMap((host) -> host.view().stream()).mapToLong(NodeView::refused).sum();
 	}
 
-	private static void requireMemory(Cluster cluster) throws IOException {
+	static void requireMemory(Cluster cluster) throws IOException {
 		for (Host host : cluster.all()) {
 			if (host.log().contains(OutOfMemoryError.class.getSimpleName())) {
 				throw new IOException(host + " ran out of memory");

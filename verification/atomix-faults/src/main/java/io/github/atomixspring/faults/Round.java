@@ -75,7 +75,7 @@ record Round(String name, List<Workload> workloads, List<Fault> faults, int memb
 	/**
 	 * Java ends the process and says why, also if the error would have been caught.
 	 */
-	private static final List<String> SMALL_HEAP = List.of("-Xmx128m", "-XX:+ExitOnOutOfMemoryError",
+	static final List<String> EXIT_WITHOUT_MEMORY = List.of("-XX:+ExitOnOutOfMemoryError",
 			"-XX:+DisplayVMOutputToStderr");
 
 	@Override
@@ -102,7 +102,8 @@ record Round(String name, List<Workload> workloads, List<Fault> faults, int memb
 	private List<String> javaOptions(Path directory, List<String> others) throws IOException {
 		List<String> options = new ArrayList<>(ClassArchive.options(directory.resolveSibling("classes"), others));
 		if (needs().contains(Fault.Need.LITTLE_ROOM)) {
-			options.addAll(SMALL_HEAP);
+			options.add("-Xmx128m");
+			options.addAll(EXIT_WITHOUT_MEMORY);
 		}
 		return options;
 	}

@@ -116,11 +116,15 @@ final class Node implements AutoCloseable {
 	 * @param id its name
 	 */
 	Atomix client(String id, Duration sessionTimeout) {
+		return client(id, sessionTimeout, OPERATION);
+	}
+
+	Atomix client(String id, Duration sessionTimeout, Duration operationTimeout) {
 		AtomixClient.Builder builder = AtomixClient.builder()
 			.clusterName(CLUSTER)
 			.nodeId(id)
 			.sessionTimeout(sessionTimeout)
-			.operationTimeout(OPERATION);
+			.operationTimeout(operationTimeout);
 		SharedCertificate.tls().ifPresent(builder::tls);
 		return ((this.registry != null) ? builder.registry(this.registry) : builder.members(this.config.members()))
 			.build();

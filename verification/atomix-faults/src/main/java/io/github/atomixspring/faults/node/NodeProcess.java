@@ -44,11 +44,14 @@ public final class NodeProcess implements Conversation.Program {
 
 	private final DelayedTaskLoad tasks;
 
+	private final CrowdCommands crowd;
+
 	NodeProcess(NodeConfig config) {
 		this.node = Node.start(config);
 		this.loads = new Loads(this.node.atomix(), this.node.reader(), config);
 		this.tasks = new DelayedTaskLoad(this.node.atomix(), config);
 		this.lock = new OwnLock(this.node.atomix(), config.id() + "-" + config.incarnation());
+		this.crowd = new CrowdCommands(this.node);
 	}
 
 	/**
@@ -62,6 +65,9 @@ public final class NodeProcess implements Conversation.Program {
 
 	@Override
 	public CompletableFuture<?> perform(Lines.Request request) throws Exception {
+		if (request.command().startsWith(CrowdCommands.PREFIX)) {
+			return this.crowd.perform(request);
+		}
 		return switch (request.command()) {
 			case "run" -> done(this.loads.start(this.lines.value(request.argument(), RunOrder.class)));
 			case "halt" -> done(this.loads.stop());
@@ -129,7 +135,7 @@ public final class NodeProcess implements Conversation.Program {
 		return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
 	}
 
-	private static CompletableFuture<?> done(@Nullable Object answer) {
+	static CompletableFuture<?> done(@Nullable Object answer) {
 		return CompletableFuture.completedFuture(answer);
 	}
 
