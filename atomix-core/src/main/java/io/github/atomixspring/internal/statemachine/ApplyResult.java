@@ -143,7 +143,10 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 		 */
 		private static void dropReplaced(List<NumberedEvent> events) {
 			NumberedEvent resync = events.get(events.size() - 1);
-			List<Event> kept = events.stream().map(NumberedEvent::event).filter((event) -> !event.isForListeners()).toList();
+			List<Event> kept = events.stream()
+				.map(NumberedEvent::event)
+				.filter((event) -> !event.isForListeners())
+				.toList();
 			events.clear();
 			long number = resync.number() - kept.size();
 			events.add(new NumberedEvent(number, resync.event()));

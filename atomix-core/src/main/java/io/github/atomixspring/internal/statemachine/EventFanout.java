@@ -73,8 +73,8 @@ final class EventFanout {
 	 * The publishers that have a cost. The last one is merged first.
 	 */
 	private final TreeSet<Publisher> byCost = new TreeSet<>(Comparator.comparing(Publisher::hasData)
-				.thenComparingLong((publisher) -> publisher.cost)
-				.thenComparingInt((publisher) -> publisher.position));
+		.thenComparingLong((publisher) -> publisher.cost)
+		.thenComparingInt((publisher) -> publisher.position));
 
 	private final Set<Long> senders = new TreeSet<>();
 

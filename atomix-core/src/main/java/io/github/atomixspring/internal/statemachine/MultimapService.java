@@ -29,7 +29,6 @@ import io.github.atomixspring.internal.keyform.KeyFormIndex;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
-import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Event.EntryChanged;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migration;

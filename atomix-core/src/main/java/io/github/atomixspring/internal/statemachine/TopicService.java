@@ -186,8 +186,8 @@ final class TopicService extends Service {
 		}
 		List<Long> numbers = List.copyOf(this.publications.keySet());
 		List<Unacknowledged> bySession = new ArrayList<>(this.unacknowledged.size());
-		this.unacknowledged.forEach((session, first) -> bySession.add(
-				new Unacknowledged(session, numbers.subList(Collections.binarySearch(numbers, first), numbers.size()))));
+		this.unacknowledged.forEach((session, first) -> bySession.add(new Unacknowledged(session,
+				numbers.subList(Collections.binarySearch(numbers, first), numbers.size()))));
 		return List.<SnapshotPart>of(new Part(awaited, bySession)).iterator();
 	}
 

@@ -87,8 +87,10 @@ class DeliveryBacklogTests {
 		write(2);
 		keepAlive(1);
 		assertThat(this.listener.next(ServerFrame.Alive.class).overtook()).isTrue();
-		assertThat(this.listener.next(ServerFrame.Applied.class).events()).map(NumberedEvent::number).containsExactly(1L);
-		assertThat(this.listener.next(ServerFrame.Applied.class).events()).map(NumberedEvent::number).containsExactly(2L);
+		assertThat(this.listener.next(ServerFrame.Applied.class).events()).map(NumberedEvent::number)
+			.containsExactly(1L);
+		assertThat(this.listener.next(ServerFrame.Applied.class).events()).map(NumberedEvent::number)
+			.containsExactly(2L);
 	}
 
 	@Test
@@ -100,7 +102,8 @@ class DeliveryBacklogTests {
 		this.writer.submit(2, new Command.Destroy(LOCK));
 		keepAlive(1);
 		this.listener.next(ServerFrame.Applied.class);
-		assertThat(this.listener.next(ServerFrame.Applied.class).events().get(0).event()).isInstanceOf(LockMessages.Lost.class);
+		assertThat(this.listener.next(ServerFrame.Applied.class).events().get(0).event())
+			.isInstanceOf(LockMessages.Lost.class);
 		assertThat(this.listener.next(ServerFrame.Alive.class).overtook()).isFalse();
 		this.deliveries.block();
 		write(3);

@@ -108,8 +108,7 @@ class BulkOperationsTests {
 	}
 
 	static Stream<Named<Operation>> operations() {
-		return Arrays.stream(PrimitiveType.values())
-			.flatMap((type) -> operations(new Operations(type)).list.stream());
+		return Arrays.stream(PrimitiveType.values()).flatMap((type) -> operations(new Operations(type)).list.stream());
 	}
 
 	private static Operations operations(Operations all) {
@@ -117,15 +116,18 @@ class BulkOperationsTests {
 			case MAP -> acrossPrimitives(map(all));
 			case COUNTER_MAP -> map(all).fill(each((id, i) -> new CounterMapMessages.Add(id, Crowd.key(i), 1)));
 			case NAVIGABLE_MAP -> map(all)
-				.then("clear a range", one((id, n) -> new NavigableMapMessages.ClearRange(id, NavigableMapMessages.Range.ALL)))
-				.then("poll", each((id, i) -> new NavigableMapMessages.Poll(id, NavigableMapMessages.Range.ALL, false)));
+				.then("clear a range",
+						one((id, n) -> new NavigableMapMessages.ClearRange(id, NavigableMapMessages.Range.ALL)))
+				.then("poll",
+						each((id, i) -> new NavigableMapMessages.Poll(id, NavigableMapMessages.Range.ALL, false)));
 			case SET -> all.fill(one((id, n) -> new SetMessages.Add(id, Crowd.keys(n), TIME_TO_LIVE)))
 				.thenExpire()
 				.then("remove", one((id, n) -> new SetMessages.Remove(id, Crowd.keys(n))))
 				.then("retain", one((id, n) -> new SetMessages.Retain(id, List.of())));
 			case MULTIMAP -> multimap(all);
 			case TREE -> all
-				.fill(each((id, i) -> new TreeMessages.Update(id, "/a/" + i, CONTENT, TIME_TO_LIVE, Condition.always(), true)))
+				.fill(each((id, i) -> new TreeMessages.Update(id, "/a/" + i, CONTENT, TIME_TO_LIVE, Condition.always(),
+						true)))
 				.thenExpire()
 				.then("remove", each((id, i) -> new TreeMessages.Remove(id, "/a/" + i, Condition.always())));
 			case QUEUE -> all.fill(one((id, n) -> new QueueMessages.Offer(id, Crowd.keys(n), List.of())))
@@ -146,8 +148,8 @@ class BulkOperationsTests {
 			case COUNT_DOWN_LATCH -> all.create(Setting.COUNT)
 				.fill(each((id, i) -> new LatchMessages.Await(id, i + 1)))
 				.then("open", each((id, i) -> new LatchMessages.CountDown(id)));
-			case CYCLIC_BARRIER -> all.create(Setting.PARTIES)
-				.fill(each((id, i) -> new BarrierMessages.Arrive(id, i + 1)));
+			case CYCLIC_BARRIER ->
+				all.create(Setting.PARTIES).fill(each((id, i) -> new BarrierMessages.Arrive(id, i + 1)));
 			case TASK_QUEUE -> all.given(BulkOperationsTests::consume)
 				.fill(each((id, i) -> new TaskMessages.Submit(id, i, true, CONTENT)));
 			case MESSAGE_BUS -> all.given(BulkOperationsTests::consume)
@@ -167,7 +169,8 @@ class BulkOperationsTests {
 	}
 
 	private static Operations acrossPrimitives(Operations all) {
-		all.then("clear a cache", (crowd, id, n) -> crowd.write(new MapMessages.MarkAsCache(id), new MapMessages.Clear(id)));
+		all.then("clear a cache",
+				(crowd, id, n) -> crowd.write(new MapMessages.MarkAsCache(id), new MapMessages.Clear(id)));
 		// Each of these maps stays far below the limit.
 		all.given((crowd, id, n) -> {
 			IntStream.range(0, 20).forEach((i) -> crowd.write(Crowd.putAll(other(id, i), n / 20, TIME_TO_LIVE)));
@@ -175,8 +178,11 @@ class BulkOperationsTests {
 			return crowd.write();
 		});
 		return all.then("expire in many maps", (crowd, id, n) -> crowd.tick(TIME_TO_LIVE))
-			.then("commit in many maps", (crowd, id, n) -> crowd.write(Crowd.commands(n / 100, (commit) -> new TransactionMessages.Commit(id, List.of(), List.of(),
-					List.of(Crowd.commands(100, (i) -> put(other(id, i % 20), commit * 100 + i)))))));
+			.then("commit in many maps",
+					(crowd, id,
+							n) -> crowd.write(Crowd.commands(n / 100, (commit) -> new TransactionMessages.Commit(id,
+									List.of(), List.of(),
+									List.of(Crowd.commands(100, (i) -> put(other(id, i % 20), commit * 100 + i)))))));
 	}
 
 	private static PrimitiveId other(PrimitiveId id, int number) {
@@ -202,8 +208,11 @@ class BulkOperationsTests {
 			return crowd.each((session) -> new GroupMessages.Attach(id, "m" + session, "channel"));
 		});
 		return all
-			.then("expire sessions", expiringSessions((id, i) -> new GroupMessages.Join(id, "dead" + i, false, List.of())))
-			.then("broadcast", each((id, i) -> new GroupMessages.Send(id, i, "channel", GroupMessages.Send.BROADCAST, null, GroupMessages.Send.ASYNC, 0, CONTENT)))
+			.then("expire sessions",
+					expiringSessions((id, i) -> new GroupMessages.Join(id, "dead" + i, false, List.of())))
+			.then("broadcast",
+					each((id, i) -> new GroupMessages.Send(id, i, "channel", GroupMessages.Send.BROADCAST, null,
+							GroupMessages.Send.ASYNC, 0, CONTENT)))
 			.fill(each((id, i) -> new GroupMessages.Join(id, "own" + i, false, List.of())));
 	}
 
@@ -293,7 +302,8 @@ class BulkOperationsTests {
 				return step.apply(crowd, id, changes);
 			};
 			then("destroy", one((id, n) -> new Command.Destroy(id)));
-			return then("end the session", (crowd, id, n) -> crowd.append(crowd.batch(crowd.writer(), new Command.Listen(id)), new LogEntry.Close(crowd.writer())));
+			return then("end the session", (crowd, id, n) -> crowd
+				.append(crowd.batch(crowd.writer(), new Command.Listen(id)), new LogEntry.Close(crowd.writer())));
 		}
 
 		Operations thenExpire() {

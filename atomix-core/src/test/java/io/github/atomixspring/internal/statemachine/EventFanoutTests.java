@@ -71,7 +71,8 @@ class EventFanoutTests {
 		ApplyResult applied = crowd.write(Crowd.putAll(MAP, changes, 0));
 		assertThat(crowd.listeners()).allSatisfy((listener) -> {
 			if (changes == 1251) {
-				assertThat(Crowd.events(applied, listener)).hasSize(changes).hasOnlyElementsOfType(Event.EntryChanged.class);
+				assertThat(Crowd.events(applied, listener)).hasSize(changes)
+					.hasOnlyElementsOfType(Event.EntryChanged.class);
 			}
 			else {
 				assertThat(Crowd.events(applied, listener)).containsExactly(new Event.Resync(MAP));
@@ -101,7 +102,8 @@ class EventFanoutTests {
 	void onlyThePrimitiveWithTheMostEventsIsMerged() {
 		Crowd crowd = listening(FeatureLevel.LATEST, 200, MAP);
 		crowd.listen(OTHER);
-		ApplyResult applied = crowd.write(Crowd.putAll(OTHER, 2, 0), Crowd.putAll(MAP, 1245, 0), Crowd.putAll(OTHER, 10, 0));
+		ApplyResult applied = crowd.write(Crowd.putAll(OTHER, 2, 0), Crowd.putAll(MAP, 1245, 0),
+				Crowd.putAll(OTHER, 10, 0));
 		assertThat(Crowd.events(applied, first(crowd))).hasSize(13)
 			.satisfies((events) -> assertThat(events.get(2)).isEqualTo(new Event.Resync(MAP)))
 			.filteredOn((event) -> OTHER.equals(event.source()))
@@ -133,7 +135,9 @@ class EventFanoutTests {
 		List<NumberedEvent> numbered = applied.deliveries().get(session).events();
 		assertThat(numbered.get(0).number()).isGreaterThan(seen);
 		assertThat(numbered).map(NumberedEvent::number)
-			.isEqualTo(LongStream.rangeClosed(numbered.get(0).number(), crowd.state().eventNumber(session)).boxed().toList());
+			.isEqualTo(LongStream.rangeClosed(numbered.get(0).number(), crowd.state().eventNumber(session))
+				.boxed()
+				.toList());
 	}
 
 	@Test
@@ -142,7 +146,8 @@ class EventFanoutTests {
 		crowd.write(new LockMessages.Acquire(LOCK, 1, true, 0));
 		crowd.each((session) -> new LockMessages.Acquire(LOCK, 1, true, 0));
 		crowd.write(Crowd.putAll(MAP, OUTBOX, 0));
-		assertThat(Crowd.events(crowd.write(new LockMessages.Release(LOCK, 1)), first(crowd))).<Class<?>>map(Event::getClass)
+		assertThat(Crowd.events(crowd.write(new LockMessages.Release(LOCK, 1)), first(crowd)))
+			.<Class<?>>map(Event::getClass)
 			.containsExactly(Event.Resync.class, LockMessages.Granted.class);
 	}
 
@@ -170,7 +175,8 @@ class EventFanoutTests {
 		Crowd crowd = listening(FeatureLevel.LATEST, 200, MAP);
 		ApplyResult applied = crowd.write(Crowd.putAll(MAP, 2000, 0), new Command.Destroy(MAP), new Command.Listen(MAP),
 				Crowd.putAll(MAP, 1, 0));
-		assertThat(Crowd.events(applied, first(crowd))).containsExactly(new Event.Resync(MAP), new Event.Destroyed(MAP));
+		assertThat(Crowd.events(applied, first(crowd))).containsExactly(new Event.Resync(MAP),
+				new Event.Destroyed(MAP));
 		assertThat(Crowd.events(applied, crowd.writer())).singleElement().isInstanceOf(Event.EntryChanged.class);
 	}
 
@@ -183,8 +189,10 @@ class EventFanoutTests {
 		crowd.each((session) -> new ElectionMessages.Campaign(ELECTION, "c" + session));
 		crowd.acknowledge();
 		crowd.elapse(1000);
-		ApplyResult applied = crowd.write(new ElectionMessages.Evict(ELECTION, "c2"), new ElectionMessages.Evict(ELECTION, "c3"));
-		ElectionMessages.Leadership latest = (ElectionMessages.Leadership) crowd.state().read(new ElectionMessages.Info(ELECTION));
+		ApplyResult applied = crowd.write(new ElectionMessages.Evict(ELECTION, "c2"),
+				new ElectionMessages.Evict(ELECTION, "c3"));
+		ElectionMessages.Leadership latest = (ElectionMessages.Leadership) crowd.state()
+			.read(new ElectionMessages.Info(ELECTION));
 		Event last = new ElectionMessages.Changed(ELECTION, latest, null);
 		assertThat(latest.leader()).isEqualTo("c4");
 		assertThat(Crowd.events(applied, 10)).containsExactly(last);
@@ -200,7 +208,8 @@ class EventFanoutTests {
 		crowd.listen(OTHER);
 		crowd.write(new ElectionMessages.Campaign(ELECTION, "c1"), new ElectionMessages.Campaign(ELECTION, "c0"));
 		ApplyResult applied = crowd.append(
-				crowd.batch(crowd.writer(), Crowd.commands(2000, (i) -> new ElectionMessages.Anoint(ELECTION, "c" + i % 2))),
+				crowd.batch(crowd.writer(),
+						Crowd.commands(2000, (i) -> new ElectionMessages.Anoint(ELECTION, "c" + i % 2))),
 				crowd.batch(first(crowd), Crowd.putAll(MAP, 500, 0), Crowd.putAll(OTHER, 500, 0)));
 		assertThat(applied.stopped()).containsExactly(crowd.writer());
 		assertThat(Crowd.events(applied, first(crowd))).contains(new Event.Resync(MAP))
@@ -216,10 +225,13 @@ class EventFanoutTests {
 		for (int entries = 1; entries <= 4; entries++) {
 			int done = received.size();
 			ApplyResult applied = crowd.append(
-					crowd.batch(crowd.writer(), Crowd.commands(2000 - done, (i) -> new TopicMessages.Publish(TOPIC, 0, false, Crowd.key(done + i)))),
+					crowd.batch(crowd.writer(),
+							Crowd.commands(2000 - done,
+									(i) -> new TopicMessages.Publish(TOPIC, 0, false, Crowd.key(done + i)))),
 					crowd.batch(other, new LockMessages.Acquire(LOCK, entries, true, 0)));
 			Crowd.events(applied, first(crowd))
-				.forEach((event) -> received.add(ByteBuffer.wrap(((TopicMessages.Published) event).message()).getLong()));
+				.forEach((event) -> received
+					.add(ByteBuffer.wrap(((TopicMessages.Published) event).message()).getLong()));
 			assertThat(applied.stopped()).isEqualTo((entries < 4) ? Set.of(crowd.writer()) : Set.of());
 			assertThat(applied.deliveries().get(other).results()).hasSize(1);
 		}
@@ -230,7 +242,8 @@ class EventFanoutTests {
 	@CsvSource({ "7, 25", "6, 26" })
 	void burstOfMessagesNeedNotWaitWithFewListenersOrAtAnEarlierLevel(int level, int listeners) {
 		Crowd crowd = listening(level, listeners, TOPIC);
-		ApplyResult applied = crowd.write(Crowd.commands(6000, (i) -> new TopicMessages.Publish(TOPIC, 0, false, Crowd.key(i))));
+		ApplyResult applied = crowd
+			.write(Crowd.commands(6000, (i) -> new TopicMessages.Publish(TOPIC, 0, false, Crowd.key(i))));
 		assertThat(applied.stopped()).isEmpty();
 		assertThat(Crowd.events(applied, first(crowd))).hasSize(6000);
 	}
@@ -240,7 +253,8 @@ class EventFanoutTests {
 		Crowd crowd = listening(FeatureLevel.LATEST, 200, MAP);
 		crowd.write(Crowd.putAll(MAP, 2000, 0));
 		crowd.restart();
-		assertThat(crowd.state().eventsAfter(first(crowd), 0)).containsExactly(new NumberedEvent(1, new Event.Resync(MAP)));
+		assertThat(crowd.state().eventsAfter(first(crowd), 0))
+			.containsExactly(new NumberedEvent(1, new Event.Resync(MAP)));
 	}
 
 	private static Crowd listening(int level, int listeners, PrimitiveId primitive) {
