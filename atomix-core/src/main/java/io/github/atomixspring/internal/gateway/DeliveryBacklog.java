@@ -37,7 +37,7 @@ final class DeliveryBacklog {
 	 * connections. An event counts once for each session. Beyond that, further log
 	 * entries wait.
 	 */
-	static final long MAX_COST = 32 << 20;
+	static final long MAX_COST = 8 << 20;
 
 	private final AtomicLong cost = new AtomicLong();
 

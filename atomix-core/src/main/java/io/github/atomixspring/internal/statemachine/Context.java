@@ -96,7 +96,7 @@ interface Context {
 	 * log entry.
 	 * @param sender the session that has sent it
 	 */
-	void countMessage(long sender, int recipients);
+	void countMessage(long sender, int recipients, long bytes);
 
 	/**
 	 * Sets a timer.

@@ -51,7 +51,7 @@ final class ElectionService extends Service {
 
 	@Override
 	Result apply(Command command, long session, Context context) {
-		context.countMessage(session, recipients().size());
+		context.countMessage(session, recipients().size(), 0);
 		if (command instanceof ElectionMessages.Campaign campaign) {
 			return campaign(new Candidate(campaign.candidate(), session), context);
 		}

@@ -36,9 +36,9 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
  * with the changes times their recipients.
  * <p>
  * Once a primitive publishes to many recipients, this and all later events wait for the
- * end of the entry. If they exceed {@link #MAX_EVENTS}, the primitives with the most
- * events send a single one instead. Events for one session, such as grants and tasks, are
- * never merged. All events keep their order.
+ * end of the entry. If there are too many, the primitives with the most events send a
+ * single one instead. Events for one session, such as grants and tasks, are never merged.
+ * All events keep their order.
  * <p>
  * Reading the primitive again makes up for changes of data, but not for messages, or for
  * leaders that have been replaced. A session that causes too many of these therefore has
@@ -48,24 +48,37 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 final class EventFanout {
 
 	/**
-	 * The listeners of a primitive up to which the next two limits do not apply. Its
-	 * events for one instance are limited anyway.
+	 * The listeners of a primitive up to which the next limits do not apply. Its events
+	 * for one instance are limited anyway.
 	 */
 	static final int FEW_RECIPIENTS = 25;
 
 	/**
 	 * The events of one log entry. An event counts once for each listener, except for the
-	 * first event of each primitive. Beyond that, the primitives with the most events
-	 * send one {@code RESYNC} instead.
+	 * first event of each primitive. Beyond that, the maps and other data with the most
+	 * events send one {@code RESYNC} instead.
+	 * <p>
+	 * Delivering them delays all other calls, so it must only take a moment.
 	 */
-	static final int MAX_EVENTS = 250_000;
+	static final int MAX_DATA_EVENTS = 100_000;
 
 	/**
 	 * The messages of topics and groups, and the changes of elections and groups, in one
 	 * log entry. Each counts once for each recipient. Beyond that, the further commands
 	 * of their senders wait for a later entry.
 	 */
-	static final int MAX_MESSAGES = MAX_EVENTS / 2;
+	static final int MAX_MESSAGES = 50_000;
+
+	/**
+	 * The events of one log entry beyond which topics and groups send a {@code RESYNC}
+	 * too, and elections only their latest state.
+	 */
+	static final int MAX_EVENTS = 250_000;
+
+	/**
+	 * A change of data or a message counts once more for each time that it has this size.
+	 */
+	static final int BYTES_PER_EVENT = 512;
 
 	private final Map<PrimitiveId, Publisher> publishers = new TreeMap<>();
 
@@ -124,7 +137,7 @@ final class EventFanout {
 		}
 		this.deferred.add(publisher::sendNext);
 		publisher.add(event);
-		while (this.events > MAX_EVENTS) {
+		while (this.events > MAX_EVENTS || (this.events > MAX_DATA_EVENTS && this.byCost.last().hasData())) {
 			this.byCost.last().merge();
 		}
 	}
@@ -148,11 +161,15 @@ final class EventFanout {
 		}
 	}
 
-	void countMessage(long sender, int recipients) {
+	void countMessage(long sender, int recipients, long bytes) {
 		if (isLimited(recipients)) {
-			this.messages += recipients;
+			this.messages += cost(recipients, bytes);
 			this.senders.add(sender);
 		}
+	}
+
+	private static long cost(int recipients, long bytes) {
+		return recipients * (1 + bytes / BYTES_PER_EVENT);
 	}
 
 	/**
@@ -218,10 +235,12 @@ final class EventFanout {
 			this.published++;
 			if (!this.merged) {
 				List<Long> recipients = this.service.recipients();
-				this.waiting.add(new Publication(event.get(), recipients));
+				Event created = event.get();
+				this.waiting.add(new Publication(created, recipients));
 				// Merging a single event would save nothing.
 				if (this.published > 1 && isLimited(recipients.size())) {
-					setCost(this.cost + recipients.size());
+					// Unlike old values, messages are limited by the size of the entry.
+					setCost(this.cost + cost(recipients.size(), hasData() ? created.weight() : 0));
 				}
 			}
 		}

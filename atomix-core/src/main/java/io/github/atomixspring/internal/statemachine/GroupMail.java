@@ -122,7 +122,7 @@ final class GroupMail {
 		if (refusal != null) {
 			return refusal;
 		}
-		context.countMessage(session, addressed.size());
+		context.countMessage(session, addressed.size(), send.content().length);
 		TreeSet<Long> awaited = new TreeSet<>();
 		for (String consumer : addressed) {
 			Message message = new Message(context.nextNumber(), request.session(), request.number(), send.delivery(),

@@ -47,7 +47,7 @@ final class GroupService extends Service {
 	Result apply(Command command, long session, Context context) {
 		if (command instanceof GroupMessages.Join || command instanceof GroupMessages.Leave
 				|| command instanceof GroupMessages.Remove) {
-			context.countMessage(session, listeners().size());
+			context.countMessage(session, listeners().size(), 0);
 		}
 		if (command instanceof GroupMessages.Join join) {
 			return this.members.join(join, session, context);

@@ -768,8 +768,8 @@ public final class ReplicatedState {
 		}
 
 		@Override
-		public void countMessage(long sender, int recipients) {
-			ReplicatedState.this.fanout.countMessage(sender, recipients);
+		public void countMessage(long sender, int recipients, long bytes) {
+			ReplicatedState.this.fanout.countMessage(sender, recipients, bytes);
 		}
 
 		@Override

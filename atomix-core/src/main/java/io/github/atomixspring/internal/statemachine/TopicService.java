@@ -90,7 +90,7 @@ final class TopicService extends Service {
 					+ " messages that are awaited and not received by all");
 		}
 		long number = context.nextNumber();
-		context.countMessage(request.session(), listeners().size());
+		context.countMessage(request.session(), listeners().size(), publish.message().length);
 		publish(new TopicMessages.Published(id(), number, await, publish.message()), context);
 		if (!await) {
 			return new Receipt(number, Receipt.DONE);

@@ -67,14 +67,14 @@ class DeliveryBacklogTests {
 	void logWaitsWhileTheBacklogIsFullAndGoesOnAtOnce() {
 		this.deliveries.block();
 		long before = this.member.appliedIndex();
-		for (int sequence = 1; sequence <= 45; sequence++) {
+		for (int sequence = 1; sequence <= 15; sequence++) {
 			write(sequence);
 		}
-		// Each event has an old and a new value, except for a few resyncs.
-		assertThat(this.member.appliedIndex() - before).isBetween(DeliveryBacklog.MAX_COST / (2 * LARGE.length), 40L);
+		// Each event has an old and a new value.
+		assertThat(this.member.appliedIndex() - before).isBetween(DeliveryBacklog.MAX_COST / (2 * LARGE.length), 10L);
 		this.deliveries.unblock();
 		long unblocked = this.member.time().now();
-		for (int answered = 0; answered < 45;) {
+		for (int answered = 0; answered < 15;) {
 			answered += this.writer.next(ServerFrame.Applied.class).results().size();
 		}
 		assertThat(this.member.time().now()).isEqualTo(unblocked);

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.Event;
@@ -65,12 +66,12 @@ class EventFanoutTests {
 	private static final int OUTBOX = 10_000;
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1251, 1252 })
+	@ValueSource(ints = { 501, 502 })
 	void changesAreMergedOnlyBeyondTheLimit(int changes) {
 		Crowd crowd = listening(FeatureLevel.LATEST, 200, MAP);
 		ApplyResult applied = crowd.write(Crowd.putAll(MAP, changes, 0));
 		assertThat(crowd.listeners()).allSatisfy((listener) -> {
-			if (changes == 1251) {
+			if (changes == 501) {
 				assertThat(Crowd.events(applied, listener)).hasSize(changes)
 					.hasOnlyElementsOfType(Event.EntryChanged.class);
 			}
@@ -79,6 +80,28 @@ class EventFanoutTests {
 			}
 		});
 		assertThat(Crowd.events(crowd.write(Crowd.putAll(MAP, 2, 0)), first(crowd))).hasSize(2);
+	}
+
+	@Test
+	void largeValuesCountByTheirSizeUnlessThereIsOnlyOne() {
+		Crowd crowd = listening(FeatureLevel.LATEST, 200, MAP);
+		for (int i = 0; i < 2; i++) {
+			ApplyResult put = crowd
+				.write(new MapMessages.Update(MAP, Crowd.key(i), new byte[1_000_000], 0, Condition.always(), false));
+			assertThat(Crowd.events(put, first(crowd))).singleElement().isInstanceOf(Event.EntryChanged.class);
+		}
+		assertThat(Crowd.events(crowd.write(new MapMessages.Clear(MAP)), first(crowd)))
+			.containsExactly(new Event.Resync(MAP));
+	}
+
+	@Test
+	void largeMessagesOfSeveralSendersAreNotMerged() {
+		Crowd crowd = listening(FeatureLevel.LATEST, 200, TOPIC);
+		Command publish = new TopicMessages.Publish(TOPIC, 0, false, new byte[400_000]);
+		ApplyResult applied = crowd.append(crowd.batch(crowd.writer(), publish, publish), crowd.batch(2, publish),
+				crowd.batch(3, publish));
+		assertThat(applied.stopped()).containsExactly(crowd.writer());
+		assertThat(Crowd.events(applied, first(crowd))).hasSize(3).hasOnlyElementsOfType(TopicMessages.Published.class);
 	}
 
 	@Test
@@ -102,7 +125,7 @@ class EventFanoutTests {
 	void onlyThePrimitiveWithTheMostEventsIsMerged() {
 		Crowd crowd = listening(FeatureLevel.LATEST, 200, MAP);
 		crowd.listen(OTHER);
-		ApplyResult applied = crowd.write(Crowd.putAll(OTHER, 2, 0), Crowd.putAll(MAP, 1245, 0),
+		ApplyResult applied = crowd.write(Crowd.putAll(OTHER, 2, 0), Crowd.putAll(MAP, 495, 0),
 				Crowd.putAll(OTHER, 10, 0));
 		assertThat(Crowd.events(applied, first(crowd))).hasSize(13)
 			.satisfies((events) -> assertThat(events.get(2)).isEqualTo(new Event.Resync(MAP)))
@@ -210,7 +233,7 @@ class EventFanoutTests {
 		ApplyResult applied = crowd.append(
 				crowd.batch(crowd.writer(),
 						Crowd.commands(2000, (i) -> new ElectionMessages.Anoint(ELECTION, "c" + i % 2))),
-				crowd.batch(first(crowd), Crowd.putAll(MAP, 500, 0), Crowd.putAll(OTHER, 500, 0)));
+				crowd.batch(first(crowd), Crowd.putAll(MAP, 200, 0), Crowd.putAll(OTHER, 200, 0)));
 		assertThat(applied.stopped()).containsExactly(crowd.writer());
 		assertThat(Crowd.events(applied, first(crowd))).contains(new Event.Resync(MAP))
 			.filteredOn(ElectionMessages.Changed.class::isInstance)
@@ -226,7 +249,7 @@ class EventFanoutTests {
 			int done = received.size();
 			ApplyResult applied = crowd.append(
 					crowd.batch(crowd.writer(),
-							Crowd.commands(2000 - done,
+							Crowd.commands(900 - done,
 									(i) -> new TopicMessages.Publish(TOPIC, 0, false, Crowd.key(done + i)))),
 					crowd.batch(other, new LockMessages.Acquire(LOCK, entries, true, 0)));
 			Crowd.events(applied, first(crowd))
@@ -235,7 +258,7 @@ class EventFanoutTests {
 			assertThat(applied.stopped()).isEqualTo((entries < 4) ? Set.of(crowd.writer()) : Set.of());
 			assertThat(applied.deliveries().get(other).results()).hasSize(1);
 		}
-		assertThat(received).isEqualTo(LongStream.range(0, 2000).boxed().toList());
+		assertThat(received).isEqualTo(LongStream.range(0, 900).boxed().toList());
 	}
 
 	@ParameterizedTest(name = "level {0}, {1} listeners")
