@@ -33,6 +33,11 @@ final class SessionLiveness {
 
 	private static final Logger logger = LoggerFactory.getLogger(SessionLiveness.class);
 
+	/**
+	 * A keep-alive that is only this late still shares the log entry of the others.
+	 */
+	private static final long ALIGNMENT_TOLERANCE = TimeUnit.MILLISECONDS.toNanos(10);
+
 	private final CriticalSection section;
 
 	private final SessionConfig config;
@@ -50,6 +55,11 @@ final class SessionLiveness {
 	private final CriticalSection.Alarm leaseEnd;
 
 	private final CriticalSection.Alarm earlyKeepAlive;
+
+	/**
+	 * The monotonic time of the next regular keep-alive.
+	 */
+	private long keepAliveDue;
 
 	/**
 	 * The id of the open session, or zero.
@@ -80,7 +90,7 @@ final class SessionLiveness {
 		if (!this.announced.is(SessionState.SUSPENDED)) {
 			this.announced.enter(0, SessionState.SUSPENDED);
 		}
-		scheduleKeepAlive();
+		scheduleKeepAlive(this.config.keepAliveNanos());
 	}
 
 	/**
@@ -182,12 +192,31 @@ final class SessionLiveness {
 		}
 	}
 
-	private void scheduleKeepAlive() {
-		this.section.schedule(this.config.keepAliveNanos(), () -> {
-			scheduleKeepAlive();
-			this.connection.logProblem();
-			keepAlive();
+	private void scheduleKeepAlive(long delay) {
+		long due = this.section.now() + delay;
+		this.keepAliveDue = due;
+		this.section.schedule(delay, () -> {
+			if (this.keepAliveDue == due) {
+				scheduleKeepAlive(this.config.keepAliveNanos());
+				this.connection.logProblem();
+				keepAlive();
+			}
 		});
+	}
+
+	/**
+	 * Moves the next keep-alive forward to a multiple of its interval in replicated time,
+	 * where the other sessions send theirs. It is never postponed, so the lease keeps its
+	 * margin.
+	 * @param time the replicated time in milliseconds
+	 */
+	void align(long time) {
+		long interval = this.config.keepAliveNanos();
+		long delay = interval - TimeUnit.MILLISECONDS
+			.toNanos(Math.floorMod(time, Math.max(1, TimeUnit.NANOSECONDS.toMillis(interval))));
+		if (this.keepAliveDue - this.section.now() - delay > ALIGNMENT_TOLERANCE) {
+			scheduleKeepAlive(delay);
+		}
 	}
 
 	/**

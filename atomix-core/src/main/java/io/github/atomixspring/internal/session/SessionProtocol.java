@@ -118,6 +118,9 @@ final class SessionProtocol {
 			this.connection.markServing();
 			if (this.connection.isReady() && this.operations.hasEventsUpTo(alive.lastEvent())) {
 				this.liveness.alive(alive.number(), alive.lease(), alive.overtook());
+				if (alive.time() != 0) {
+					this.liveness.align(alive.time());
+				}
 			}
 		}
 		else if (frame instanceof ServerFrame.Resend resend) {
