@@ -92,7 +92,7 @@ final class ClusterClock extends AbstractLoop {
 
 	private final Map<String, Heard> others = new ConcurrentHashMap<>();
 
-	private final AtomicBoolean mustAsk = new AtomicBoolean(true);
+	private final AtomicBoolean missedReadings = new AtomicBoolean(true);
 
 	private final Scheduler scheduler;
 
@@ -160,10 +160,18 @@ final class ClusterClock extends AbstractLoop {
 		if (this.listener == null) {
 			this.listener = this.readings.addListener(this::hear);
 		}
-		if (this.mustAsk.getAndSet(false) || failure() != null) {
+		boolean missed = this.missedReadings.getAndSet(false);
+		if (failure() != null || (missed && (this.others.size() < REGULAR_WRITERS || !isKnown()))) {
 			ask();
 		}
 		else {
+			// Many nodes miss readings together. If they all asked, so many writes at
+			// once could make them miss the next ones.
+			if (missed) {
+				this.departed.clear();
+				readAll();
+				this.changed.run();
+			}
 			tell();
 		}
 		removeAbandonedReadings();
@@ -176,22 +184,34 @@ final class ClusterClock extends AbstractLoop {
 	private void ask() {
 		this.departed.clear();
 		write(true, new Presence(this.session.id(), false, null));
-		Map<String, Heard> before = Map.copyOf(this.others);
-		Map<String, Reading> stored = new HashMap<>();
-		this.readings.forEach(stored::put);
-		stored.remove(this.session.node());
-		before.keySet().stream().filter((node) -> !stored.containsKey(node)).forEach(this.others::remove);
-		stored.forEach((node, reading) -> {
-			if (reading.isQuiet()) {
-				// An event that has come meanwhile is at least as new.
-				this.others.compute(node, (same, heard) -> (heard != before.get(node) || this.departed.contains(node))
-						? heard : new Heard(reading, null));
-			}
-		});
+		Map<String, Reading> stored = readAll();
 		this.mayAskAll = stored.values().stream().anyMatch(Reading::isQuiet);
 		this.question = new Question(Set.copyOf(stored.keySet()), this.scheduler.nanoTime(),
 				this.session.timeout().toNanos());
 		this.changed.run();
+	}
+
+	/**
+	 * Forgets the nodes that have left, and takes the readings of the quiet ones.
+	 * @return the stored readings of all other nodes
+	 */
+	private Map<String, Reading> readAll() {
+		Map<String, Heard> before = Map.copyOf(this.others);
+		Map<String, Reading> stored = new HashMap<>();
+		this.readings.forEach(stored::put);
+		if (stored.remove(this.session.node()) == null) {
+			this.silence.set(null);
+		}
+		before.keySet().stream().filter((node) -> !stored.containsKey(node)).forEach(this.others::remove);
+		stored.forEach((node, reading) -> {
+			Heard known = before.get(node);
+			if (reading.isQuiet() && (known == null || !known.reading().equals(reading))) {
+				// An event that has come meanwhile is at least as new.
+				this.others.compute(node, (same, heard) -> (heard != known || this.departed.contains(node)) ? heard
+						: new Heard(reading, null));
+			}
+		});
+		return stored;
 	}
 
 	private void tell() {
@@ -258,7 +278,7 @@ final class ClusterClock extends AbstractLoop {
 		String node = event.key();
 		Reading reading = event.newValue();
 		if (node == null) {
-			this.mustAsk.set(true);
+			this.missedReadings.set(true);
 			wake();
 		}
 		else if (reading == null) {

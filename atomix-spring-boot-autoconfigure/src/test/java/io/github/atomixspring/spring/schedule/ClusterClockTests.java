@@ -186,6 +186,18 @@ class ClusterClockTests {
 	}
 
 	@Test
+	void resyncOfAllInstancesMakesOnlyTheRegularWritersWrite() {
+		this.clocks.start("n", 40);
+		List<String> written = new ArrayList<>();
+		this.clocks.observe((event) -> written.add(event.key()));
+		this.clocks.running().forEach(Instance::resync);
+		this.clocks.pass(Duration.ZERO);
+		assertThat(written).hasSize(10).doesNotHaveDuplicates();
+		assertThatAllKnow(this.clocks.now());
+		assertThatAllKnowTheJobsOfTheOthers();
+	}
+
+	@Test
 	void quietInstanceReplacesItsReadingIfThatIsRemoved() {
 		this.clocks.start("n", 40);
 		this.clocks.remove("n0039");

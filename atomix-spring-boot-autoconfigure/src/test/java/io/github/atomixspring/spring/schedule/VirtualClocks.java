@@ -296,6 +296,10 @@ final class VirtualClocks {
 		void openSession() {
 			this.session = ++VirtualClocks.this.lastNumber;
 			this.sessionEnd = Long.MAX_VALUE;
+			resync();
+		}
+
+		void resync() {
 			this.listener.onEvent(new MapEvent<>("clocks", MapEvent.Type.RESYNC, null, null, null, 0));
 		}
 
