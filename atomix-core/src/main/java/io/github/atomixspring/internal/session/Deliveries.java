@@ -134,19 +134,37 @@ final class Deliveries {
 		EventProgress progress = this.localReads.progress();
 		long complete = this.held.eventsShown(this.events.seen());
 		this.section.deliver(() -> {
-			for (int from = 0; from < shownEvents.size(); from += EVENTS_PER_BATCH) {
-				List<NumberedEvent> batch = shownEvents.subList(from,
-						Math.min(from + EVENTS_PER_BATCH, shownEvents.size()));
-				SerialExecutor.inBatch(() -> batch.forEach((event) -> {
+			for (int from = 0; from < shownEvents.size();) {
+				List<NumberedEvent> batch = shownEvents.subList(from, endOfBatch(shownEvents, from));
+				Runnable dispatch = () -> batch.forEach((event) -> {
 					this.dispatcher.event(event.event());
 					progress.delivered(Math.min(complete, event.number()));
-				}));
+				});
+				if (batch.size() > 1) {
+					SerialExecutor.inBatch(dispatch);
+				}
+				else {
+					dispatch.run();
+				}
+				from += batch.size();
 			}
 			progress.delivered(complete);
 			for (PendingCommand command : shownResults) {
 				Failures.complete(command.future, Objects.requireNonNull(command.result));
 			}
 		});
+	}
+
+	/**
+	 * Only events for listeners share a batch, so that a grant does not wake its waiter
+	 * before the listeners of earlier changes.
+	 */
+	private static int endOfBatch(List<NumberedEvent> events, int from) {
+		int end = from;
+		while (end < events.size() && end - from < EVENTS_PER_BATCH && events.get(end).event().isForListeners()) {
+			end++;
+		}
+		return Math.max(end, from + 1);
 	}
 
 	private void complete(PendingQuery query, ServerFrame.Answer answer) {

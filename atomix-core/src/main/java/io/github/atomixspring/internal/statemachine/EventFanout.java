@@ -48,8 +48,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 final class EventFanout {
 
 	/**
-	 * The listeners of a primitive up to which the next limits do not apply. Its events
-	 * for one instance are limited anyway.
+	 * The listeners that a primitive may have before the limits below apply to it.
 	 */
 	static final int FEW_RECIPIENTS = 25;
 

@@ -80,7 +80,9 @@ class KeepAliveAlignmentTests {
 	private void start(int sessions) {
 		for (int i = 0; i < sessions; i++) {
 			SessionConfig config = SessionConfig.of("test", "n" + i, this.time.newProcess("n" + i));
-			new SessionClient(config, new MemoryConnector(this.time.newProcess("network" + i), this.member.gateway()), null).start();
+			new SessionClient(config, new MemoryConnector(this.time.newProcess("network" + i), this.member.gateway()),
+					null)
+				.start();
 			this.time.runFor(INTERVAL.dividedBy(sessions));
 		}
 	}
