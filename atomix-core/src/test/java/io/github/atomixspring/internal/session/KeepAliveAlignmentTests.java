@@ -21,14 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.github.atomixspring.internal.gateway.VirtualMember;
+import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.testing.VirtualTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import io.github.atomixspring.internal.gateway.VirtualMember;
-import io.github.atomixspring.internal.protocol.LogEntry;
-import io.github.atomixspring.testing.VirtualTime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

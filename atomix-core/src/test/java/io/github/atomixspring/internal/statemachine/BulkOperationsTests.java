@@ -24,10 +24,6 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.Named;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import io.github.atomixspring.internal.protocol.BarrierMessages;
 import io.github.atomixspring.internal.protocol.BusMessages;
 import io.github.atomixspring.internal.protocol.Command;
@@ -46,7 +42,6 @@ import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.MultimapMessages;
 import io.github.atomixspring.internal.protocol.NavigableMapMessages;
 import io.github.atomixspring.internal.protocol.NumberedResult;
-import io.github.atomixspring.internal.protocol.Operation;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.protocol.Result;
@@ -59,6 +54,9 @@ import io.github.atomixspring.internal.protocol.TransactionMessages;
 import io.github.atomixspring.internal.protocol.TreeMessages;
 import io.github.atomixspring.internal.protocol.ValueMessages;
 import io.github.atomixspring.primitive.PrimitiveType;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
