@@ -53,7 +53,7 @@ final class BenchmarkOptions {
 			                           ZooKeeper and Hazelcast
 			  --many-clients           about 10 minutes: fixed members beside ZooKeeper, with many clients;
 			                           --trials counts the failovers of each size, and may be 0
-			  --clients A,B,...        the numbers of clients of --many-clients (default 20,200,1000)
+			  --clients A,B,...        the numbers of clients of --many-clients (default 20,200)
 			  --round-trip-micros N    the round trip between all processes, in all steps; needs root unless 0,
 			                           the default; --annotations and --published take times at 1000, and
 			                           rates on loopback
@@ -343,7 +343,7 @@ final class BenchmarkOptions {
 		this.defaultSystems = List.of("atomix", "zookeeper");
 		this.steps = List.of();
 		if (this.clients.isEmpty()) {
-			this.clients = List.of(20, 200, 1000);
+			this.clients = List.of(20, 200);
 		}
 		this.step = Duration.ofSeconds(1);
 		this.idle = Duration.ofSeconds(20);

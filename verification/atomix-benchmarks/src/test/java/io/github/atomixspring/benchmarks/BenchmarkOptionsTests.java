@@ -58,7 +58,7 @@ class BenchmarkOptionsTests {
 	@Test
 	void manyClientsRunNoOtherLoad() {
 		BenchmarkOptions options = BenchmarkOptions.parse("--many-clients");
-		assertThat(options.clients()).containsExactly(20, 200, 1000);
+		assertThat(options.clients()).containsExactly(20, 200);
 		assertThat(options.systems()).extracting(SystemSpec::name).containsExactly("atomix", "zookeeper");
 		assertThat(options.steps()).isEmpty();
 		assertThat(BenchmarkOptions.parse("--clients", "50,5", "--many-clients").clients()).containsExactly(5, 50);
