@@ -764,7 +764,7 @@ class SessionClientTests {
 		});
 		this.network.inject(event(1, new Event.Resync()));
 		settle();
-		assertThat(this.log).containsExactlyInAnyOrder("Resync", "other Resync[]");
+		assertThat(this.log).containsExactlyInAnyOrder("Resync", "other " + new Event.Resync());
 	}
 
 	@Test
