@@ -35,10 +35,12 @@ import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.RestoreOption;
+import io.github.atomixspring.cluster.RestoreStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.member.MemberChange;
 import io.github.atomixspring.internal.member.RaftMember;
+import io.github.atomixspring.internal.member.Restores;
 import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.net.tls.KeyRole;
@@ -492,6 +494,12 @@ public final class AtomixReplica extends AbstractNode {
 	 * of the values in the cluster and in the backup. Entries keep the time to live that
 	 * they had left in the backup.
 	 * <p>
+	 * The members hold the backup beside their present data until they switch to it. An
+	 * empty cluster has room for whatever a cluster with the same heap has accepted. A
+	 * backup that does not fit is refused with
+	 * {@link io.github.atomixspring.primitive.InsufficientMemoryException}. A large
+	 * restore takes minutes, and {@link #restoreStatus()} shows its progress.
+	 * <p>
 	 * With several partitions, the leader of each one first receives all its data, and
 	 * then the partitions switch to it in quick succession. A failure between two
 	 * switches leaves only some partitions restored. The exception then says so; repeat
@@ -500,12 +508,12 @@ public final class AtomixReplica extends AbstractNode {
 	 * @return a future that completes when the restore is committed, and this member has
 	 * its new session. Calls that begin afterward, on any node that is connected, use a
 	 * new session. It fails with {@link io.github.atomixspring.cluster.BackupException}
-	 * if the file cannot be used or the cluster has primitives, with
-	 * {@link io.github.atomixspring.cluster.NotLeadingException} if this member is not
-	 * the Raft leader, with {@link io.github.atomixspring.primitive.UnavailableException}
-	 * if nothing was changed, and with
-	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the outcome is
-	 * unknown
+	 * if the file cannot be used, the cluster has primitives or another restore is
+	 * running, with {@link io.github.atomixspring.cluster.NotLeadingException} if this
+	 * member is not the Raft leader, with
+	 * {@link io.github.atomixspring.primitive.UnavailableException} if nothing was
+	 * changed, and with {@link io.github.atomixspring.primitive.UnknownOutcomeException}
+	 * if the outcome is unknown
 	 */
 	public CompletableFuture<Void> restore(Path source) {
 		return restore(source, Set.of());
@@ -528,8 +536,17 @@ public final class AtomixReplica extends AbstractNode {
 	public CompletableFuture<Void> restore(Path source, Set<RestoreOption> options) {
 		Objects.requireNonNull(source, "'source' must not be null");
 		Set<RestoreOption> copy = Set.copyOf(Objects.requireNonNull(options, "'options' must not be null"));
-		return asLeader(this.member.backups(),
-				(backups) -> backups.restore(source, copy).thenCompose((restored) -> whenConnected()));
+		return asLeader(this.member.restores(),
+				(restores) -> restores.restore(source, copy).thenCompose((restored) -> whenConnected()));
+	}
+
+	/**
+	 * Returns the progress of the restore that this member is running, or the outcome of
+	 * its last one. Never waits.
+	 * @return the status, or nothing if this member knows of no restore since its start
+	 */
+	public Optional<RestoreStatus> restoreStatus() {
+		return this.member.restores().map(Restores::status);
 	}
 
 	/**

@@ -64,16 +64,28 @@ class SurvivorIntegrationTests {
 				.untilAsserted(() -> assertThat(replicas.replica(survivor).status().problem())
 					.contains("missing []", "restore")
 					.doesNotContain("remove-member", "election"));
+			List<String> joining = Stream.of(THREE).filter((id) -> !id.equals(survivor)).toList();
+			awaitAdvice(replicas.replica(joining.get(0)), joining);
 			assertThat(replicas.all()).allSatisfy((replica) -> assertThat(Replicas.failure(replica.takeSnapshot()))
 				.isInstanceOf(UnavailableException.class));
 			replicas.close();
 			Path copy = copy(this.directory.resolve(survivor));
+			replicas.wipe(survivor);
+			Stream.of(THREE).forEach((id) -> replicas.start(id, THREE));
+			awaitAdvice(replicas.replica(survivor), joining);
+			replicas.close();
 			Stream.of(THREE).forEach(replicas::wipe);
 			Stream.of(THREE).forEach((id) -> replicas.start(id, THREE));
 			restore(replicas.leader(), copy);
 			assertThat(replicas.all()).allSatisfy((replica) -> assertThat(replica.atomicLong("n").get()).isEqualTo(40));
 			assertThat(lock(replicas.leader())).isGreaterThan(token);
 		}
+	}
+
+	private static void awaitAdvice(AtomixReplica replica, List<String> joining) {
+		await().atMost(Replicas.TIMEOUT)
+			.untilAsserted(() -> assertThat(replica.status().problem()).contains(joining.toString(), "keep waiting",
+					"atomix.storage.directory"));
 	}
 
 	@Test

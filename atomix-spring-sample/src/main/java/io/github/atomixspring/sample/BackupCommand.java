@@ -36,11 +36,13 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The commands {@code backup} and {@code restore}: has the leader of a running cluster
- * write its state to a file or bring one back, by the endpoint of its web server.
+ * write or restore a backup, through the endpoint of its web server.
  */
 final class BackupCommand {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+	private static final Duration POLL_PAUSE = Duration.ofSeconds(2);
 
 	private static final String FORCE = "--force";
 
@@ -107,13 +109,36 @@ final class BackupCommand {
 				.POST(HttpRequest.BodyPublishers.ofString(this.mapper
 					.writeValueAsString(new TreeMap<>(Map.of("force", this.force, "name", this.name))))));
 			JsonNode body = this.mapper.readTree(response.body());
-			boolean done = body.path("outcome").asString("").equals("DONE");
+			String outcome = body.path("outcome").asString("");
+			JsonNode restore = (this.operation.equals("restore") && outcome.equals("UNKNOWN"))
+					? awaitRestore(leader, out) : null;
+			if (restore != null) {
+				body = restore;
+				outcome = restore.path("state").asString("");
+			}
+			boolean done = outcome.equals("DONE");
 			((done) ? out : err).println(leader + ": " + body.path("message").asString(explain(response.statusCode())));
 			return (done) ? 0 : 1;
 		}
 		catch (IOException | JacksonException ex) {
 			err.println(leader + ": the outcome is not known: " + ex);
 			return 1;
+		}
+	}
+
+	/**
+	 * Waits for a restore that takes longer than the endpoint waits.
+	 * @return its last status, or null if the leader shows none
+	 */
+	private @Nullable JsonNode awaitRestore(URI leader, PrintStream out) throws IOException, InterruptedException {
+		while (true) {
+			JsonNode restore = this.mapper.readTree(send(HttpRequest.newBuilder(endpoint(leader, "")).GET()).body())
+				.get("restore");
+			if (restore == null || !restore.path("state").asString("").equals("RUNNING")) {
+				return restore;
+			}
+			out.println(leader + ": " + restore.path("message").asString(""));
+			Thread.sleep(POLL_PAUSE.toMillis());
 		}
 	}
 

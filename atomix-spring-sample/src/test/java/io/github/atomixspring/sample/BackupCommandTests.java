@@ -25,9 +25,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,6 +48,11 @@ class BackupCommandTests {
 	private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
 	private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+	/**
+	 * The states of a restore that the requests for the cluster get, one after another.
+	 */
+	private final Queue<String> restoreStates = new ConcurrentLinkedQueue<>();
 
 	@AfterEach
 	void stop() {
@@ -69,6 +77,18 @@ class BackupCommandTests {
 		assertThat(this.err.toString(StandardCharsets.UTF_8)).isEqualTo(leader + "/: The cluster has 3 primitives\n");
 		assertThat(run("restore", "--force", "x", leader)).isEqualTo(1);
 		assertThat(this.requests).last().isEqualTo("b /actuator/atomix/restore {\"force\":true,\"name\":\"x\"}");
+	}
+
+	@Test
+	@Tag("full-length")
+	void longRestoreIsAwaited() throws Exception {
+		String leader = serve("b", "b", 504, "{\"outcome\":\"UNKNOWN\",\"message\":\"It goes on\"}");
+		this.restoreStates.addAll(List.of("FAILED", "RUNNING", "DONE", "DONE", "FAILED"));
+		assertThat(run("restore", "x", leader)).isZero();
+		assertThat(this.out.toString(StandardCharsets.UTF_8)).containsSubsequence("is RUNNING", "is DONE");
+		assertThat(run("restore", "x", leader)).isEqualTo(1);
+		assertThat(run("restore", "x", leader)).as("an earlier release").isEqualTo(1);
+		assertThat(this.err.toString(StandardCharsets.UTF_8)).containsSubsequence("is FAILED", "It goes on");
 	}
 
 	@Test
@@ -105,6 +125,12 @@ class BackupCommandTests {
 					new PrintStream(this.err, true, StandardCharsets.UTF_8));
 	}
 
+	private String restoreField() {
+		String state = this.restoreStates.poll();
+		return (state != null) ? ",\"restore\":{\"state\":\"%s\",\"message\":\"It is %s\"}".formatted(state, state)
+				: "";
+	}
+
 	private String serve(String node, String leader, int status, String answer) throws IOException {
 		HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		server.createContext("/actuator/atomix", (exchange) -> {
@@ -113,7 +139,8 @@ class BackupCommandTests {
 				this.requests.add(node + " " + exchange.getRequestURI() + " "
 						+ new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
 			}
-			byte[] body = ((post) ? answer : "{\"node\":\"" + node + "\",\"leader\":\"" + leader + "\"}")
+			byte[] body = ((post) ? answer
+					: "{\"node\":\"" + node + "\",\"leader\":\"" + leader + "\"" + restoreField() + "}")
 				.getBytes(StandardCharsets.UTF_8);
 			exchange.sendResponseHeaders((post) ? status : 200, body.length);
 			exchange.getResponseBody().write(body);

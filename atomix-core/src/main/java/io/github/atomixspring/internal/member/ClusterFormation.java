@@ -87,15 +87,32 @@ final class ClusterFormation {
 		if (!missing.isEmpty() || !problems.isEmpty()) {
 			return new Wait(reachable(config, valid), missing, String.join("; ", problems));
 		}
-		if (!valid.stream().allMatch((answer) -> answer.isIn(NodeMetadata.Phase.NEW))) {
-			return new Wait(reachable(config, valid), missing,
-					"members are joining a cluster of which no member with data is reachable");
+		List<String> joining = valid.stream()
+			.filter((answer) -> !answer.isIn(NodeMetadata.Phase.NEW))
+			.map(NodeDescription::node)
+			.sorted()
+			.toList();
+		if (!joining.isEmpty()) {
+			return new Wait(reachable(config, valid), missing, describeJoining(joining));
 		}
 		if (config.self().listener()
 				|| config.voters().stream().anyMatch((member) -> member.id().compareTo(config.self().id()) < 0)) {
 			return new Wait(reachable(config, valid), missing, "");
 		}
 		return new Form(peers(config, peer, valid));
+	}
+
+	/**
+	 * Says what to do about members that wait for a cluster which does not serve. Only an
+	 * operator knows whether its members with data will come back.
+	 * @param joining the ids of the waiting members
+	 */
+	static String describeJoining(List<String> joining) {
+		return "the members " + joining + " wait to join an existing cluster, and find no leader. If its members with "
+				+ "data are only down, start them with their directories, and keep waiting. To form a new cluster "
+				+ "instead, stop all members, move each directory (atomix.storage.directory) away, including those of "
+				+ joining + ", and start them again. Delete no directory: 'Recover from one member' in the manual "
+				+ "restores the data from one";
 	}
 
 	/**

@@ -16,10 +16,12 @@
 
 package io.github.atomixspring.internal.member;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
@@ -47,6 +49,11 @@ final class ClusterJoiner {
 
 	private static final long REQUEST_INTERVAL = TimeUnit.MILLISECONDS.toNanos(500);
 
+	/**
+	 * A cluster that has no leader for longer than this is not just holding an election.
+	 */
+	private static final long LEADER_TIMEOUT = TimeUnit.SECONDS.toNanos(5);
+
 	private final ServerConfig config;
 
 	private final StorageDirectory storage;
@@ -56,6 +63,8 @@ final class ClusterJoiner {
 	private final NodeClient client;
 
 	private final MemberView view;
+
+	private final PeerMonitor peers;
 
 	private final WaitReporter reporter;
 
@@ -69,12 +78,15 @@ final class ClusterJoiner {
 
 	private int nextTarget;
 
-	ClusterJoiner(MemberContext context, WaitReporter reporter) {
+	private @Nullable Long leaderMissingSince;
+
+	ClusterJoiner(MemberContext context, PeerMonitor peers, WaitReporter reporter) {
 		this.config = context.config();
 		this.storage = context.storage();
 		this.memberList = context.memberList();
 		this.client = context.client();
 		this.view = context.view();
+		this.peers = peers;
 		this.reporter = reporter;
 		this.requestTimer = context.interval(REQUEST_INTERVAL);
 	}
@@ -133,9 +145,24 @@ final class ClusterJoiner {
 			this.leaderHint = reply.leader();
 			if (!reply.accepted()) {
 				String title = "Waiting to be admitted to cluster '" + this.config.cluster() + "'";
-				this.reporter.waits(NodeState.JOINING, title, String.valueOf(reply.reason()), false);
+				this.reporter.waits(NodeState.JOINING, title, reply.reason() + adviseWithoutLeader(), false);
 			}
 		}
+	}
+
+	private String adviseWithoutLeader() {
+		Collection<NodeDescription> answers = this.peers.poll(this.view.requestWithoutMembers()).values();
+		long now = this.config.scheduler().nanoTime();
+		if (this.leaderHint != null || answers.stream().anyMatch(NodeDescription::leads)) {
+			this.leaderMissingSince = null;
+			return "";
+		}
+		this.leaderMissingSince = Objects.requireNonNullElse(this.leaderMissingSince, now);
+		Stream<String> others = answers.stream()
+			.filter((answer) -> answer.isIn(NodeMetadata.Phase.JOINING))
+			.map(NodeDescription::node);
+		List<String> joining = Stream.concat(Stream.of(this.config.self().id()), others).sorted().toList();
+		return (now - this.leaderMissingSince > LEADER_TIMEOUT) ? "; " + ClusterFormation.describeJoining(joining) : "";
 	}
 
 	/**

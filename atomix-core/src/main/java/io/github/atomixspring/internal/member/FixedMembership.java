@@ -128,7 +128,7 @@ final class FixedMembership implements Membership {
 		this.changes = new MemberChangeCoordinator(context, this.changer);
 		WaitReporter reporter = new WaitReporter(context);
 		this.finder = new ClusterFinder(context, peers, this.splitDetector, reporter);
-		this.joiner = new ClusterJoiner(context, reporter);
+		this.joiner = new ClusterJoiner(context, peers, reporter);
 		this.health = new ClusterHealthMonitor(context, peers, this.splitDetector, this.foreign, this.removalCheck,
 				reporter);
 		this.maintenance = new ClusterMaintenance(context, peers, this.removalCheck, this.watermarks, this.health,

@@ -234,6 +234,13 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
+	 * Returns the operations that restore backups, which only a running member has.
+	 */
+	public Optional<Restores> restores() {
+		return Optional.ofNullable(this.running).map(RunningMember::restores);
+	}
+
+	/**
 	 * Returns the operations that transfer the Raft leadership, which only a running
 	 * member has.
 	 */

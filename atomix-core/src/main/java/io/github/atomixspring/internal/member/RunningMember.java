@@ -91,6 +91,8 @@ final class RunningMember implements Supervised<RaftNode> {
 
 	private final Backups backups;
 
+	private final Restores restores;
+
 	private final LeadershipTransfers transfers;
 
 	private final PortServices services;
@@ -141,13 +143,14 @@ final class RunningMember implements Supervised<RaftNode> {
 		// These parts serve the requests of operators and of other members.
 		PartitionLeaderClient backupCalls = new PartitionLeaderClient(context, this.levels);
 		this.backups = new Backups(config, engines, backupCalls);
+		this.restores = new Restores(config, engines, backupCalls, this.backups, headroom);
 		this.transfers = new LeadershipTransfers(context);
 		this.services = new PortServices(engines.stream().map(Engine::acceptor).toList(),
 				new NodeService(new PeerRequestHandler(context, this.membership, this.levels, backupCalls)), filter);
 
 		// These parts monitor the Raft server and its storage.
 		this.votes = new VoteGuard(this.storage::groupDirectory);
-		this.space = new SpaceMonitor(context, headroom, this.peers, this.levels);
+		this.space = new SpaceMonitor(context, headroom, this.peers, this.levels, this.restores::isUnderWay);
 		this.files = new FileMonitor(this.storage, config.logDurability(), handoff, config.scheduler());
 		this.supervisor = new Supervisor<>(config, this);
 		this.stallMonitor = new StallMonitor(config, this.view, engines, this.supervisor::stalled);
@@ -238,7 +241,8 @@ final class RunningMember implements Supervised<RaftNode> {
 		this.space.check(server, this.engines.size());
 		boolean steady = this.membership.advance(server);
 		this.levels.advance();
-		return steady && this.headroom.shortage() == null;
+		this.restores.advance();
+		return steady && !this.restores.isUnderWay() && this.headroom.shortage() == null;
 	}
 
 	@Override
@@ -271,6 +275,10 @@ final class RunningMember implements Supervised<RaftNode> {
 
 	FeatureLevelUpgrader levels() {
 		return this.levels;
+	}
+
+	Restores restores() {
+		return this.restores;
 	}
 
 	Backups backups() {

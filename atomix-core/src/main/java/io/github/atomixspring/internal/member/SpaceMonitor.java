@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.internal.consensus.Consensus;
@@ -71,6 +72,8 @@ final class SpaceMonitor {
 
 	private final FeatureLevelUpgrader levels;
 
+	private final BooleanSupplier restoring;
+
 	private final Interval timer;
 
 	private final Interval transferTimer;
@@ -84,11 +87,13 @@ final class SpaceMonitor {
 
 	private boolean allHaveRoom;
 
-	SpaceMonitor(MemberContext context, Headroom headroom, PeerMonitor peers, FeatureLevelUpgrader levels) {
+	SpaceMonitor(MemberContext context, Headroom headroom, PeerMonitor peers, FeatureLevelUpgrader levels,
+			BooleanSupplier restoring) {
 		this.headroom = headroom;
 		this.view = context.view();
 		this.peers = peers;
 		this.levels = levels;
+		this.restoring = restoring;
 		this.timer = context.interval(INTERVAL);
 		this.transferTimer = context.interval(TRANSFER_INTERVAL);
 		peers.news().subscribe(() -> this.hasNews.set(true));
@@ -164,7 +169,10 @@ final class SpaceMonitor {
 		}
 		this.allHaveRoom = withRoom.size() == others.size();
 		boolean selfHasRoom = this.headroom.shortage() == null;
-		if (!selfHasRoom && withRoom.size() >= majority && this.transferTimer.isDue()) {
+		// A restore would end with the leadership. It fills the heaps of all members
+		// alike.
+		boolean mustLead = this.restoring.getAsBoolean() && this.headroom.storage().hasRoom();
+		if (!selfHasRoom && !mustLead && withRoom.size() >= majority && this.transferTimer.isDue()) {
 			led.forEach((partition) -> transferLeadership(server, partition, withRoom));
 		}
 		boolean tooFew = !shortages.isEmpty() && withRoom.size() + (selfHasRoom ? 1 : 0) < majority;

@@ -16,15 +16,18 @@
 
 package io.github.atomixspring.internal.statemachine;
 
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.stream.IntStream;
 
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 
 /**
- * A backup that is being brought back, as far as its parts are there.
+ * The pieces of a backup that have arrived during its restore.
  */
 final class PendingRestore {
 
@@ -58,22 +61,33 @@ final class PendingRestore {
 	}
 
 	/**
-	 * Makes the state that was backed up.
+	 * Builds the state of the backup, once. Each piece is dropped as it is read, since
+	 * the heap may not hold the data twice.
 	 * @throws RuntimeException if the parts are not those of a snapshot
 	 */
 	ReplicatedState complete() {
-		return ReplicatedState.restore(this.parts.stream().flatMap(List::stream).map(WIRE::decode).iterator());
+		return ReplicatedState.restore(IntStream.range(0, size())
+			.mapToObj((number) -> this.parts.set(number, List.of()))
+			.flatMap(List::stream)
+			.map(WIRE::decode)
+			.iterator());
 	}
 
 	/**
-	 * Captures what is there.
+	 * Captures the pieces that have arrived. A snapshot may still be reading them when
+	 * the restore completes, so it holds them only while the heap has room for both.
+	 * @return an iterator that throws a {@link CancellationException} if they are gone
 	 */
 	Iterator<SnapshotPart> capture() {
-		List<SnapshotPart> captured = new ArrayList<>();
-		for (int i = 0; i < this.parts.size(); i++) {
-			captured.add(new SnapshotPart.Restoring(this.backup, i, this.parts.get(i)));
-		}
-		return captured.iterator();
+		String id = this.backup;
+		List<SoftReference<List<byte[]>>> pieces = this.parts.stream().map(SoftReference::new).toList();
+		return IntStream.range(0, pieces.size()).<SnapshotPart>mapToObj((number) -> {
+			List<byte[]> content = pieces.get(number).get();
+			if (content == null) {
+				throw new CancellationException("a restore has replaced the captured state");
+			}
+			return new SnapshotPart.Restoring(id, number, content);
+		}).iterator();
 	}
 
 }

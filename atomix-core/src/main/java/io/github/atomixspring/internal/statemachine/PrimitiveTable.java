@@ -482,7 +482,12 @@ final class PrimitiveTable {
 	 */
 	void replaceBy(PrimitiveTable other) {
 		this.services.clear();
-		this.services.putAll(other.services);
+		// The services move one by one, since the heap may have no room for a second
+		// table.
+		other.services.entrySet().removeIf((entry) -> {
+			this.services.put(entry.getKey(), entry.getValue());
+			return true;
+		});
 		this.taskFootprint = other.taskFootprint;
 		this.marks.replaceBy(other.marks);
 	}

@@ -421,7 +421,10 @@ public final class ReplicatedState {
 		endSessions();
 		this.primitives.replaceBy(other.primitives);
 		this.timers.clear();
-		this.timers.addAll(other.timers);
+		// The timers move one by one, since the heap may have no room for a second tree.
+		while (!other.timers.isEmpty()) {
+			this.timers.add(other.timers.pollFirst());
+		}
 		this.offset += other.time - this.time;
 		this.time = other.time;
 		this.number = Math.max(this.number, other.number);
@@ -509,6 +512,13 @@ public final class ReplicatedState {
 		}
 		PendingRestore current = this.restoration;
 		return (current != null && current.backup().equals(backup)) ? current.size() : 0;
+	}
+
+	/**
+	 * Returns whether this state has pieces of a restore that is not complete.
+	 */
+	public boolean isRestoring() {
+		return this.restoration != null;
 	}
 
 	/**

@@ -68,11 +68,12 @@ public final class BackupFile {
 	 * Reads a backup.
 	 * @param source the file
 	 * @param partitions how many partitions it must have
+	 * @param check runs before each snapshot part, and throws to end the read
 	 * @return the states by partition
 	 * @throws IOException if it is damaged, of a newer format, or of another number of
 	 * partitions; the message does not name the file
 	 */
-	public static List<ReplicatedState> read(Path source, int partitions) throws IOException {
+	public static List<ReplicatedState> read(Path source, int partitions, Runnable check) throws IOException {
 		try (BufferedInputStream stream = new BufferedInputStream(Files.newInputStream(source), 1 << 16)) {
 			stream.mark(Integer.BYTES);
 			DataInputStream header = new DataInputStream(stream);
@@ -92,13 +93,13 @@ public final class BackupFile {
 			if (count != partitions) {
 				// A file that is no backup at all should be reported as that.
 				if (!partitioned) {
-					SnapshotFile.read(stream, FeatureLevel.LATEST);
+					SnapshotFile.read(stream, FeatureLevel.LATEST, check);
 				}
 				throw otherPartitions(count, partitions);
 			}
 			List<ReplicatedState> states = new ArrayList<>();
 			for (int partition = 0; partition < count; partition++) {
-				states.add(SnapshotFile.read(stream, FeatureLevel.LATEST));
+				states.add(SnapshotFile.read(stream, FeatureLevel.LATEST, check));
 			}
 			if (partitioned && stream.read() >= 0) {
 				throw new IOException("it has more than its " + count + " partitions");

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.storage;
 
 import java.io.IOException;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.cluster.MemoryStatus;
@@ -41,6 +42,8 @@ public final class Headroom implements FreeSpace {
 
 	private final MemoryGuard heap;
 
+	private final HeapProbe probe;
+
 	private final LongSupplier tasks;
 
 	/**
@@ -57,6 +60,7 @@ public final class Headroom implements FreeSpace {
 	 * @param tasks returns the estimated heap of the tasks in all partitions
 	 */
 	public Headroom(MemberConfig config, SpaceProbe space, HeapProbe heap, LongSupplier tasks) {
+		this.probe = heap;
 		this.tasks = tasks;
 		this.disk = new StorageGuard(config, space);
 		this.heap = new MemoryGuard(config, heap, config.scheduler()::nanoTime);
@@ -101,6 +105,14 @@ public final class Headroom implements FreeSpace {
 	 */
 	public HeapBudget budget() {
 		return ownBudget().and(this.budgetOfOthers);
+	}
+
+	/**
+	 * Creates the guard of one restore.
+	 * @param clusterHasData asked at most once, and only if the heap is short
+	 */
+	public RestoreGuard guardRestore(BooleanSupplier clusterHasData) {
+		return new RestoreGuard(this.probe, ownBudget(), budget(), clusterHasData);
 	}
 
 	public void budgetOfOthers(HeapBudget budget) {

@@ -21,7 +21,18 @@ package io.github.atomixspring.internal.storage;
  */
 public interface HeapProbe {
 
+	/**
+	 * Measures the part of the heap that holds long-lived objects.
+	 */
 	HeapUse use();
+
+	/**
+	 * Returns how much of the whole heap is in use, including garbage, from 0 to 1.
+	 */
+	default double fill() {
+		HeapUse use = use();
+		return use.used() / (double) use.max();
+	}
 
 	/**
 	 * Requests a garbage collection and waits for it. The JVM may ignore the request.

@@ -59,6 +59,12 @@ public final class OldGenerationProbe implements HeapProbe {
 	}
 
 	@Override
+	public double fill() {
+		Runtime runtime = Runtime.getRuntime();
+		return (runtime.totalMemory() - runtime.freeMemory()) / (double) runtime.maxMemory();
+	}
+
+	@Override
 	public void collect() {
 		this.memory.gc();
 	}

@@ -64,6 +64,9 @@ public final class SnapshotFile {
 
 	private static final MessageCodec<SnapshotPart> CODEC = MessageCodec.of(SnapshotPart.class);
 
+	private static final Runnable UNCHECKED = () -> {
+	};
+
 	private SnapshotFile() {
 	}
 
@@ -104,8 +107,16 @@ public final class SnapshotFile {
 	 * @throws IOException if it is damaged or of a newer format
 	 */
 	public static ReplicatedState read(Path source, int known) throws IOException {
-		try {
-			return load(source, known);
+		return read(source, known, UNCHECKED);
+	}
+
+	/**
+	 * Reads a snapshot that may not fit into the heap.
+	 * @param check runs before each part, and throws to end the read
+	 */
+	public static ReplicatedState read(Path source, int known, Runnable check) throws IOException {
+		try (InputStream stream = open(source)) {
+			return read(stream, known, check);
 		}
 		catch (IOException ex) {
 			throw new IOException("The snapshot " + source + " is not usable: " + ex.getMessage(), ex);
@@ -120,9 +131,13 @@ public final class SnapshotFile {
 	 * name the file
 	 */
 	public static ReplicatedState load(Path source, int known) throws IOException {
-		try (InputStream stream = new BufferedInputStream(Files.newInputStream(source), 1 << 16)) {
+		try (InputStream stream = open(source)) {
 			return read(stream, known);
 		}
+	}
+
+	private static InputStream open(Path source) throws IOException {
+		return new BufferedInputStream(Files.newInputStream(source), 1 << 16);
 	}
 
 	/**
@@ -131,6 +146,10 @@ public final class SnapshotFile {
 	 * @throws IOException if it is damaged or of a newer format
 	 */
 	public static ReplicatedState read(InputStream stream, int known) throws IOException {
+		return read(stream, known, UNCHECKED);
+	}
+
+	static ReplicatedState read(InputStream stream, int known, Runnable check) throws IOException {
 		try {
 			DigestInputStream digesting = new DigestInputStream(stream, Sha256.newDigest());
 			DataInputStream input = new DataInputStream(digesting);
@@ -142,7 +161,7 @@ public final class SnapshotFile {
 				throw new UnknownFormatException("it has the format version " + version
 						+ ", but this release supports versions up to " + known + "; use the newer release again");
 			}
-			ReplicatedState state = ReplicatedState.restore(new PartReader(input), known);
+			ReplicatedState state = ReplicatedState.restore(new PartReader(input, check), known);
 			byte[] expected = digesting.getMessageDigest().digest();
 			digesting.on(false);
 			if (!Arrays.equals(expected, input.readNBytes(expected.length))) {
@@ -265,17 +284,21 @@ public final class SnapshotFile {
 
 		private final DataInputStream input;
 
+		private final Runnable check;
+
 		private @Nullable SnapshotPart next;
 
 		private boolean ended;
 
-		PartReader(DataInputStream input) {
+		PartReader(DataInputStream input, Runnable check) {
 			this.input = input;
+			this.check = check;
 		}
 
 		@Override
 		public boolean hasNext() {
 			if (this.next == null && !this.ended) {
+				this.check.run();
 				try {
 					int length = this.input.readInt();
 					// There is no upper limit, since whatever was written must be

@@ -125,7 +125,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		assertNotRestored(backup, "'n3' does not answer", "level 2");
 		start("n3", NEWER);
 		awaitMember("n3");
-		leader().backups().orElseThrow().restore(backup, Set.of()).join();
+		leader().restores().orElseThrow().restore(backup, Set.of()).join();
 		assertThat(this.nodes.keySet()).allSatisfy((id) -> assertThat(format(id)).isEqualTo(3));
 		assertSameDigests();
 		assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine(0).level()).isEqualTo(2));
@@ -261,7 +261,7 @@ class FeatureLevelUpgraderIntegrationTests {
 	private void assertNotRestored(Path backup, String... texts) {
 		Awaitility.await()
 			.atMost(TIMEOUT)
-			.untilAsserted(() -> assertThat(failure(leader().backups().orElseThrow().restore(backup, Set.of())))
+			.untilAsserted(() -> assertThat(failure(leader().restores().orElseThrow().restore(backup, Set.of())))
 				.isInstanceOf(BackupException.class)
 				.hasMessageContainingAll((CharSequence[]) texts));
 	}

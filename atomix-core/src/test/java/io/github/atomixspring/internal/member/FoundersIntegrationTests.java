@@ -74,10 +74,10 @@ class FoundersIntegrationTests {
 			// The preparation excludes other changes while it waits for the members.
 			CompletableFuture<Void> exclusion = new CompletableFuture<>();
 			CompletableFuture<Void> released = member.levels().exclusively(() -> exclusion);
-			Backups backups = member.backups().orElseThrow();
+			Restores restores = member.restores().orElseThrow();
 			Path backup = directory.resolve("backup");
-			backups.write(backup).join();
-			CompletableFuture<Void> restore = backups.restore(backup, Set.of());
+			member.backups().orElseThrow().write(backup).join();
+			CompletableFuture<Void> restore = restores.restore(backup, Set.of());
 			Awaitility.await().until(() -> restore.isDone() || member.statistics().gateway().queued() > 0);
 			released.thenAccept(answers::complete);
 			exclusion.complete(null);

@@ -63,6 +63,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * compute one every minute, and {@code problems} reports it if they differ.
  * <li>{@code sessions}: One for each instance. {@code remaining} is how long the session
  * would last if its instance fell silent now.
+ * <li>{@code restore}: Over HTTP, the running restore of this member or its last one,
+ * with the fields of {@link io.github.atomixspring.cluster.RestoreStatus}.
  * </ul>
  *
  * @param node the node that answers

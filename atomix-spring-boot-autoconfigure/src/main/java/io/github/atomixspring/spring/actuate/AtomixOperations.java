@@ -250,7 +250,15 @@ class AtomixOperations {
 		if (ClearCachesOption.isSet()) {
 			options.add(RestoreOption.CLEAR_CACHES);
 		}
-		await(replica.restore(file, options));
+		try {
+			await(replica.restore(file, options));
+		}
+		catch (TimeoutException ex) {
+			throw new NotDoneException(Outcome.UNKNOWN,
+					"The restore did not complete within " + this.timeout.toMillis() + " ms, and goes on. The log of "
+							+ "this instance shows its progress and its outcome, and so does 'restore' in the answer "
+							+ "to a GET request to this endpoint");
+		}
 		return "Cluster '" + replica.status().cluster() + "' was restored from " + file + "; all sessions have ended"
 				+ (ClearCachesOption.isSet() ? ""
 						: ". If you use shared caches, clear them: without 'clearCaches', they may be stale");

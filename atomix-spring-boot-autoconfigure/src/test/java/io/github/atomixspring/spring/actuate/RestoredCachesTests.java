@@ -31,7 +31,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
-import io.github.atomixspring.internal.spring.actuate.web.ClearCachesWebExtension;
+import io.github.atomixspring.internal.spring.actuate.web.DefaultWebExtension;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.actuate.AtomixOperationDescriptor.Outcome;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
@@ -164,7 +164,7 @@ class RestoredCachesTests {
 	}
 
 	private String perform(AtomixOperation operation, @Nullable Boolean clearCaches) {
-		AtomixOperationDescriptor result = new ClearCachesWebExtension(this.endpoint)
+		AtomixOperationDescriptor result = new DefaultWebExtension(this.endpoint, null)
 			.perform(operation, "nightly", null, null, true, null, clearCaches)
 			.getBody();
 		assertThat(result.outcome()).as(result.message()).isEqualTo(Outcome.DONE);

@@ -44,11 +44,14 @@ public final class LogReplay {
 
 	private static final Logger logger = LoggerFactory.getLogger(LogReplay.class);
 
+	private final Runnable check;
+
 	private ReplicatedState state = new ReplicatedState();
 
 	private long index = -1;
 
-	private LogReplay() {
+	private LogReplay(Runnable check) {
+		this.check = check;
 	}
 
 	/**
@@ -59,7 +62,8 @@ public final class LogReplay {
 	 * @throws IOException if nothing can be read
 	 */
 	public static ReplicatedState stateAtEnd(Path directory, @Nullable AppliedState closed) throws IOException {
-		LogReplay replay = new LogReplay();
+		LogReplay replay = new LogReplay(() -> {
+		});
 		if (closed != null) {
 			replay.takeStateOf(closed);
 		}
@@ -80,15 +84,16 @@ public final class LogReplay {
 	 * Returns the state at the end of a log that must be complete. It tolerates what a
 	 * kill leaves behind, as the start of a member does, but changes no file.
 	 * @param directory the directory of the Raft group
+	 * @param check runs before each snapshot part and entry, and throws to end the read
 	 * @throws IOException if the log is empty or damaged
 	 * @throws StorageException if it has lost its end
 	 */
-	public static ReplicatedState completeState(Path directory) throws IOException {
+	public static ReplicatedState completeState(Path directory, Runnable check) throws IOException {
 		Path log = directory.resolve(GroupDirectory.LOG);
 		if (!Files.exists(log.resolve(TermRecovery.FILE))) {
 			throw new IOException(log.resolve(TermRecovery.FILE) + " is missing");
 		}
-		LogReplay replay = new LogReplay();
+		LogReplay replay = new LogReplay(check);
 		try {
 			replay.loadFinishedSnapshot(SnapshotLeftovers.inEffect(directory));
 			replay.applyLog(log);
@@ -159,7 +164,7 @@ public final class LogReplay {
 	}
 
 	private void load(Path snapshot) throws IOException {
-		this.state = SnapshotFile.read(snapshot, FeatureLevel.LATEST);
+		this.state = SnapshotFile.read(snapshot, FeatureLevel.LATEST, this.check);
 		this.index = SnapshotLeftovers.indexOf(snapshot);
 	}
 
@@ -179,6 +184,7 @@ public final class LogReplay {
 			throw new IllegalStateException("The entries before " + entry.getIndex() + " are missing");
 		}
 		if (entry.hasStateMachineLogEntry()) {
+			this.check.run();
 			this.state.apply(entry.getStateMachineLogEntry().getLogData().toByteArray());
 		}
 		this.index++;

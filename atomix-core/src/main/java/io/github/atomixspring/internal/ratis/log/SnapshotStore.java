@@ -296,6 +296,7 @@ public class SnapshotStore {
 		File file = this.storage.getSnapshotFile(termIndex.getTerm(), termIndex.getIndex());
 		Path target = file.toPath();
 		boolean complete = false;
+		String failure = null;
 		try {
 			// The disk's reserve exists for this case: without the snapshot, the log
 			// could never be purged.
@@ -318,8 +319,10 @@ public class SnapshotStore {
 		}
 		catch (IOException | RuntimeException | Error ex) {
 			this.retryAt = System.nanoTime() + RETRY_DELAY_NANOS;
-			this.problem = "The snapshot at " + termIndex + " could not be written: " + ex;
-			if (!this.throttle.isCanceled()) {
+			failure = "The snapshot at " + termIndex + " could not be written: " + ex;
+			// A canceled snapshot is of a state that is no longer needed.
+			if (!this.throttle.isCanceled() && !(ex instanceof CancellationException)) {
+				this.problem = failure;
 				this.counts.failed();
 				logger.error("Snapshot at {} could not be written; the log is kept", termIndex, ex);
 				if (!complete) {
@@ -330,7 +333,6 @@ public class SnapshotStore {
 		finally {
 			this.writing = false;
 		}
-		String failure = this.problem;
 		if (failure == null) {
 			written.complete(termIndex.getIndex());
 		}

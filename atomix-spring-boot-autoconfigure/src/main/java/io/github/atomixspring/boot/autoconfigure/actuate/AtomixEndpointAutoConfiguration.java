@@ -24,10 +24,10 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesConfiguration;
-import io.github.atomixspring.internal.spring.actuate.web.ClearCachesWebExtension;
+import io.github.atomixspring.internal.spring.actuate.web.DefaultWebExtension;
 import io.github.atomixspring.spring.actuate.AtomixEndpoint;
 import io.github.atomixspring.spring.actuate.AtomixEndpointWebExtension;
-
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -66,8 +66,8 @@ public final class AtomixEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(AtomixEndpointWebExtension.class)
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
-	ClearCachesWebExtension atomixEndpointWebExtension(AtomixEndpoint endpoint) {
-		return new ClearCachesWebExtension(endpoint);
+	DefaultWebExtension atomixEndpointWebExtension(AtomixEndpoint endpoint, ObjectProvider<Atomix> atomix) {
+		return new DefaultWebExtension(endpoint, atomix.getIfUnique());
 	}
 
 }

@@ -16,25 +16,50 @@
 
 package io.github.atomixspring.internal.spring.actuate.web;
 
+import java.time.Instant;
+import java.util.Objects;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import org.jspecify.annotations.Nullable;
+
+import io.github.atomixspring.Atomix;
+import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.cluster.RestoreStatus;
 import io.github.atomixspring.internal.spring.actuate.ClearCachesOption;
+import io.github.atomixspring.spring.actuate.AtomixDescriptor;
 import io.github.atomixspring.spring.actuate.AtomixEndpoint;
 import io.github.atomixspring.spring.actuate.AtomixEndpointWebExtension;
 import io.github.atomixspring.spring.actuate.AtomixOperation;
 import io.github.atomixspring.spring.actuate.AtomixOperationDescriptor;
-import org.jspecify.annotations.Nullable;
-
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
- * Adds the option {@code clearCaches} to the operations over HTTP. In the superclass, it
- * would collide with the operation of an application's own subclass.
+ * Adds the option {@code clearCaches} and the status of restores to the endpoint over
+ * HTTP. In the superclass, they would collide with the operations of an application's own
+ * subclass.
  */
-public class ClearCachesWebExtension extends AtomixEndpointWebExtension {
+public class DefaultWebExtension extends AtomixEndpointWebExtension {
 
-	public ClearCachesWebExtension(AtomixEndpoint endpoint) {
+	private final AtomixEndpoint endpoint;
+
+	private final @Nullable Atomix atomix;
+
+	public DefaultWebExtension(AtomixEndpoint endpoint, @Nullable Atomix atomix) {
 		super(endpoint);
+		this.endpoint = endpoint;
+		this.atomix = atomix;
+	}
+
+	@ReadOperation
+	public ClusterDescriptor cluster() {
+		AtomixDescriptor cluster = this.endpoint.cluster();
+		return new ClusterDescriptor(cluster, (this.atomix instanceof AtomixReplica replica)
+				? replica.restoreStatus().map(RestoreDescriptor::of).orElse(null) : null);
 	}
 
 	@WriteOperation
@@ -50,6 +75,29 @@ public class ClearCachesWebExtension extends AtomixEndpointWebExtension {
 	public WebEndpointResponse<AtomixOperationDescriptor> perform(AtomixOperation operation, @Nullable String name,
 			@Nullable Long token, @Nullable String member, @Nullable Boolean force, @Nullable Integer partition) {
 		return super.perform(operation, name, token, member, force, partition);
+	}
+
+	/**
+	 * Adds a field to the JSON of {@link AtomixDescriptor}, a record that cannot grow.
+	 */
+	public record ClusterDescriptor(@JsonUnwrapped AtomixDescriptor cluster,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RestoreDescriptor restore)
+			implements
+				OperationResponseBody {
+
+	}
+
+	/**
+	 * The JSON of a {@link RestoreStatus}.
+	 */
+	public record RestoreDescriptor(@Nullable String source, RestoreStatus.State state, int percent, Instant since,
+			String message) {
+
+		static RestoreDescriptor of(RestoreStatus status) {
+			return new RestoreDescriptor(Objects.toString(status.source(), null), status.state(), status.percent(),
+					status.since(), status.message());
+		}
+
 	}
 
 }

@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import io.github.atomixspring.cluster.BackupException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.RestoreOption;
+import io.github.atomixspring.cluster.RestoreStatus;
 import io.github.atomixspring.internal.net.calls.RestoreProgress;
 import io.github.atomixspring.internal.peer.CapturedState;
 import io.github.atomixspring.internal.protocol.Command;
@@ -43,6 +44,9 @@ import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.internal.storage.BackupFile;
+import io.github.atomixspring.internal.storage.Headroom;
+import io.github.atomixspring.internal.storage.OldGenerationProbe;
+import io.github.atomixspring.internal.storage.SpaceProbe;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -52,13 +56,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests of {@link Backups} that are brought back into several partitions, one of which
- * does not do its part.
+ * Tests of {@link Restores} into several partitions, one of which may fail.
  */
-class BackupsTests {
+class RestoresTests {
 
 	private static final int PARTITIONS = 3;
 
@@ -69,7 +73,7 @@ class BackupsTests {
 
 	private Path file;
 
-	private Backups backups;
+	private Restores restores;
 
 	@BeforeEach
 	void write() throws IOException {
@@ -85,12 +89,13 @@ class BackupsTests {
 		List<Engine> engines = IntStream.range(0, PARTITIONS)
 			.<Engine>mapToObj((partition) -> mock(Engine.class))
 			.toList();
-		this.backups = new Backups(config, engines, this.leaders);
+		this.restores = new Restores(config, engines, this.leaders, new Backups(config, engines, this.leaders),
+				new Headroom(config, SpaceProbe.FILE_STORE, new OldGenerationProbe(), () -> 0));
 	}
 
 	@Test
 	void allPartitionsGetTheirPart() {
-		this.backups.restore(this.file, Set.of()).join();
+		this.restores.restore(this.file, Set.of()).join();
 		assertThat(this.leaders.states).allMatch((state) -> state.primitiveCount() == 1);
 	}
 
@@ -100,9 +105,11 @@ class BackupsTests {
 		this.leaders.failure = new UnavailableException("no leader", null);
 		assertThat(failure(false)).isInstanceOf(UnavailableException.class).hasMessage("no leader");
 		assertThat(this.leaders.states).allMatch((state) -> state.primitiveCount() == 0)
-			.noneMatch(BackupsTests::hasPiecesOfABackup);
-		// It was not for nothing that there was something to forget.
+			.noneMatch(RestoresTests::hasPiecesOfABackup);
+		// The first partition had received a piece before it was told to discard it.
 		assertThat(this.leaders.pieces.get(0)).hasSizeGreaterThan(1);
+		assertThat(this.restores.status().state()).isEqualTo(RestoreStatus.State.FAILED);
+		assertThat(this.restores.status().message()).contains("no leader");
 	}
 
 	@Test
@@ -120,7 +127,7 @@ class BackupsTests {
 		assertThat(failure(false)).isInstanceOf(BackupException.class)
 			.hasMessageContainingAll("1 primitives", "partition 2", "force");
 		assertThat(this.leaders.states.subList(0, 2)).allMatch((state) -> state.primitiveCount() == 0)
-			.noneMatch(BackupsTests::hasPiecesOfABackup);
+			.noneMatch(RestoresTests::hasPiecesOfABackup);
 	}
 
 	@Test
@@ -133,14 +140,32 @@ class BackupsTests {
 			.hasMessageContaining("force")
 			.hasMessageContaining("no leader");
 		assertThat(this.leaders.states.stream().map(ReplicatedState::primitiveCount)).containsExactly(1, 0, 0);
-		assertThat(this.leaders.states).noneMatch(BackupsTests::hasPiecesOfABackup);
+		assertThat(this.leaders.states).noneMatch(RestoresTests::hasPiecesOfABackup);
+		assertThat(this.restores.status().state()).isEqualTo(RestoreStatus.State.UNKNOWN);
 		this.leaders.failure = null;
-		this.backups.restore(this.file, Set.of(RestoreOption.FORCE)).join();
+		this.restores.restore(this.file, Set.of(RestoreOption.FORCE)).join();
 		assertThat(this.leaders.states).allMatch((state) -> state.primitiveCount() == 1);
 	}
 
+	@Test
+	void runningRestoreIsShownAndExcludesAnotherEvenIfItsCallerHasLeft() {
+		assertThat(this.restores.status()).isNull();
+		this.leaders.second = new CompletableFuture<>();
+		this.restores.restore(this.file, Set.of()).cancel(false);
+		await().until(() -> this.restores.status() != null && this.restores.status().percent() > 0);
+		assertThat(failure(true)).isInstanceOf(BackupException.class).hasMessageContaining("another restore");
+		assertThat(this.restores.status().state()).isEqualTo(RestoreStatus.State.RUNNING);
+		assertThat(this.restores.status().percent()).isEqualTo(33);
+		assertThat(this.restores.status().source()).isEqualTo(this.file);
+		this.leaders.second.complete(null);
+		await().until(() -> this.restores.status().state() == RestoreStatus.State.DONE);
+		assertThat(this.restores.status().percent()).isEqualTo(100);
+		assertThat(failure(true)).isNull();
+		assertThat(this.directory.toFile().list()).containsExactly("backup");
+	}
+
 	private @Nullable Throwable failure(boolean forced) {
-		Throwable failure = this.backups.restore(this.file, forced ? Set.of(RestoreOption.FORCE) : Set.of())
+		Throwable failure = this.restores.restore(this.file, forced ? Set.of(RestoreOption.FORCE) : Set.of())
 			.handle((done, ex) -> ex)
 			.join();
 		return (failure instanceof CompletionException) ? failure.getCause() : failure;
@@ -185,6 +210,11 @@ class BackupsTests {
 
 		private final List<List<LogEntry.Restore>> pieces = new ArrayList<>();
 
+		/**
+		 * The second partition answers when this completes.
+		 */
+		private CompletableFuture<Void> second = CompletableFuture.completedFuture(null);
+
 		private int failing;
 
 		private boolean lastOnly;
@@ -212,8 +242,9 @@ class BackupsTests {
 			this.pieces.get(partition).add(piece);
 			ReplicatedState state = this.states.get(partition);
 			apply(state, piece);
-			return CompletableFuture
-				.completedFuture(new RestoreProgress(state.restored(piece.backup()), state.primitiveCount()));
+			RestoreProgress progress = new RestoreProgress(state.restored(piece.backup()), state.primitiveCount());
+			return (partition == 1) ? this.second.thenApply((due) -> progress)
+					: CompletableFuture.completedFuture(progress);
 		}
 
 	}
