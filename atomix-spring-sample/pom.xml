@@ -28,6 +28,12 @@
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-actuator</artifactId>
 		</dependency>
+		<!-- For the profile "server". -->
+		<dependency>
+			<groupId>io.micrometer</groupId>
+			<artifactId>micrometer-registry-prometheus</artifactId>
+			<scope>runtime</scope>
+		</dependency>
 		<!-- For the profiles "shop" and "persistent". -->
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
@@ -42,7 +48,7 @@
 			<artifactId>postgresql</artifactId>
 			<scope>runtime</scope>
 		</dependency>
-		<!-- The form of what is in deploy/kubernetes. -->
+		<!-- For the tests of the manifests in deploy/kubernetes. -->
 		<dependency>
 			<groupId>io.fabric8</groupId>
 			<artifactId>kubernetes-model-apps</artifactId>
@@ -61,12 +67,6 @@
 		<dependency>
 			<groupId>io.fabric8</groupId>
 			<artifactId>kubernetes-model-rbac</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<!-- For the meters of real processes. -->
-		<dependency>
-			<groupId>io.micrometer</groupId>
-			<artifactId>micrometer-registry-prometheus</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -34,7 +34,8 @@ spec:
     matchLabels:
       app.kubernetes.io/name: atomix
 ---
-# Only members and clients reach the port.
+# Only members and clients reach the Raft port. To let Prometheus reach the web port, run:
+#   kubectl label namespace NAMESPACE_OF_PROMETHEUS atomix-monitoring=true
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -58,6 +59,13 @@ spec:
       ports:
         - port: raft
           protocol: TCP
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              atomix-monitoring: "true"
+      ports:
+        - port: http
+          protocol: TCP
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -68,9 +76,9 @@ metadata:
 spec:
   serviceName: atomix
   replicas: 3
-  # The first start waits for all members: none may wait for another one to be ready.
+  # The first start needs all members, so no pod may wait until another one is ready.
   podManagementPolicy: Parallel
-  # An update goes from the last pod to the first, and on when a pod has been ready for so long.
+  # An update goes from the last pod to the first, and waits minReadySeconds after each.
   # It ignores the disruption budget and waits only for pods with a higher number, so it can
   # stop a second member while one is down. Begin it only when all are ready:
   #   kubectl rollout status statefulset/atomix && kubectl apply -f atomix.yaml
@@ -96,7 +104,7 @@ spec:
         config.linkerd.io/skip-inbound-ports: "5679"
         config.linkerd.io/skip-outbound-ports: "5679"
     spec:
-      # preStop, then what the application takes to stop.
+      # Covers the preStop hook and the shutdown of the application.
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -133,7 +141,7 @@ spec:
           env:
             - name: SPRING_PROFILES_ACTIVE
               value: server
-            # The probes come from the node, not from loopback.
+            # The probes and Prometheus cannot reach loopback.
             - name: SERVER_ADDRESS
               value: 0.0.0.0
             # A pod that never finishes its start takes no jobs, tasks or leaderships.
@@ -159,7 +167,7 @@ spec:
                   name: atomix
                   key: previous-secret
                   optional: true
-            # Below the mount point, so that it is the member's own.
+            # A directory below the mount point belongs to the member's user alone.
             - name: ATOMIX_STORAGE_DIRECTORY
               value: /var/lib/atomix/data
           ports:
@@ -173,7 +181,7 @@ spec:
               port: http
             periodSeconds: 2
             failureThreshold: 60
-          # Knows nothing of the cluster: a restart does not bring back a majority.
+          # This probe ignores the cluster, because a restart does not bring back a majority.
           livenessProbe:
             httpGet:
               path: /actuator/health/liveness
@@ -191,10 +199,10 @@ spec:
             failureThreshold: 2
           lifecycle:
             preStop:
-              # Those who send requests to the pod hear that it goes before it does.
+              # Gives Kubernetes time to stop sending requests to the pod.
               sleep:
                 seconds: 5
-          # No limit of the processor: being throttled looks like a pause of the process.
+          # There is no CPU limit, because throttling looks like a pause of the process.
           resources:
             requests:
               cpu: 500m

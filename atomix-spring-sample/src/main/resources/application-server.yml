@@ -1,4 +1,5 @@
-# A plain server: a member, its health, and nothing else.
+# A standalone server: a member with its health and its meters. It has no login, so it must
+# not show what the cluster stores, which includes the names of primitives and jobs.
 spring.main.log-startup-info: true
 
 server.port: 8080
@@ -6,11 +7,20 @@ server.port: 8080
 atomix.console.enabled: false
 
 management:
-  endpoints.web.exposure.include: health
+  endpoints.web.exposure.include: health, info, prometheus
+  prometheus.metrics.export.enabled: true
+  metrics.enable:                      # their tags would name the clients' queues and jobs
+    atomix.tasks: false
+    atomix.jobs: false
   endpoint.health:
     show-details: never
     probes.enabled: true
-    group.readiness.include: readinessState, atomix
+    validate-group-membership: false   # the part "warnings" only exists while there are any
+    group:
+      readiness.include: readinessState, atomix
+      member:
+        include: atomix/cluster, atomix/session, atomix/warnings
+        show-details: always
 
 logging.level:
-  org.springframework.boot: info   # among others the port of the web server
+  org.springframework.boot: info       # logs the port of the web server

@@ -15,6 +15,7 @@ server.address: 127.0.0.1          # this sample has no authentication
 management:
   endpoints.web.exposure.include: health, info, atomix, atomixjobs, atomixtasks
   endpoint.health.show-details: always
+  prometheus.metrics.export.enabled: false # the profile "server" turns it on
 
 sample:
   report-interval: 5s
@@ -24,4 +25,4 @@ sample:
 
 logging.level:
   root: warn
-  io.github.atomixspring: info     # what has to be known of the consensus is said there, too
+  io.github.atomixspring: info     # includes the important warnings of Raft

@@ -100,9 +100,8 @@ class KubernetesManifestsTests {
 			.isEqualTo(this.labels);
 		NetworkPolicy policy = this.manifests.the(NetworkPolicy.class);
 		assertThat(policy.getSpec().getPodSelector().getMatchLabels()).isEqualTo(this.labels);
-		assertThat(policy.getSpec().getIngress()).singleElement()
-			.satisfies((rule) -> assertThat(rule.getFrom().get(0).getPodSelector().getMatchLabels())
-				.isEqualTo(this.labels));
+		assertThat(policy.getSpec().getIngress().get(0).getFrom().get(0).getPodSelector().getMatchLabels())
+			.isEqualTo(this.labels);
 		assertThat(this.pod.getAffinity().getPodAntiAffinity().getRequiredDuringSchedulingIgnoredDuringExecution())
 			.singleElement()
 			.satisfies((term) -> assertThat(term.getLabelSelector().getMatchLabels()).isEqualTo(this.labels));
@@ -138,6 +137,17 @@ class KubernetesManifestsTests {
 		});
 		assertThat(this.manifests.the(NetworkPolicy.class).getSpec().getIngress().get(0).getPorts()).singleElement()
 			.satisfies((port) -> assertThat(port.getPort()).isEqualTo(new IntOrString("raft")));
+	}
+
+	@Test
+	void onlyLabeledNamespacesReachTheWebPort() {
+		assertThat(this.manifests.the(NetworkPolicy.class).getSpec().getIngress()).hasSize(2)
+			.last()
+			.satisfies((rule) -> {
+				assertThat(rule.getFrom()).map((peer) -> peer.getNamespaceSelector().getMatchLabels())
+					.containsExactly(Map.of("atomix-monitoring", "true"));
+				assertThat(rule.getPorts()).map((port) -> port.getPort().getStrVal()).containsExactly("http");
+			});
 	}
 
 	@Test

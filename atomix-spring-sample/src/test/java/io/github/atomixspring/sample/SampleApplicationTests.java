@@ -22,6 +22,8 @@ import java.util.List;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.test.AutoConfigureAtomix;
 import io.github.atomixspring.messaging.TaskOptions;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +67,11 @@ class SampleApplicationTests {
 	void starterAddsNoFormatToTheWebApi() {
 		assertThat(this.mvc.get().uri("/leader").accept(MediaType.APPLICATION_CBOR))
 			.hasStatus(HttpStatus.NOT_ACCEPTABLE);
+	}
+
+	@Test
+	void onlyTheStandaloneServerKeepsMetersForPrometheus(@Autowired MeterRegistry registry) {
+		assertThat(registry).isInstanceOf(SimpleMeterRegistry.class);
 	}
 
 	@Test

@@ -97,8 +97,11 @@ class ServerOperationsIntegrationTests {
 		await().until(() -> statusOfPod("/readyz"), "200"::equals);
 		assertThat(statusOfPod("/livez")).isEqualTo("200");
 		assertThat(statusOfPod("/actuator/atomix")).isEqualTo("404");
+		assertThat(statusOfPod("/actuator/prometheus")).isEqualTo("404");
 		for (int port : new int[] { this.managementPort, this.servicePort }) {
 			assertThatExceptionOfType(ConnectException.class).isThrownBy(() -> new Socket(POD, port).close());
+			assertThat(shell("curl -sS http://127.0.0.1:" + port + "/actuator/prometheus", 0))
+				.contains("atomix_member_running");
 		}
 	}
 

@@ -44,7 +44,7 @@ import org.springframework.web.context.WebApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the sample as a plain server, a member whose cluster has no majority.
+ * Tests for the sample as a standalone server whose cluster has no majority.
  */
 @SpringBootTest
 @ActiveProfiles("server")
@@ -75,7 +75,7 @@ class ServerProfileTests {
 
 	@Test
 	void aMemberWithoutMajorityLivesAndIsNotReady() {
-		// Both are so from the start and stay so: what is looked at is that they do.
+		// Both probes must keep the answers that they have from the start.
 		Awaitility.await().during(Duration.ofSeconds(1)).atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
 			assertThat(this.mvc.get().uri("/actuator/health/liveness")).hasStatusOk();
 			assertThat(this.mvc.get().uri("/actuator/health/readiness")).hasStatus(HttpStatus.SERVICE_UNAVAILABLE)
@@ -95,9 +95,9 @@ class ServerProfileTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "/", "/atomix", "/map/a", "/counters/a", "/leader", "/actuator/atomix", "/actuator/info",
-			"/actuator/env" })
-	void nothingIsAnsweredButHealth(String path) {
+	@ValueSource(strings = { "/", "/atomix", "/map/a", "/counters/a", "/leader", "/actuator/atomix",
+			"/actuator/atomixjobs", "/actuator/atomixtasks", "/actuator/env" })
+	void demonstrationAndOtherEndpointsAreNotServed(String path) {
 		assertThat(this.mvc.get().uri(path)).hasStatus(HttpStatus.NOT_FOUND);
 	}
 
