@@ -84,6 +84,85 @@ tests:
         eval_time: 1h
         exp_samples: []
 
+  - name: A fixed member that is down alerts for as long as it counts toward the majority
+    interval: 1m
+    input_series:
+      # Prometheus no longer knows the third member. A listener and a client do not replace it.
+      - {series: 'atomix_member_running{job="three",instance="a"}', values: 1x60}
+      - {series: 'atomix_member_voters{job="three",instance="a"}', values: 3x30 2x29}
+      - {series: 'atomix_member_running{job="three",instance="b"}', values: 1x60}
+      - {series: 'atomix_member_voters{job="three",instance="b"}', values: 3x30 2x29}
+      - {series: 'atomix_member_running{job="three",instance="listener"}', values: 1x60}
+      - {series: 'atomix_member_voters{job="three",instance="listener"}', values: NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN}
+      - {series: 'up{job="three",instance="client"}', values: 1x60}
+      # The same job in another namespace has a failed member, and one with two partitions.
+      - {series: 'atomix_member_running{namespace="test",job="three",instance="a"}', values: 1x60}
+      - {series: 'atomix_member_voters{namespace="test",job="three",instance="a"}', values: 2x60}
+      - {series: 'atomix_raft_leader_known{namespace="test",job="three",instance="a",partition="0"}', values: 1x60}
+      - {series: 'atomix_raft_leader_known{namespace="test",job="three",instance="a",partition="1"}', values: 1x60}
+      - {series: 'atomix_member_running{namespace="test",job="three",instance="b"}', values: 0x30 1x29}
+      - {series: 'atomix_member_voters{namespace="test",job="three",instance="b"}', values: 2x60}
+      # No member is left to report the others.
+      - {series: 'atomix_member_running{job="all",instance="a"}', values: 1 stale _x29 1x29}
+      - {series: 'atomix_member_voters{job="all",instance="a"}', values: 1 stale _x29 1x29}
+      - {series: 'up{job="all",instance="a"}', values: 1 0x29 1x29}
+    promql_expr_test:
+      - expr: count by (alertname, namespace, job) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: &down
+          - {labels: '{alertname="AtomixMemberDown",job="three"}', value: 1}
+          - {labels: '{alertname="AtomixMemberDown",namespace="test",job="three"}', value: 1}
+          - {labels: '{alertname="AtomixMemberDown",job="all"}', value: 1}
+      - expr: count by (alertname, namespace, job) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: *down
+      - expr: ALERTS
+        eval_time: 31m
+        exp_samples: []
+
+  - name: Planned changes, listeners, clients and registries raise no alert for a member
+    interval: 1m
+    input_series:
+      # One member restarts. A removed one still runs with its old list, and is then stopped.
+      - {series: 'atomix_member_running{job="fixed",instance="a"}', values: 1x60}
+      - {series: 'atomix_member_voters{job="fixed",instance="a"}', values: 2x60}
+      - {series: 'atomix_member_running{job="fixed",instance="b"}', values: 1x9 stale _x2 0 1x46}
+      - {series: 'atomix_member_voters{job="fixed",instance="b"}', values: 2x9 stale _x2 2x47}
+      - {series: 'atomix_member_running{job="fixed",instance="removed"}', values: 0x29 stale}
+      - {series: 'atomix_member_voters{job="fixed",instance="removed"}', values: 3x29 stale}
+      - {series: 'up{job="fixed",instance="removed"}', values: 1x29 0x30}
+      - {series: 'atomix_member_running{job="fixed",instance="listener"}', values: 1 stale}
+      - {series: 'up{job="fixed",instance="listener"}', values: 1 0x59}
+      - {series: 'atomix_session_connected{job="clients",instance="a"}', values: 1 stale}
+      - {series: 'up{job="clients",instance="a"}', values: 1 0x59}
+      # A cluster with a registry loses a voter, and later all instances.
+      - {series: 'atomix_member_running{job="registry",instance="a"}', values: 1x29 stale}
+      - {series: 'atomix_member_voters{job="registry",instance="a"}', values: 3x29 stale}
+      - {series: 'atomix_registry_voters{job="registry",instance="a"}', values: 3x29 stale}
+      - {series: 'up{job="registry",instance="a"}', values: 1x29 0x30}
+    promql_expr_test:
+      - expr: last_over_time(ALERTS{alertstate="firing"}[1h])
+        eval_time: 1h
+        exp_samples: []
+
+  - name: Each partition has its own leader and its own log
+    interval: 1m
+    input_series:
+      - {series: 'atomix_raft_leader_known{partition="0"}', values: 1x30}
+      - {series: 'atomix_raft_leader_known{partition="1"}', values: 0x30}
+      - {series: 'atomix_raft_log_commit_index{job="uneven",partition="0"}', values: 1000+100x30}
+      - {series: 'atomix_raft_log_applied_index{job="uneven",partition="0"}', values: 1000+100x30}
+      - {series: 'atomix_raft_log_commit_index{job="uneven",partition="1"}', values: 1+1x30}
+      - {series: 'atomix_raft_log_applied_index{job="uneven",partition="1"}', values: 1+1x30}
+      - {series: 'atomix_raft_log_commit_index{job="stuck",partition="1"}', values: 1+1x30}
+      - {series: 'atomix_raft_log_applied_index{job="stuck",partition="1"}', values: 1x30}
+    promql_expr_test:
+      - expr: count by (alertname, job, partition) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="AtomixNoLeader",partition="1"}', value: 1}
+          - {labels: '{alertname="AtomixVoterBehind",job="stuck",partition="1"}', value: 1}
+
   - name: Each other rule fires, even beside a healthy cluster
     interval: 1m
     input_series:

@@ -135,11 +135,27 @@ groups:
           summary: No instance can use the registry, which is usually your database. The cluster pauses when its lease ends.
 
       - alert: AtomixNoLeader
-        expr: max by (namespace, job) (atomix_raft_leader_known) == 0
+        expr: max by (namespace, job, partition) (atomix_raft_leader_known) == 0
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: The cluster has no Raft leader, so no write succeeds. Check that most instances run and reach each other.
+
+      # The running voters know how many there should be. If none runs, the failed scrapes
+      # count instead, for one day. A cluster with a registry replaces its voters by itself.
+      - alert: AtomixMemberDown
+        expr: |
+          (
+            count by (namespace, job) (atomix_member_voters > 0 and atomix_member_running == 1)
+            < max by (namespace, job) (atomix_member_voters and atomix_member_running == 1)
+            or count by (namespace, job) (up == 0 and on (namespace, job, instance) last_over_time(atomix_member_running[1d]))
+            unless on (namespace, job) (atomix_member_voters > 0 and atomix_member_running == 1)
+          )
+          unless on (namespace, job) last_over_time(atomix_registry_voters[1d])
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A fixed member is down or cannot be scraped. It counts toward the majority until you start or remove it.
 
       - alert: AtomixInstanceDisconnected
         expr: atomix_session_connected == 0
@@ -225,8 +241,8 @@ groups:
 
       - alert: AtomixVoterBehind
         expr: |
-          max by (namespace, job) (atomix_raft_log_commit_index offset 5m)
-          > min by (namespace, job) (atomix_raft_log_applied_index > 0)
+          max by (namespace, job, partition) (atomix_raft_log_commit_index offset 5m)
+          > min by (namespace, job, partition) (atomix_raft_log_applied_index > 0)
         for: 10m
         labels: {severity: warning}
         annotations:

@@ -18,23 +18,51 @@ package io.github.atomixspring.docs;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the tests of {@code deploy/prometheus/atomix-rules.yml} with Prometheus's own
- * tool.
+ * Tests the files in {@code deploy/prometheus} and the dashboard's queries with
+ * Prometheus's own tool.
  */
 @Tag("full-length")
 class AlertRulesTests {
 
 	@Test
 	void alertsFireForFailuresAndOnlyForThem() throws Exception {
-		Process promtool = start("promtool", "test", "rules", "atomix-rules-test.yml");
+		assertSucceeds("promtool", "test", "rules", "atomix-rules-test.yml");
+	}
+
+	@Test
+	void exampleConfigurationIsValid() throws Exception {
+		assertSucceeds("promtool", "check", "config", "prometheus.yml");
+	}
+
+	@Test
+	void queriesOfTheDashboardAreValid(@TempDir Path directory) throws Exception {
+		JsonMapper json = JsonMapper.builder().build();
+		List<Map<String, String>> rules = json.readTree(Pages.root().resolve("deploy/grafana/atomix.json"))
+			.findValuesAsString("expr")
+			.stream()
+			.map((query) -> Map.of("record", "panel", "expr", query.replace("$__rate_interval", "1m")))
+			.toList();
+		assertThat(rules).isNotEmpty();
+		Path file = directory.resolve("panels.yml");
+		json.writeValue(file, Map.of("groups", List.of(Map.of("name", "panels", "rules", rules))));
+		assertSucceeds("promtool", "check", "rules", "--lint=none", file.toString());
+	}
+
+	private static void assertSucceeds(String... command) throws Exception {
+		Process promtool = start(command);
 		String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 		assertThat(promtool.waitFor()).as(output).isZero();
 	}

@@ -100,6 +100,7 @@ class GrafanaDashboardTests {
 			AtomixReplica replica = AtomixReplica.builder()
 				.nodeId(member.id())
 				.members(members)
+				.partitions(2)
 				.storageDirectory(directory.resolve(member.id()))
 				.build();
 			PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
