@@ -170,6 +170,15 @@ spec:
             # A directory below the mount point belongs to the member's user alone.
             - name: ATOMIX_STORAGE_DIRECTORY
               value: /var/lib/atomix/data
+            # A recovery renames the data directory, so the backups are next to it.
+            # See docs/setups/backups.md.
+            - name: ATOMIX_STORAGE_BACKUPDIRECTORY
+              value: /var/lib/atomix/backups
+            - name: ATOMIX_STORAGE_BACKUPINTERVAL
+              value: 24h
+            # With a full heap, the volume has room for three backups. Seven need 4Gi.
+            - name: ATOMIX_STORAGE_BACKUPRETENTION
+              value: "3"
           ports:
             - name: raft
               containerPort: 5679
@@ -231,4 +240,5 @@ spec:
           - ReadWriteOnce
         resources:
           requests:
+            # Kubernetes refuses to change this in an existing StatefulSet. Enlarge its claims instead.
             storage: 2Gi

@@ -163,6 +163,22 @@ tests:
           - {labels: '{alertname="AtomixNoLeader",partition="1"}', value: 1}
           - {labels: '{alertname="AtomixVoterBehind",job="stuck",partition="1"}', value: 1}
 
+  - name: A backup alerts if it is long overdue by the interval of its own member
+    interval: 1m
+    input_series:
+      - {series: 'atomix_storage_backup_age_seconds{instance="failing"}', values: 3600+60x60}
+      - {series: 'atomix_storage_backup_interval_seconds{instance="failing"}', values: 3600x60}
+      - {series: 'atomix_storage_backup_age_seconds{instance="on-time"}', values: 84600+60x31 60+60x28}
+      - {series: 'atomix_storage_backup_interval_seconds{instance="on-time"}', values: 86400x60}
+      # This member was down for days, and must first catch up.
+      - {series: 'atomix_storage_backup_age_seconds{instance="back"}', values: 300000+60x15 0+60x44}
+      - {series: 'atomix_storage_backup_interval_seconds{instance="back"}', values: 86400x60}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (last_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 1h
+        exp_samples:
+          - {labels: '{alertname="AtomixBackupOverdue",instance="failing"}', value: 1}
+
   - name: Each other rule fires, even beside a healthy cluster
     interval: 1m
     input_series:

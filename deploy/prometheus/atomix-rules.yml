@@ -239,6 +239,13 @@ groups:
         annotations:
           summary: A snapshot has failed on the instance {{ $labels.instance }}. Its log keeps growing until one succeeds.
 
+      - alert: AtomixBackupOverdue
+        expr: atomix_storage_backup_age_seconds > atomix_storage_backup_interval_seconds
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: The scheduled backup of the member {{ $labels.instance }} is half an hour late. Its health details say why.
+
       - alert: AtomixVoterBehind
         expr: |
           max by (namespace, job, partition) (atomix_raft_log_commit_index offset 5m)

@@ -186,6 +186,27 @@ class KubernetesManifestsTests {
 	}
 
 	@Test
+	void dailyBackupsFitNextToTheData() {
+		DeployedEnvironment environment = environment("atomix-0");
+		AtomixProperties.Storage storage = environment.atomix().getStorage();
+		assertThat(storage.getBackupDirectory()).isEqualTo(storage.getDirectory().resolveSibling("backups"));
+		assertThat(environment.get("atomix.storage.backup-interval", Duration.class, Duration.ZERO)).hasDays(1);
+		// The heap is half of the memory, and holds data of a little less than half its
+		// size.
+		double data = 0.2 * this.container.getResources().getLimits().get("memory").getNumericalAmount().doubleValue();
+		// Three snapshots, a log as large as two, and one backup more than are kept.
+		int copies = 3 + 2 + 1 + environment.get("atomix.storage.backup-retention", Integer.class, 7);
+		Quantity volume = this.set.getVolumeClaimTemplates()
+			.get(0)
+			.getSpec()
+			.getResources()
+			.getRequests()
+			.get("storage");
+		assertThat(volume.getNumericalAmount().doubleValue())
+			.isGreaterThan(copies * data + storage.getMinFreeSpace().toBytes());
+	}
+
+	@Test
 	void aPodHasTheTimeToStop() {
 		Duration phase = environment("atomix-0").get("spring.lifecycle.timeout-per-shutdown-phase", Duration.class,
 				Duration.ofSeconds(30));

@@ -81,6 +81,13 @@ class SystemdUnitTests {
 	}
 
 	@Test
+	void dailyBackupsAreNextToTheData() {
+		AtomixProperties.Storage storage = environment().atomix().getStorage();
+		assertThat(storage.getBackupDirectory()).isEqualTo(storage.getDirectory().resolveSibling("backups"));
+		assertThat(environment().get("atomix.storage.backup-interval", Duration.class, Duration.ZERO)).hasDays(1);
+	}
+
+	@Test
 	void endsAndRestartsAsTheJvmDoes() {
 		assertThat(one("SuccessExitStatus")).isEqualTo("143");
 		assertThat(one("Restart")).isEqualTo("on-failure");
