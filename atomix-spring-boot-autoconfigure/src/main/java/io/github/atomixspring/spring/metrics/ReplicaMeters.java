@@ -16,9 +16,11 @@
 
 package io.github.atomixspring.spring.metrics;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MemoryStatus;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
@@ -59,8 +61,12 @@ class ReplicaMeters implements MeterBinder {
 	}
 
 	private void bindConsensus(MeterRegistry registry) {
-		new Meters<>(registry, this, (self) -> self.status.get()).flag("atomix.member.running",
-				"Whether this member takes part in its cluster", (status) -> status.state() == NodeState.RUNNING);
+		Meters<ReplicaMeters, NodeStatus> meters = new Meters<>(registry, this, (self) -> self.status.get());
+		meters.flag("atomix.member.running", "Whether this member takes part in its cluster",
+				(status) -> status.state() == NodeState.RUNNING);
+		meters.gauge("atomix.member.voters",
+				"Voters of the cluster, including stopped ones, or NaN if this member is not one of them",
+				ReplicaMeters::countVoters);
 		int partitions = this.status.get().partitions().size();
 		for (int partition = 0; partition < partitions; partition++) {
 			bindConsensus(registry, partition,
@@ -83,6 +89,11 @@ class ReplicaMeters implements MeterBinder {
 				PartitionStatus::appliedIndex);
 		meters.gauge("atomix.raft.snapshot.index", "Position of the last snapshot, or -1",
 				PartitionStatus::snapshotIndex);
+	}
+
+	private static double countVoters(NodeStatus status) {
+		List<String> voters = status.members().stream().filter((member) -> !member.listener()).map(Member::id).toList();
+		return (voters.contains(status.node())) ? voters.size() : Double.NaN;
 	}
 
 	private void bindStorage(MeterRegistry registry) {
