@@ -37,7 +37,9 @@ import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.RestoreOption;
 import io.github.atomixspring.cluster.RestoreStatus;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.cluster.ScheduledBackupStatus;
 import io.github.atomixspring.cluster.TlsConfig;
+import io.github.atomixspring.internal.member.BackupSchedule;
 import io.github.atomixspring.internal.member.MemberChange;
 import io.github.atomixspring.internal.member.RaftMember;
 import io.github.atomixspring.internal.member.Restores;
@@ -244,6 +246,15 @@ public final class AtomixReplica extends AbstractNode {
 	 */
 	public Optional<Path> lastAutomaticBackup() {
 		return this.member.lastAutomaticBackup();
+	}
+
+	/**
+	 * Returns the state of this member's {@linkplain Builder#backupInterval scheduled
+	 * backups}, without reading the disk.
+	 * @return the status, or empty if scheduled backups are off
+	 */
+	public Optional<ScheduledBackupStatus> scheduledBackupStatus() {
+		return this.member.scheduledBackupStatus();
 	}
 
 	/**
@@ -593,6 +604,10 @@ public final class AtomixReplica extends AbstractNode {
 
 		private @Nullable Path backupDirectory;
 
+		private @Nullable Duration backupInterval;
+
+		private int backupRetention = BackupSchedule.DEFAULT_RETENTION;
+
 		private @Nullable Duration electionTimeout;
 
 		private long snapshotThreshold = ServerConfig.DEFAULT_SNAPSHOT_THRESHOLD;
@@ -785,14 +800,51 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets the directory to which a node with a registry writes a backup before it
-		 * discards what may be the only copy of the data.
-		 * @param newBackupDirectory the directory, or null for one next to the temporary
-		 * directory of the node
+		 * Sets the directory for {@linkplain #backupInterval scheduled backups}, which
+		 * several members may share. By default it is {@code data/backups} under the
+		 * working directory.
+		 * <p>
+		 * A node with a registry writes a backup there before it discards what may be the
+		 * only copy of the data. Its default is next to the temporary directory of the
+		 * node.
+		 * @param newBackupDirectory the directory, or null for the default
 		 * @return this builder
 		 */
 		public Builder backupDirectory(@Nullable Path newBackupDirectory) {
 			this.backupDirectory = newBackupDirectory;
+			return this;
+		}
+
+		/**
+		 * Makes a fixed member write a backup of its own state to the
+		 * {@linkplain #backupDirectory backup directory} at an interval. By default it
+		 * writes none, and a node with a registry refuses this setting.
+		 * <p>
+		 * A backup is due when the newest file is one interval old, so a restart does not
+		 * change the schedule. The member must have caught up with a Raft leader since its
+		 * start, and needs none after that. A follower's backup can lack the latest
+		 * writes.
+		 * <p>
+		 * {@link AtomixReplica#scheduledBackupStatus()} reports a failure. The member
+		 * keeps working, and retries with pauses that grow to ten minutes.
+		 * @param newBackupInterval at least one second, or null or zero for no scheduled
+		 * backups
+		 * @return this builder
+		 */
+		public Builder backupInterval(@Nullable Duration newBackupInterval) {
+			this.backupInterval = newBackupInterval;
+			return this;
+		}
+
+		/**
+		 * Sets how many {@linkplain #backupInterval scheduled backups} of its cluster
+		 * this member keeps. By default 7. It never deletes other files, nor its backups
+		 * of an earlier cluster, such as the one before a recovery.
+		 * @param files the number of files, at least 1
+		 * @return this builder
+		 */
+		public Builder backupRetention(int files) {
+			this.backupRetention = files;
 			return this;
 		}
 
@@ -1018,9 +1070,17 @@ public final class AtomixReplica extends AbstractNode {
 			}
 			ServerConfig server = new ServerConfig(clusterName(), self, all, directory, bind, sessionTimeout(),
 					this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure, tls, partitions(),
-					this.minFreeSpace, this.maxHeapUse, this.single, this.maxFeatureLevel, registryConfig, scheduler);
+					this.minFreeSpace, this.maxHeapUse, this.single, this.maxFeatureLevel, registryConfig, backupSchedule(), scheduler);
 			return configure(
 					new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()), automaticTls));
+		}
+
+		private @Nullable BackupSchedule backupSchedule() {
+			if (this.backupInterval == null || this.backupInterval.isZero()) {
+				return null;
+			}
+			return new BackupSchedule(Objects.requireNonNullElse(this.backupDirectory, BackupSchedule.DEFAULT_DIRECTORY),
+					this.backupInterval, this.backupRetention);
 		}
 
 		private List<Member> knownMembers() {

@@ -81,6 +81,20 @@ class NodeBuilderTests {
 	}
 
 	@Test
+	void scheduledBackupsAreOffUnlessTheyHaveAValidInterval() {
+		AtomixReplica.Builder builder = AtomixReplica.builder();
+		try (AtomixReplica unset = builder.build();
+				AtomixReplica zero = builder.backupInterval(Duration.ZERO).build();
+				AtomixReplica daily = builder.backupInterval(Duration.ofDays(1)).build()) {
+			assertThat(unset.scheduledBackupStatus()).isEmpty();
+			assertThat(zero.scheduledBackupStatus()).isEmpty();
+			assertThat(daily.scheduledBackupStatus().orElseThrow().interval()).hasDays(1);
+		}
+		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(builder.backupRetention(0)::build)
+			.withMessageContaining("atomix.storage.backup-retention");
+	}
+
+	@Test
 	void replicaOfSeveralMembersMustKnowWhichItIs() {
 		AtomixReplica.Builder builder = AtomixReplica.builder().members(THREE);
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(builder::build)

@@ -120,7 +120,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 		this.enablesPersistence = Boolean.TRUE.equals(cluster.persistence.enabled());
 		ServerConfig config = new ServerConfig(Settings.CLUSTER, self, List.of(self), Path.of(name), self.host(),
 				cluster.settings.sessionTimeout(), Settings.ELECTION_TIMEOUT, 100_000, Map.of(), true, null, 1, 0, 90,
-				false, FeatureLevel.LATEST, registry, this.process);
+				false, FeatureLevel.LATEST, registry, null, this.process);
 		this.engine = new EngineModel(config, this::servingLease);
 		this.node = new RegistryNode(config, registry, this.engine, this.disk, cluster.registry.connect(this),
 				cluster.archive.connect(this), this, Supplier::get);

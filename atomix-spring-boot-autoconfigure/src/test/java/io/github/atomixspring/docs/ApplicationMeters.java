@@ -16,11 +16,13 @@
 
 package io.github.atomixspring.docs;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheMetricsAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfiguration;
@@ -33,6 +35,7 @@ import io.github.atomixspring.boot.autoconfigure.tasks.AtomixTasksAutoConfigurat
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.spring.metrics.AtomixMetrics;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
 import io.micrometer.core.instrument.Meter;
@@ -86,6 +89,11 @@ record ApplicationMeters(Map<String, Meter.Id> byName, String scrape) {
 				// The meters of limits and waits appear with the first call.
 				context.getBean(Shop.class).order();
 				await().until(() -> registry.find("atomix.waits").timer() != null);
+				// Only a fixed member has the meters of scheduled backups.
+				try (AtomixReplica fixed = AtomixReplica.builder().backupInterval(Duration.ofDays(1)).build();
+						AtomixMetrics metrics = new AtomixMetrics(fixed, false)) {
+					metrics.bindTo(registry);
+				}
 				Map<String, Meter.Id> byName = new TreeMap<>();
 				registry.forEachMeter((meter) -> byName.put(meter.getId().getName(), meter.getId()));
 				// An alert also uses a meter that Spring Boot makes of an observation.

@@ -35,6 +35,7 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.cluster.ScheduledBackupStatus;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.EngineContext;
 import io.github.atomixspring.internal.gateway.ServingLease;
@@ -131,7 +132,7 @@ public final class RaftMember implements AutoCloseable {
 		try {
 			if (this.running == null) {
 				RunningMember run = new RunningMember(this.config, this.engines, this.filter, this.metrics,
-						new Headroom(this.config, this.space, this.heap, this::taskFootprint));
+						new Headroom(this.config, this.space, this.heap, this::taskFootprint), this.space);
 				this.lastRun = run;
 				run.start();
 				this.running = run;
@@ -238,6 +239,18 @@ public final class RaftMember implements AutoCloseable {
 	 */
 	public Optional<Restores> restores() {
 		return Optional.ofNullable(this.running).map(RunningMember::restores);
+	}
+
+	/**
+	 * Returns the state of the scheduled backups.
+	 * @return the status, or none if they are off
+	 */
+	public Optional<ScheduledBackupStatus> scheduledBackupStatus() {
+		return Optional.ofNullable(this.lastRun)
+			.flatMap(RunningMember::scheduledBackups)
+			.map(ScheduledBackups::status)
+			.or(() -> Optional.ofNullable(this.config.backups())
+				.map((schedule) -> new ScheduledBackupStatus(schedule.interval(), null, Duration.ZERO, null)));
 	}
 
 	/**

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.member;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -46,6 +47,7 @@ import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Poller;
 import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.internal.storage.Headroom;
+import io.github.atomixspring.internal.storage.SpaceProbe;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.primitive.AtomixException;
@@ -93,6 +95,8 @@ final class RunningMember implements Supervised<RaftNode> {
 
 	private final Restores restores;
 
+	private final @Nullable ScheduledBackups scheduledBackups;
+
 	private final LeadershipTransfers transfers;
 
 	private final PortServices services;
@@ -115,7 +119,7 @@ final class RunningMember implements Supervised<RaftNode> {
 	 * @throws AtomixException if its host, its certificate or its directory is unusable
 	 */
 	RunningMember(ServerConfig config, List<Engine> engines, @Nullable NetworkFilter filter, RaftMetrics metrics,
-			Headroom headroom) {
+			Headroom headroom, SpaceProbe disks) {
 		config.checkBindHost();
 		OwnCertificate.check(config);
 		this.config = config;
@@ -144,6 +148,9 @@ final class RunningMember implements Supervised<RaftNode> {
 		PartitionLeaderClient backupCalls = new PartitionLeaderClient(context, this.levels);
 		this.backups = new Backups(config, engines, backupCalls);
 		this.restores = new Restores(config, engines, backupCalls, this.backups, headroom);
+		BackupSchedule schedule = config.backups();
+		this.scheduledBackups = (schedule != null)
+				? new ScheduledBackups(config, schedule, new LocalBackupSource(context), disks) : null;
 		this.transfers = new LeadershipTransfers(context);
 		this.services = new PortServices(engines.stream().map(Engine::acceptor).toList(),
 				new NodeService(new PeerRequestHandler(context, this.membership, this.levels, backupCalls)), filter);
@@ -177,6 +184,7 @@ final class RunningMember implements Supervised<RaftNode> {
 		}
 		warnOfEvenSize();
 		this.stallMonitor.start();
+		scheduledBackups().ifPresent(ScheduledBackups::start);
 	}
 
 	private void warnOfEvenSize() {
@@ -285,6 +293,10 @@ final class RunningMember implements Supervised<RaftNode> {
 		return this.backups;
 	}
 
+	Optional<ScheduledBackups> scheduledBackups() {
+		return Optional.ofNullable(this.scheduledBackups);
+	}
+
 	/**
 	 * Stops the member: leaves the cluster, transfers the leadership, stops serving and
 	 * closes the server. Takes at most about ten seconds after it has left.
@@ -292,6 +304,7 @@ final class RunningMember implements Supervised<RaftNode> {
 	 * transfer
 	 */
 	void stop(Duration transferTimeout) {
+		scheduledBackups().ifPresent(ScheduledBackups::close);
 		if (!transferTimeout.isZero()) {
 			this.membership.leave();
 		}

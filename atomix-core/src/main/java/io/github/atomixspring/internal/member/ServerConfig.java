@@ -65,12 +65,13 @@ import org.slf4j.LoggerFactory;
  * @param single whether this member forms a cluster alone even if other nodes list it
  * @param maxFeatureLevel the feature level above which this member lets no cluster rise
  * @param registry the settings of the registry, or null if the members are fixed
+ * @param backups the settings of scheduled backups, or null if they are off
  */
 public record ServerConfig(String cluster, Member self, List<Member> members, Path directory, String bindHost,
 		Duration sessionTimeout, @Nullable Duration electionTimeout, long snapshotThreshold,
 		Map<String, String> raftProperties, boolean insecure, @Nullable TlsConfig tls, int partitions,
 		long minFreeSpace, int maxHeapUse, boolean single, int maxFeatureLevel, @Nullable RegistryNodeConfig registry,
-		Scheduler scheduler) implements MemberConfig {
+		@Nullable BackupSchedule backups, Scheduler scheduler) implements MemberConfig {
 
 	/**
 	 * The default of the number of log entries between two snapshots.
@@ -137,6 +138,9 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		RULES.checkLimits(snapshotThreshold, minFreeSpace, maxHeapUse);
 		RULES.checkMaxFeatureLevel(maxFeatureLevel, registry != null);
 		RULES.checkRaftProperties(raftProperties);
+		if (backups != null) {
+			RULES.checkBackups(backups.interval(), backups.retention(), registry != null);
+		}
 		// Ratis splits the path at commas and expands variables in it.
 		String path = directory.toString();
 		check(!path.isBlank() && path.indexOf(',') < 0 && !path.contains("${"),

@@ -21,6 +21,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,18 +51,20 @@ public final class BackupFile {
 	 * @param partitions the states, by partition
 	 */
 	public static void write(Path target, List<CapturedState> partitions) throws IOException {
-		DurableFiles.replace(target, (stream) -> {
-			if (partitions.size() > 1) {
-				DataOutputStream header = new DataOutputStream(stream);
-				header.writeInt(MAGIC);
-				header.writeInt(VERSION);
-				header.writeInt(partitions.size());
-				header.flush();
-			}
-			for (CapturedState state : partitions) {
-				SnapshotFile.write(stream, state.level(), state.parts(), FreeSpace.ENOUGH);
-			}
-		});
+		DurableFiles.replace(target, (stream) -> write(stream, partitions));
+	}
+
+	static void write(OutputStream stream, List<CapturedState> partitions) throws IOException {
+		if (partitions.size() > 1) {
+			DataOutputStream header = new DataOutputStream(stream);
+			header.writeInt(MAGIC);
+			header.writeInt(VERSION);
+			header.writeInt(partitions.size());
+			header.flush();
+		}
+		for (CapturedState state : partitions) {
+			SnapshotFile.write(stream, state.level(), state.parts(), FreeSpace.ENOUGH);
+		}
 	}
 
 	/**

@@ -86,7 +86,7 @@ public final class TestConfig {
 		Member member = ServerConfig.find(self, members);
 		return from(new ServerConfig(cluster, member, members, directory, member.host(), Duration.ofSeconds(10), null,
 				ServerConfig.DEFAULT_SNAPSHOT_THRESHOLD, Map.of(), false, null, 1, ServerConfig.DEFAULT_MIN_FREE_SPACE,
-				ServerConfig.DEFAULT_MAX_HEAP_USE, false, FeatureLevel.LATEST, null, Scheduler.system(self)));
+				ServerConfig.DEFAULT_MAX_HEAP_USE, false, FeatureLevel.LATEST, null, null, Scheduler.system(self)));
 	}
 
 	public static TestConfig from(ServerConfig base) {
@@ -154,7 +154,7 @@ public final class TestConfig {
 		return new ServerConfig(this.base.cluster(), this.base.self(), this.base.members(), this.base.directory(),
 				this.bindHost, this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties,
 				this.insecure, this.tls, this.partitions, this.minFreeSpace, this.maxHeapUse, this.single,
-				this.maxFeatureLevel, this.base.registry(), this.scheduler);
+				this.maxFeatureLevel, this.base.registry(), this.base.backups(), this.scheduler);
 	}
 
 }

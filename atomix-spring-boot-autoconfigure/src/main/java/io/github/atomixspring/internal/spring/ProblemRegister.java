@@ -57,7 +57,16 @@ public final class ProblemRegister {
 	}
 
 	public static ProblemRegister of(Atomix node) {
-		return REGISTERS.computeIfAbsent(node, (absent) -> new ProblemRegister());
+		return REGISTERS.computeIfAbsent(node, ProblemRegister::create);
+	}
+
+	private static ProblemRegister create(Atomix node) {
+		ProblemRegister register = new ProblemRegister();
+		if (node instanceof AtomixReplica replica && replica.scheduledBackupStatus().isPresent()) {
+			register.add(Topic.WARNINGS, Source.permanent(
+					Source.weak(replica, (owner) -> owner.scheduledBackupStatus().orElseThrow().problem())));
+		}
+		return register;
 	}
 
 	/**
@@ -172,6 +181,25 @@ public final class ProblemRegister {
 		 */
 		default boolean isPermanent() {
 			return false;
+		}
+
+		/**
+		 * Returns a source that keeps its place while it has no problem.
+		 */
+		static Source permanent(Source source) {
+			return new Source() {
+
+				@Override
+				public @Nullable String problem() {
+					return source.problem();
+				}
+
+				@Override
+				public boolean isPermanent() {
+					return true;
+				}
+
+			};
 		}
 
 		/**

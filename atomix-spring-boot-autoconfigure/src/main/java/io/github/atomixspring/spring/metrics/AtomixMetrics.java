@@ -95,6 +95,9 @@ public class AtomixMetrics implements MeterBinder, AutoCloseable {
 			if (replica.persistenceStatus().isPresent()) {
 				PersistenceMeters.bind(replica, registry);
 			}
+			if (replica.scheduledBackupStatus().isPresent()) {
+				BackupMeters.bind(replica, registry);
+			}
 			if (this.raftServer) {
 				registrations.add(replica.raftMetrics().addListener(new RaftMeters(registry)));
 			}
