@@ -821,8 +821,8 @@ public final class AtomixReplica extends AbstractNode {
 		 * writes none, and a node with a registry refuses this setting.
 		 * <p>
 		 * A backup is due when the newest file is one interval old, so a restart does not
-		 * change the schedule. The member must have caught up with a Raft leader since its
-		 * start, and needs none after that. A follower's backup can lack the latest
+		 * change the schedule. The member must have caught up with a Raft leader since
+		 * its start, and needs none after that. A follower's backup can lack the latest
 		 * writes.
 		 * <p>
 		 * {@link AtomixReplica#scheduledBackupStatus()} reports a failure. The member
@@ -1070,7 +1070,8 @@ public final class AtomixReplica extends AbstractNode {
 			}
 			ServerConfig server = new ServerConfig(clusterName(), self, all, directory, bind, sessionTimeout(),
 					this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure, tls, partitions(),
-					this.minFreeSpace, this.maxHeapUse, this.single, this.maxFeatureLevel, registryConfig, backupSchedule(), scheduler);
+					this.minFreeSpace, this.maxHeapUse, this.single, this.maxFeatureLevel, registryConfig,
+					backupSchedule(), scheduler);
 			return configure(
 					new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()), automaticTls));
 		}
@@ -1079,7 +1080,8 @@ public final class AtomixReplica extends AbstractNode {
 			if (this.backupInterval == null || this.backupInterval.isZero()) {
 				return null;
 			}
-			return new BackupSchedule(Objects.requireNonNullElse(this.backupDirectory, BackupSchedule.DEFAULT_DIRECTORY),
+			return new BackupSchedule(
+					Objects.requireNonNullElse(this.backupDirectory, BackupSchedule.DEFAULT_DIRECTORY),
 					this.backupInterval, this.backupRetention);
 		}
 

@@ -103,7 +103,8 @@ final class ScheduledBackups implements AutoCloseable {
 	}
 
 	void start() {
-		if (this.config.directory().isAbsolute() && this.schedule.directory().equals(BackupSchedule.DEFAULT_DIRECTORY)) {
+		if (this.config.directory().isAbsolute()
+				&& this.schedule.directory().equals(BackupSchedule.DEFAULT_DIRECTORY)) {
 			logger.warn(
 					"Instance '{}' keeps its data in {}, but writes its scheduled backups to {} in the working "
 							+ "directory, which a container loses. Set atomix.storage.backup-directory",
@@ -170,7 +171,8 @@ final class ScheduledBackups implements AutoCloseable {
 			.toList();
 		if (earlier.size() > MAX_EARLIER_CLUSTERS) {
 			throw new IOException("it has backups of the earlier clusters " + earlier
-					+ ", which are never deleted automatically, and the limit is " + MAX_EARLIER_CLUSTERS + " clusters");
+					+ ", which are never deleted automatically, and the limit is " + MAX_EARLIER_CLUSTERS
+					+ " clusters");
 		}
 	}
 
@@ -221,7 +223,8 @@ final class ScheduledBackups implements AutoCloseable {
 		Entry entry = this.newest;
 		Duration age = ageOf(entry);
 		return new ScheduledBackupStatus(this.schedule.interval(), (entry != null) ? entry.file() : null,
-				(age != null) ? age : Duration.ofNanos(this.scheduler.nanoTime() - this.startedAt), this.problem.text());
+				(age != null) ? age : Duration.ofNanos(this.scheduler.nanoTime() - this.startedAt),
+				this.problem.text());
 	}
 
 	/**

@@ -207,7 +207,8 @@ public final class ScheduledBackupFiles {
 			long free = ScheduledBackupFiles.this.space.free(ScheduledBackupFiles.this.directory);
 			if (free - length < needed) {
 				throw new IOException("its disk is too full, since a backup must leave room for a snapshot and for the "
-						+ StorageGuard.megabytes(ScheduledBackupFiles.this.reserve) + " of atomix.storage.min-free-space");
+						+ StorageGuard.megabytes(ScheduledBackupFiles.this.reserve)
+						+ " of atomix.storage.min-free-space");
 			}
 			this.out.write(bytes, offset, length);
 			this.out.flush();

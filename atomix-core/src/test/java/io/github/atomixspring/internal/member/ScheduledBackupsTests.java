@@ -292,8 +292,8 @@ class ScheduledBackupsTests {
 	}
 
 	private ScheduledBackups start(String cluster, String id) {
-		ScheduledBackups backups = new ScheduledBackups(config(cluster, id, Path.of("unused")), new BackupSchedule(this.directory, HOUR, this.retention),
-				this.source, (path) -> this.space.free(path));
+		ScheduledBackups backups = new ScheduledBackups(config(cluster, id, Path.of("unused")),
+				new BackupSchedule(this.directory, HOUR, this.retention), this.source, (path) -> this.space.free(path));
 		backups.start();
 		this.time.runDueTasks();
 		return backups;

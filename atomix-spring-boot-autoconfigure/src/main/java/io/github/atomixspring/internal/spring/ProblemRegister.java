@@ -63,8 +63,8 @@ public final class ProblemRegister {
 	private static ProblemRegister create(Atomix node) {
 		ProblemRegister register = new ProblemRegister();
 		if (node instanceof AtomixReplica replica && replica.scheduledBackupStatus().isPresent()) {
-			register.add(Topic.WARNINGS, Source.permanent(
-					Source.weak(replica, (owner) -> owner.scheduledBackupStatus().orElseThrow().problem())));
+			register.add(Topic.WARNINGS, Source
+				.permanent(Source.weak(replica, (owner) -> owner.scheduledBackupStatus().orElseThrow().problem())));
 		}
 		return register;
 	}

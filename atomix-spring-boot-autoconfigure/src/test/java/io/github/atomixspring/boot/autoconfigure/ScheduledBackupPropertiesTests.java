@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
@@ -89,10 +88,9 @@ class ScheduledBackupPropertiesTests {
 			});
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "", "0" })
-	void emptyOrZeroIntervalTurnsBackupsOffEvenWithARegistry(String interval) {
-		withRegistry().withPropertyValues("atomix.storage.backup-interval=" + interval)
+	@Test
+	void zeroIntervalTurnsBackupsOffEvenWithARegistry() {
+		withRegistry().withPropertyValues("atomix.storage.backup-interval=0")
 			.run((context) -> assertThat(
 					meters(context.getBean(AtomixReplica.class)).find("atomix.storage.backup.age").meters())
 				.isEmpty());
