@@ -31,6 +31,9 @@ public record BackupSchedule(Path directory, Duration interval, int retention) {
 	 */
 	public static final Path DEFAULT_DIRECTORY = Path.of("data", "backups");
 
+	/**
+	 * A week of daily backups.
+	 */
 	public static final int DEFAULT_RETENTION = 7;
 
 }
