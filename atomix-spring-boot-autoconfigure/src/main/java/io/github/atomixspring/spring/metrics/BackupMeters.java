@@ -16,10 +16,9 @@
 
 package io.github.atomixspring.spring.metrics;
 
-import io.micrometer.core.instrument.MeterRegistry;
-
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.ScheduledBackupStatus;
+import io.micrometer.core.instrument.MeterRegistry;
 
 /**
  * Shows whether the scheduled backups of a member are on time.

@@ -20,6 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
+import io.github.atomixspring.spring.metrics.AtomixMetrics;
+import io.github.atomixspring.spring.testing.MemoryRegistry;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Tag;
@@ -27,11 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
-import io.github.atomixspring.spring.metrics.AtomixMetrics;
-import io.github.atomixspring.spring.testing.MemoryRegistry;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.CompositeHealthContributor;
