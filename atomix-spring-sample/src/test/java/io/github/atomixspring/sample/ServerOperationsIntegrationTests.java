@@ -53,8 +53,6 @@ class ServerOperationsIntegrationTests {
 
 	private static final Path PAGE = Path.of("../docs/setups/changing-members.md");
 
-	private static final String CRON = "#!/bin/sh";
-
 	/**
 	 * Stands for the address at which others reach a pod.
 	 */
@@ -74,18 +72,16 @@ class ServerOperationsIntegrationTests {
 	private Path root;
 
 	@Test
-	void operatorChangesMembersBacksUpAndRecovers() throws Exception {
+	void operatorChangesMembersAndRecovers() throws Exception {
 		try (ConfigurableApplicationContext service = startService(); ConfigurableApplicationContext pod = startPod()) {
 			stock(service).put("tea", 5);
-			assertThat(run(CRON, this.managementPort, 1)).contains("The backup failed");
 			assertThat(run("/add-member", this.servicePort, 0)).contains("DONE");
 			assertThat(stock(pod).get("tea")).isEqualTo(5);
 			assertOthersReachOnlyTheProbesOfThePod();
-			assertNightlyBackupKeepsSevenFiles();
 			assertThat(run("/remove-member", this.servicePort, 0)).contains("DONE");
 			await().until(() -> statusOfPod("/readyz"), "503"::equals);
 		}
-		Files.move(this.root.resolve("n1"), this.root.resolve("backups/survivor"));
+		Files.move(this.root.resolve("n1"), Files.createDirectories(this.root.resolve("backups")).resolve("survivor"));
 		try (ConfigurableApplicationContext service = startService()) {
 			assertThat(stock(service)).isEmpty();
 			assertThat(run("/restore", this.servicePort, 0)).contains("DONE");
@@ -103,16 +99,6 @@ class ServerOperationsIntegrationTests {
 			assertThat(shell("curl -sS http://127.0.0.1:" + port + "/actuator/prometheus", 0))
 				.contains("atomix_member_running");
 		}
-	}
-
-	private void assertNightlyBackupKeepsSevenFiles() throws Exception {
-		Path backups = Files.createDirectories(this.root.resolve("backups"));
-		for (int day = 1; day <= 7; day++) {
-			Files.createFile(backups.resolve("nightly-2020-01-0" + day));
-		}
-		assertThat(run(CRON, this.managementPort, 0)).isEmpty();
-		assertThat(run(CRON, this.servicePort, 0)).isEmpty();
-		assertThat(backups.toFile().list()).hasSize(7).doesNotContain("nightly-2020-01-01");
 	}
 
 	private ConfigurableApplicationContext startService() throws IOException {

@@ -38,9 +38,10 @@ import org.springframework.context.annotation.Import;
  * cluster. The directory is deleted when the context is closed.
  * <p>
  * The mode, cluster name, registry, members, listeners, node ID, address and directory
- * that the application configures are ignored, TLS is off, and {@code atomix.enabled} is
- * true. All other properties apply. {@code atomix.raft.election-timeout} is 100 ms unless
- * it is configured, so that the cluster is ready soon.
+ * that the application configures are ignored, TLS and scheduled backups are off, and
+ * {@code atomix.enabled} is true. All other properties apply.
+ * {@code atomix.raft.election-timeout} is 100 ms unless it is configured, so that the
+ * cluster is ready soon.
  * <p>
  * Several contexts can share a database, even if fencing is turned on. The locks of one
  * context do not exclude those of another. A context that Spring pauses between tests

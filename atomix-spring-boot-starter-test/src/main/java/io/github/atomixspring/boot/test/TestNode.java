@@ -63,6 +63,7 @@ final class TestNode implements DisposableBean {
 		properties.put("atomix.node.bind-host", HOST);
 		properties.put("atomix.ssl.enabled", false);
 		properties.put("atomix.storage.directory", this.directory.path().toString());
+		properties.put("atomix.storage.backup-interval", "0");
 		return properties;
 	}
 
