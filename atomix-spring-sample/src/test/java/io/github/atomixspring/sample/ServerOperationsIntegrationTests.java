@@ -53,6 +53,8 @@ class ServerOperationsIntegrationTests {
 
 	private static final Path PAGE = Path.of("../docs/setups/changing-members.md");
 
+	private static final Path PROGRESS_PAGE = Path.of("../docs/production/planned-changes.md");
+
 	/**
 	 * Stands for the address at which others reach a pod.
 	 */
@@ -85,6 +87,11 @@ class ServerOperationsIntegrationTests {
 		try (ConfigurableApplicationContext service = startService()) {
 			assertThat(stock(service)).isEmpty();
 			assertThat(run("/restore", this.servicePort, 0)).contains("DONE");
+			String progress = block(PROGRESS_PAGE, "\"restore\":").replace(":8080", ":" + this.servicePort);
+			assertThat(shell(progress, 0)).contains("\"state\":\"DONE\"", "\"percent\":100", "survivor");
+			assertThat(shell("curl -sS http://127.0.0.1:" + this.servicePort + "/actuator/atomix", 0))
+				.contains("\"leader\":\"n1\"", "\"problems\":")
+				.doesNotContain("\"cluster\":{");
 			await().ignoreExceptions().until(() -> stock(service).containsKey("tea"));
 		}
 	}
@@ -127,8 +134,12 @@ class ServerOperationsIntegrationTests {
 	}
 
 	private String block(String marker) throws IOException {
+		return block(PAGE, marker);
+	}
+
+	private String block(Path page, String marker) throws IOException {
 		return Pattern.compile("(?s)```sh\n(.*?)```")
-			.matcher(Files.readString(PAGE))
+			.matcher(Files.readString(page))
 			.results()
 			.map((block) -> block.group(1))
 			.filter((block) -> block.contains(marker))

@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.gateway.RaftLogAccess;
 import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.peer.CapturedState;
+import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +73,8 @@ final class LocalBackupSource implements BackupSource {
 		for (int partition = 0; partition < this.required.length; partition++) {
 			all &= isCaughtUp(server, partition, this.required);
 		}
-		return all;
+		// A backup would contain the pieces of the restore, and be outdated at its end.
+		return all && this.context.engines().stream().noneMatch(Engine::isRestoring);
 	}
 
 	/**

@@ -173,7 +173,7 @@ public final class SnapshotFile {
 			throw new IOException("it is truncated", ex);
 		}
 		catch (RuntimeException ex) {
-			throw new IOException(ex.getMessage(), ex);
+			throw new IOException((ex.getCause() instanceof EOFException) ? "it is truncated" : ex.getMessage(), ex);
 		}
 	}
 
@@ -307,7 +307,11 @@ public final class SnapshotFile {
 						throw new IOException("a part has the length " + length);
 					}
 					this.ended = length == 0;
-					this.next = this.ended ? null : CODEC.decode(this.input.readNBytes(length));
+					byte[] bytes = this.input.readNBytes(length);
+					if (bytes.length < length) {
+						throw new EOFException();
+					}
+					this.next = this.ended ? null : CODEC.decode(bytes);
 				}
 				catch (IOException ex) {
 					throw new UncheckedIOException(ex);

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
  * Tests for {@link SnapshotFile}.
@@ -91,7 +92,8 @@ class SnapshotFileTests {
 		byte[] bytes = Files.readAllBytes(file);
 		for (int length = 0; length < bytes.length; length++) {
 			Files.write(file, Arrays.copyOf(bytes, length));
-			assertRefused(file);
+			assertThatIOException().isThrownBy(() -> SnapshotFile.load(file, FeatureLevel.LATEST))
+				.withMessageContaining((length < bytes.length - 32) ? "truncated" : "digest");
 		}
 	}
 
