@@ -18,8 +18,14 @@ package io.github.atomixspring.cluster;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.github.atomixspring.internal.settings.MemberRules;
 
 /**
  * A configured member of the cluster.
@@ -59,6 +65,9 @@ public record Member(String id, String host, int port, boolean listener) {
 
 	private static final int MAX_PORT = 65535;
 
+	// A number alone is a port whose host is missing.
+	private static final Pattern WITHOUT_PORT = Pattern.compile("([^=]*=)?(\\[.*:.*]|(?!\\d+$)[\\w.-]+)");
+
 	public Member {
 		Objects.requireNonNull(id, "'id' must not be null");
 		Objects.requireNonNull(host, "'host' must not be null");
@@ -87,7 +96,8 @@ public record Member(String id, String host, int port, boolean listener) {
 
 	/**
 	 * Parses {@code id=host:port} or {@code host:port}, in which case the address is the
-	 * id. IPv6 addresses are written in brackets.
+	 * id. IPv6 addresses are written in brackets. For text from a configuration, use
+	 * {@link #parseAll}.
 	 * @return the voting member
 	 * @throws IllegalArgumentException if the text is malformed; the message names the
 	 * part and the rule
@@ -123,6 +133,49 @@ public record Member(String id, String host, int port, boolean listener) {
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IllegalArgumentException(shown + " is not a valid member: " + ex.getMessage());
+		}
+	}
+
+	/**
+	 * Parses a list as in {@code atomix.cluster.members}. Its entries have the form of
+	 * {@link #parse}, and are separated by commas, line breaks or spaces. A comma may
+	 * follow the last one. A host without a port gets 5679, so {@code shop-1} has the
+	 * same id and address as {@code shop-1:5679}.
+	 * @return the voting members; empty if the text is blank
+	 * @throws IllegalArgumentException if an entry is malformed; the message names its
+	 * position and the rule
+	 */
+	public static List<Member> parseAll(String text) {
+		String list = text.replaceAll("\\s*=\\s*", "=").replaceFirst(",\\s*$", "").trim();
+		if (list.isEmpty()) {
+			return List.of();
+		}
+		List<String> entries = Stream.of(list.split("\\s*,\\s*|\\s*[\\r\\n]\\s*", -1))
+			.flatMap(Member::splitAtSpaces)
+			.toList();
+		return IntStream.range(0, entries.size())
+			.mapToObj((i) -> parseEntry(entries.get(i), "entry " + (i + 1) + " of " + entries.size()))
+			.toList();
+	}
+
+	// YAML turns line breaks into spaces. If only some of the words have an id, the space
+	// is more likely a typo.
+	private static Stream<String> splitAtSpaces(String line) {
+		List<String> words = List.of(line.trim().split("\\s+"));
+		long withId = words.stream().filter((word) -> word.contains("=")).count();
+		return (withId == 0 || withId == words.size()) ? words.stream() : Stream.of(line);
+	}
+
+	private static Member parseEntry(String entry, String position) {
+		if (entry.isEmpty()) {
+			throw new IllegalArgumentException(
+					position + " is empty, because of an extra comma or a variable without a value");
+		}
+		try {
+			return parse(WITHOUT_PORT.matcher(entry).matches() ? entry + ":" + MemberRules.DEFAULT_PORT : entry);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new IllegalArgumentException(position + ": " + ex.getMessage(), ex);
 		}
 	}
 

@@ -42,6 +42,11 @@ public record MemberRules(Violation violation) {
 	public static final String LISTENERS = "atomix.cluster.listeners";
 
 	/**
+	 * The port of a member that is listed without one.
+	 */
+	public static final int DEFAULT_PORT = 5679;
+
+	/**
 	 * The advice for an application that asks for the JDBC registry, but has no database.
 	 */
 	public static final String WITHOUT_DATABASE = "To run without a database, remove atomix.cluster.registry, and "
@@ -90,7 +95,7 @@ public record MemberRules(Violation violation) {
 	public void checkHosts(String property, List<Member> members) {
 		for (int i = 0; i < members.size(); i++) {
 			if (!members.get(i).hasLegalHost()) {
-				throw this.violation.of(property, join(members),
+				throw this.violation.ofText(property, join(members),
 						"entry " + (i + 1) + " of " + members.size() + ": '" + members.get(i).host()
 								+ "' is not a valid host name, so no instance can connect to it",
 						"Use an IP address, or a name of letters, digits, '-' and '.' without '_'. With Docker, use a "
@@ -185,6 +190,22 @@ public record MemberRules(Violation violation) {
 	}
 
 	/**
+	 * Returns whether a member has an address, in which the default port may be left out.
+	 */
+	public static boolean isAt(Member member, String address) {
+		return member.address().equalsIgnoreCase(address)
+				|| member.address().equalsIgnoreCase(address + ":" + DEFAULT_PORT);
+	}
+
+	/**
+	 * Returns the advice for a list of members that cannot be read.
+	 */
+	public static String rightForm(String property) {
+		return "Write the members as a list, each as id=host:port, for instance " + property
+				+ "=a=10.0.0.1:5679,b=10.0.0.2:5679,c=10.0.0.3:5679";
+	}
+
+	/**
 	 * Returns how messages refer to the members.
 	 */
 	public static String describe(List<Member> members) {
@@ -192,7 +213,10 @@ public record MemberRules(Violation violation) {
 	}
 
 	private static Optional<Member> find(String id, List<Member> members) {
-		return members.stream().filter((member) -> member.id().equals(id)).findFirst();
+		return members.stream()
+			.filter((member) -> member.id().equals(id))
+			.findFirst()
+			.or(() -> members.stream().filter((member) -> member.id().equals(id + ":" + DEFAULT_PORT)).findFirst());
 	}
 
 	private static String join(List<?> entries) {

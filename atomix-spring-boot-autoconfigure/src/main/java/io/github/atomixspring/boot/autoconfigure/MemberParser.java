@@ -17,18 +17,19 @@
 package io.github.atomixspring.boot.autoconfigure;
 
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.settings.MemberRules;
+import io.github.atomixspring.internal.settings.SettingRules.Violation;
 
 /**
  * Parses the configured members and names the one that is wrong, and its position.
  */
 final class MemberParser {
 
-	private static final String EXAMPLE = "=n1=10.0.0.1:5679,n2=10.0.0.2:5679,n3=10.0.0.3:5679";
+	private static final Violation VIOLATION = InvalidConfigurationException::new;
 
 	private final String property;
 
@@ -61,28 +62,23 @@ final class MemberParser {
 	}
 
 	private List<Member> parse() {
-		List<Member> members = IntStream.range(0, this.entries.size())
-			.mapToObj((i) -> parse(this.entries.get(i), i + 1))
-			.toList();
+		// The items of a list in YAML may end with a comma too.
+		String text = this.entries.stream()
+			.map((entry) -> entry.replaceFirst(",\\s*$", ""))
+			.collect(Collectors.joining(","));
+		List<Member> members;
+		try {
+			members = Member.parseAll(text);
+		}
+		catch (IllegalArgumentException ex) {
+			throw invalid(String.valueOf(ex.getMessage()), MemberRules.rightForm(this.property));
+		}
 		this.rules.checkEntries(members);
 		return members;
 	}
 
-	private Member parse(String entry, int position) {
-		if (entry.isBlank()) {
-			throw invalid("entry " + position + " of " + this.entries.size() + " is empty", "Remove the extra comma");
-		}
-		try {
-			return Member.parse(entry.trim());
-		}
-		catch (IllegalArgumentException ex) {
-			throw invalid("entry " + position + " of " + this.entries.size() + ": " + ex.getMessage(),
-					"Write each member as id=host:port or host:port, for instance " + this.property + EXAMPLE);
-		}
-	}
-
-	private InvalidConfigurationException invalid(String reason, String action) {
-		return new InvalidConfigurationException(this.property, String.join(",", this.entries), reason, action);
+	private RuntimeException invalid(String reason, String action) {
+		return VIOLATION.ofText(this.property, String.join(",", this.entries), reason, action);
 	}
 
 }

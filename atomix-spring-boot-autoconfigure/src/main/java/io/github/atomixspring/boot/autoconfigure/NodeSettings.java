@@ -179,8 +179,8 @@ record NodeSettings(String id, List<Member> members) {
 			parsed = Member.parse(address);
 		}
 		catch (IllegalArgumentException ex) {
-			throw new InvalidConfigurationException(NODE_ADDRESS, address, String.valueOf(ex.getMessage()),
-					"Write the address as host:port");
+			throw RULES.violation()
+				.ofText(NODE_ADDRESS, address, String.valueOf(ex.getMessage()), "Write the address as host:port");
 		}
 		try {
 			return new Member(id, parsed.host(), parsed.port());
@@ -198,7 +198,7 @@ record NodeSettings(String id, List<Member> members) {
 		String id = node.getId().trim();
 		RULES.checkText(NODE_ID, id);
 		Member self = MEMBER_RULES.self(id, members);
-		if (StringUtils.hasText(address) && !address.trim().equalsIgnoreCase(self.address())) {
+		if (StringUtils.hasText(address) && !MemberRules.isAt(self, address.trim())) {
 			throw new InvalidConfigurationException(NODE_ADDRESS, address,
 					"'atomix.cluster.members' has the address '" + self.address() + "' for instance '" + id + "'",
 					"Use the same address in both, or remove atomix.node.address. To listen on a different "
@@ -209,11 +209,11 @@ record NodeSettings(String id, List<Member> members) {
 
 	private static Member memberAt(String address, List<Member> members) {
 		return members.stream()
-			.filter((member) -> member.address().equalsIgnoreCase(address.trim()))
+			.filter((member) -> MemberRules.isAt(member, address.trim()))
 			.findFirst()
-			.orElseThrow(() -> new InvalidConfigurationException(NODE_ADDRESS, address,
-					"none of " + MemberRules.describe(members) + " has this address",
-					"Correct atomix.node.address, or set atomix.node.id to the id of this member"));
+			.orElseThrow(() -> RULES.violation()
+				.ofText(NODE_ADDRESS, address, "none of " + MemberRules.describe(members) + " has this address",
+						"Correct atomix.node.address, or set atomix.node.id to the id of this member"));
 	}
 
 	/**

@@ -142,13 +142,13 @@ class NodeSettingsTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
-			value = { "n2=127.0.0.1 | has no port", "n2=127.0.0.1:x | not a number", "n2=127.0.0.1:0 | from 1 to 65535",
+			value = { "n2=5679 | has no port", "n2=127.0.0.1:x | not a number", "n2=127.0.0.1:0 | from 1 to 65535",
 					"n2=127.0.0.1:70000 | from 1 to 65535", "n2=::1:5000 | in brackets", "n2=:5000 | has no port",
 					"n!=127.0.0.1:5000 | letters, digits", "n2=a b:5000 | host name", "'' | is empty",
-					"http://host:1 | URL", "n2:localhost:1 | colons", "n2=h:1;n4=h:2 | commas",
-					"n2=h:1 n4=h:2 | commas", "n2=shop_b_1:5000 | host name", "\u00A0n2=h:1 | \\u00A0n2=h:1'",
-					"n2=h\u00A0:1 | host 'h\\u00A0'", "n2=localhost:5001 | same address 'localhost:5001'",
-					"n1=127.0.0.1:5009 | same id 'n1'", "n2=127.0.0.1:5001 | same address '127.0.0.1:5001'" })
+					"http://host:1 | URL", "n2:localhost:1 | colons", "n2=h:1;n4=h:2 | commas", "n2=h:1 h:2 | commas",
+					"n2=shop_b_1:5000 | host name", "\u00A0n2=h:1 | \\u00A0n2=h:1'", "n2=h\u00A0:1 | host 'h\\u00A0'",
+					"n2=localhost:5001 | same address 'localhost:5001'", "n1=127.0.0.1:5009 | same id 'n1'",
+					"n2=127.0.0.1:5001 | same address '127.0.0.1:5001'" })
 	void failsWhenMemberIsMalformedAndNamesItsPosition(String entry, String expected) {
 		this.properties.getCluster().setMembers(List.of("n1=127.0.0.1:5001", entry, "n3=127.0.0.1:5003"));
 		assertInvalid("atomix.cluster.members", expected);
@@ -182,8 +182,8 @@ class NodeSettingsTests {
 
 	@Test
 	void failsWhenListenersAreNoneOrAlone() {
-		this.properties.getCluster().setListeners(List.of("n4=127.0.0.1"));
-		assertInvalid("atomix.cluster.listeners", "'n4=127.0.0.1' has no port");
+		this.properties.getCluster().setListeners(List.of("n4=5004"));
+		assertInvalid("atomix.cluster.listeners", "'n4=5004' has no port");
 		this.properties.getCluster().setListeners(List.of("n4=127.0.0.1:5004"));
 		assertInvalid("atomix.cluster.listeners", "vote");
 		this.properties.getCluster().setMembers(THREE);

@@ -125,7 +125,7 @@ class StartFailureTests {
 
 	@Test
 	void malformedMember() {
-		assertFails("--atomix.cluster.members=n1=localhost:1,n2=localhost").contains("entry 2 of 2")
+		assertFails("--atomix.cluster.members=n1=localhost:1,n2=5679").contains("entry 2 of 2")
 			.contains("has no port")
 			.contains("id=host:port");
 	}
