@@ -19,8 +19,11 @@ package io.github.atomixspring.internal.settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The rules for the shared secret of a cluster. No violation contains a secret.
@@ -45,6 +48,9 @@ public record SecretRules(SettingRules.Violation violation) {
 
 	private static final String PREVIOUS = "atomix.security.previous-secret";
 
+	private static final String REFERENCE = "looks like a path, a URL or a template. Atomix does not resolve it, but "
+			+ "uses the text itself as a secret, and whoever guesses it can read and change all data";
+
 	private static final int MIN_LENGTH = 32;
 
 	/**
@@ -52,6 +58,21 @@ public record SecretRules(SettingRules.Violation violation) {
 	 * may be long enough, and is the same on all nodes, but it is not secret.
 	 */
 	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{.+}|^\\$\\(.+\\)$");
+
+	/**
+	 * Random Base64 can begin with a slash, so a path needs a further sign: a character
+	 * that Base64 lacks, a well-known directory, or the absence of capitals.
+	 */
+	private static final Pattern PATH = Pattern
+		.compile("(?=.*[-_.\\\\ ])([.~]*/|[A-Za-z]:[\\\\/]|\\\\\\\\)[-\\w.\\\\/@ ]+"
+				+ "|/(run|etc|var|mnt|opt|usr|srv|tmp|app|home|Users|vault|config|secrets?)/.*|(?=.*/)[-a-z0-9_./]+");
+
+	private static final Pattern URL = Pattern.compile("[a-z][-a-z0-9+]+(://.*|:[-\\w.\\\\/:@#~]+)");
+
+	private static final Pattern TEMPLATE = Pattern
+		.compile(".*\\{\\{[-\\w.'\"()/| ]+}}.*|\\$\\w+|%\\w+%|@[-\\w.]+@|#\\{[-\\w.]+}#?|<[-\\w. ]+>|<%=.*%>");
+
+	private static final Logger logger = LoggerFactory.getLogger(SecretRules.class);
 
 	/**
 	 * Checks the secrets of a node. An empty previous secret counts as none, so that a
@@ -86,6 +107,28 @@ public record SecretRules(SettingRules.Violation violation) {
 					+ " characters, because anyone who can reach the port can try to guess it", action);
 		}
 		return secret;
+	}
+
+	/**
+	 * Warns of a text that only says where a secret is. All nodes have the same one, so
+	 * nothing else would show that it can be guessed. It is not refused, because a
+	 * running cluster may depend on it.
+	 * @param secrets what {@link #check} has returned
+	 */
+	public static void warnOfReferences(List<String> secrets) {
+		if (isReference(secrets.get(0))) {
+			logger.warn("'{}' {}. Create a random secret with {}. To read it from a file in Spring Boot, import its "
+					+ "directory with spring.config.import=configtree:. If the cluster is running, keep the present "
+					+ "value in '{}' for one rolling update", SECRET, REFERENCE, COMMAND, PREVIOUS);
+		}
+		if (secrets.size() > 1 && isReference(secrets.get(1))) {
+			logger.warn("'{}' {}. Remove it as soon as all members and clients have the new secret", PREVIOUS,
+					REFERENCE);
+		}
+	}
+
+	private static boolean isReference(String secret) {
+		return Stream.of(PATH, URL, TEMPLATE).anyMatch((pattern) -> pattern.matcher(secret).matches());
 	}
 
 	/**

@@ -95,6 +95,26 @@ class AtomixSecretTests {
 		}
 	}
 
+	@Test
+	void secretIsReadFromAFileAsTheManualSays(@TempDir Path mounted, CapturedOutput output) throws IOException {
+		String[] settings = { this.members, "spring.config.import=optional:configtree:" + mounted + "/secrets/",
+				"atomix.security.secret=${cluster-secret}" };
+		assertThatException().isThrownBy(() -> run(settings)).withMessageContaining("placeholder");
+		Files.writeString(Files.createDirectory(mounted.resolve("secrets")).resolve("cluster-secret"), VALUE + "\n");
+		try (ConfigurableApplicationContext member = run(settings);
+				ConfigurableApplicationContext client = run(this.members, "atomix.mode=client", SECRET)) {
+			config(member).put("shop.name", "tea");
+			assertThat(config(client)).containsKey("shop.name");
+		}
+		assertThat(output).doesNotContain("looks like");
+	}
+
+	@Test
+	void pathInPlaceOfTheSecretGetsOneWarning(CapturedOutput output) {
+		run(this.members, "atomix.mode=client", "atomix.security.secret=/run/secrets/" + VALUE).close();
+		assertThat(output).containsOnlyOnce("'atomix.security.secret' looks like a path");
+	}
+
 	private void assertRefused(String setting, String advice) {
 		try (ConfigurableApplicationContext client = run(this.members, "atomix.mode=client",
 				"atomix.session.operation-timeout=200ms", setting)) {
