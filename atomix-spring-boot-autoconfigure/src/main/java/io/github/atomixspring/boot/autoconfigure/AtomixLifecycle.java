@@ -115,6 +115,10 @@ class AtomixLifecycle implements SmartLifecycle, DestructionAwareBeanPostProcess
 			}
 			return;
 		}
+		if (timeout.isZero() && registryProperties().getStartupTimeout() != null) {
+			logger.warn("Property 'atomix.registry.startup-timeout' has no effect on a client or a fixed member: "
+					+ "remove it, or set 'atomix.cluster.startup-timeout' instead");
+		}
 		this.memberOrClient = node;
 		try {
 			if (!timeout.isZero()) {

@@ -152,6 +152,12 @@ class StartupTimeoutTests {
 	}
 
 	@Test
+	void clientIsToldOfItsOwnProperty(CapturedOutput output) {
+		run(Application.class, "client", "atomix.registry.startup-timeout=1h").close();
+		assertThat(output).containsSubsequence("'atomix.registry.startup-timeout' has no effect", PROPERTY);
+	}
+
+	@Test
 	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no SIGTERM")
 	void signalEndsTheWait() throws Exception {
 		Path log = this.directory.resolve("log");
