@@ -101,10 +101,10 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * loopback ports and in {@code java.io.tmpdir}. If that fails, it logs a warning, and the
  * file is written without those classes.
  * <p>
- * The configuration must still be valid. With fixed members, pass an id from the member
- * list. If the configuration names a secret or certificates, provide throwaway ones.
- * Check the exit code, because a failed run leaves an incomplete file. Warnings marked
- * {@code [cds]} name classes that the JVM skips, and are harmless.
+ * The run needs no secret, certificate, node id or address. If the settings are not
+ * enough to create the node, it goes on with a stand-in, so it does not prove that they
+ * are valid. Check the exit code, because a failed run leaves an incomplete file.
+ * Warnings marked {@code [cds]} name classes that the JVM skips, and are harmless.
  *
  * @since 0.1.0
  */

@@ -19,7 +19,9 @@ package io.github.atomixspring.boot.autoconfigure;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.internal.spring.diagnostics.SharedClusterWarnings;
+import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.registry.ClusterRegistry;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -39,9 +41,17 @@ import org.springframework.core.env.Environment;
 class ClientConfiguration {
 
 	@Bean(destroyMethod = "close")
-	@SuppressWarnings("deprecation")
 	AtomixClient atomix(AtomixProperties properties, AtomixConnectionDetails connectionDetails, NodeTls tls,
 			AtomixThreads threads, @Nullable ClusterRegistry registryBean, Environment environment,
+			ObjectProvider<AtomixClientCustomizer> customizers) {
+		return TrainingRun.orStandIn(
+				() -> createClient(properties, connectionDetails, tls, threads, registryBean, environment, customizers),
+				TrainingRun::standInClient);
+	}
+
+	@SuppressWarnings("deprecation")
+	private static AtomixClient createClient(AtomixProperties properties, AtomixConnectionDetails connectionDetails,
+			NodeTls tls, AtomixThreads threads, @Nullable ClusterRegistry registryBean, Environment environment,
 			ObjectProvider<AtomixClientCustomizer> customizers) {
 		ClusterRegistry registry = RegistrySettings.choose(properties, connectionDetails, registryBean);
 		String name = ClientSettings.uniqueName(environment.getProperty("spring.application.name"));

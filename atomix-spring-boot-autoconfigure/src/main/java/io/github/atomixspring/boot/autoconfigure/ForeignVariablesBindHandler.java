@@ -21,6 +21,9 @@ import java.util.Map;
 import java.util.Set;
 
 import io.github.atomixspring.internal.spring.diagnostics.EmptySections;
+import io.github.atomixspring.internal.spring.diagnostics.VariableKeys;
+import io.github.atomixspring.internal.spring.node.BuildBindHandler;
+
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -63,11 +66,14 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 	 * @param parent handles everything else
 	 */
 	public ForeignVariablesBindHandler(BindHandler parent) {
-		super(parent);
+		super(BuildBindHandler.around(parent));
 	}
 
 	@Override
 	public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+		if (VariableKeys.isDuplicate(name, target, context)) {
+			return null;
+		}
 		Bindable<T> section = EmptySections.skipValue(name, target, context);
 		if (section != target && context.getDepth() > 0) {
 			// The empty value would otherwise be reported as unbound.

@@ -19,6 +19,8 @@ package io.github.atomixspring.boot.autoconfigure;
 import java.util.List;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.spring.node.TrainingRun;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.ssl.SslBundle;
@@ -33,7 +35,7 @@ class PropertiesAtomixConnectionDetails implements AtomixConnectionDetails {
 	private final NodeTls tls;
 
 	PropertiesAtomixConnectionDetails(AtomixProperties properties, NodeTls tls) {
-		this.members = MemberParser.parse(properties.getCluster());
+		this.members = TrainingRun.orStandIn(() -> MemberParser.parse(properties.getCluster()), List::of);
 		this.tls = tls;
 	}
 

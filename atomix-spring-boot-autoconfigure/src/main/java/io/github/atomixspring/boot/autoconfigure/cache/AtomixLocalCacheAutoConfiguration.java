@@ -23,9 +23,11 @@ import java.util.Map;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
+import io.github.atomixspring.internal.spring.node.BuildBindHandler;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.CoherentCacheManager;
 import io.github.atomixspring.spring.cache.CoherentCacheRouting;
+
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -38,6 +40,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.cache.CacheManager;
@@ -142,7 +146,10 @@ public final class AtomixLocalCacheAutoConfiguration {
 			manager.setKeepOnRollback(properties.cachesWith(AtomixCacheProperties.Cache::isKeepOnRollback));
 			manager.setBlockingFutures(properties.isBlockingFutures());
 			// The default of shared caches would fail calls that have always worked.
-			Duration forAll = Binder.get(environment).bind("atomix.cache.load-timeout", Duration.class).orElse(null);
+			Duration forAll = Binder.get(environment)
+				.bind("atomix.cache.load-timeout", Bindable.of(Duration.class),
+						BuildBindHandler.around(BindHandler.DEFAULT))
+				.orElse(null);
 			SettingNames configured = new SettingNames("atomix.cache.caches", properties.getCaches().keySet());
 			manager.setLoadTimeouts((name) -> {
 				configured.used(name);

@@ -26,8 +26,10 @@ import io.github.atomixspring.boot.autoconfigure.ClientSettings;
 import io.github.atomixspring.boot.autoconfigure.ForeignVariablesBindHandler;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
+import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistrySetupException;
+
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -130,7 +132,7 @@ class AtomixConfigDataLocationResolver implements ConfigDataLocationResolver<Ato
 					bundles(binder, atomix.getSsl()), bootstrap.getOrElse(ClusterRegistry.class, null));
 		}
 		catch (InvalidConfigurationException | RegistrySetupException ex) {
-			if (!location.isOptional()) {
+			if (!location.isOptional() && !TrainingRun.isActive()) {
 				throw ex;
 			}
 			this.logger.warn("Configuration is not imported from '" + location + "': " + ex.getMessage());

@@ -22,6 +22,8 @@ import io.github.atomixspring.boot.autoconfigure.AtomixConnectionDetails;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnceMethods;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
+import io.github.atomixspring.internal.spring.node.BuildBindHandler;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.RuntimeHints;
@@ -32,6 +34,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.BindableRuntimeHintsRegistrar;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -59,8 +62,11 @@ public final class AtomixExactlyOnceAutoConfiguration {
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	ExactlyOnceMethods atomixExactlyOnceMethods(Environment environment, ListableBeanFactory beans, Atomix atomix) {
 		FenceSettings settings = new FenceSettings(Binder.get(environment)
-			.bindOrCreate("atomix.fencing", Bindable.of(AtomixFencingProperties.class)
-				.withBindRestrictions(Bindable.BindRestriction.NO_DIRECT_PROPERTY)), beans);
+			.bindOrCreate("atomix.fencing",
+					Bindable.of(AtomixFencingProperties.class)
+						.withBindRestrictions(Bindable.BindRestriction.NO_DIRECT_PROPERTY),
+					BuildBindHandler.around(BindHandler.DEFAULT)),
+				beans);
 		return new ExactlyOnceMethods(beans, (dataSource) -> settings.open(dataSource, FenceDatabase::new),
 				settings.retention(), Schedulers.of(atomix));
 	}

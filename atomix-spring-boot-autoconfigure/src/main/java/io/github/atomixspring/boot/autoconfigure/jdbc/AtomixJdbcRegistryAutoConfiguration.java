@@ -27,10 +27,12 @@ import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
 import io.github.atomixspring.internal.settings.MemberRules;
+import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.JdbcClusterArchive;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
+
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.util.StringUtils;
 
@@ -100,7 +103,14 @@ public final class AtomixJdbcRegistryAutoConfiguration {
 					"the application was processed ahead of time with 'jdbc'",
 					"Process it without that value, or start it without spring.aot.enabled");
 		}
-		RegistryProperties.Jdbc jdbc = properties.getRegistry().getJdbc();
+		return TrainingRun.orStandIn(
+				() -> database(properties.getRegistry().getJdbc(), qualified, dataSources, pools, environment),
+				() -> RegistryDatabase.of(new SimpleDriverDataSource()));
+	}
+
+	private static RegistryDatabase database(RegistryProperties.Jdbc jdbc, ObjectProvider<DataSource> qualified,
+			ObjectProvider<DataSource> dataSources, ObjectProvider<DataSourcePoolMetadataProvider> pools,
+			Environment environment) {
 		String url = textOrNull(jdbc.getUrl());
 		String user = textOrNull(jdbc.getUser());
 		if (url == null && user == null && StringUtils.hasLength(jdbc.getPassword())) {

@@ -25,15 +25,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.primitive.AtomixException;
+
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
+import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.SpringProperties;
 import org.springframework.util.FileSystemUtils;
@@ -55,6 +60,8 @@ public final class TrainingRun {
 
 	private static final String HOST = "127.0.0.1";
 
+	private static final List<Member> STAND_IN = List.of(new Member(NAME, HOST, MemberRules.DEFAULT_PORT));
+
 	private TrainingRun() {
 	}
 
@@ -65,6 +72,50 @@ public final class TrainingRun {
 	public static boolean isActive() {
 		return DefaultLifecycleProcessor.ON_REFRESH_VALUE
 			.equalsIgnoreCase(SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME));
+	}
+
+	/**
+	 * Returns whether this is a training run or Spring's AOT processing.
+	 */
+	public static boolean isBuild() {
+		return isActive() || SpringProperties.getFlag(AbstractAotProcessor.AOT_PROCESSING);
+	}
+
+	/**
+	 * Creates something from the settings. If they are refused in a training run, which
+	 * lacks the variables of a deployment and connects to nothing, a stand-in will do.
+	 */
+	public static <T> T orStandIn(Supplier<T> configured, Supplier<T> standIn) {
+		try {
+			return configured.get();
+		}
+		catch (AtomixException ex) {
+			if (!isActive()) {
+				throw ex;
+			}
+			// The advice of the exception would lead people to put a secret into an
+			// image.
+			logger.info("The settings of Atomix are incomplete. A training run does not need them, and goes on. "
+					+ "A real start checks them");
+			logger.debug("A real start with these settings would fail", ex);
+			return standIn.get();
+		}
+	}
+
+	/**
+	 * Returns a replica that stands in for that of the application, and is never started.
+	 */
+	public static ReplicaHolder standInReplica() {
+		Path directory = Path.of(System.getProperty("java.io.tmpdir"), "atomix-" + NAME);
+		return new ReplicaHolder(replica(NAME, STAND_IN, directory), false, () -> {
+		});
+	}
+
+	/**
+	 * Returns a client that stands in for that of the application, and is never started.
+	 */
+	public static AtomixClient standInClient() {
+		return AtomixClient.builder().clusterName(NAME).members(STAND_IN).allowUntestedRatis(true).build();
 	}
 
 	public static void runIfRecorded() {
@@ -130,7 +181,7 @@ public final class TrainingRun {
 			.nodeId(id)
 			.members(members)
 			.storageDirectory(directory.resolve(id))
-			// The node of the application has decided that.
+			// A real start checks the version.
 			.allowUntestedRatis(true)
 			.operationTimeout(Duration.ofMinutes(1))
 			.build();
