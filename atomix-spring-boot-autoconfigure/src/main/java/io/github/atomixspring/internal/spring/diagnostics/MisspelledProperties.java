@@ -31,7 +31,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.internal.settings.SettingRules.Violation;
+import io.github.atomixspring.internal.spring.node.TrainingRun;
+
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -216,8 +219,17 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 	}
 
 	private static String advice(ConfigurationPropertyName name, PropertyNames known) {
-		return similarTo(name, known).map((meant) -> "Write '" + meant + "' instead of '" + name + "'")
+		return listAdvice(PropertyNames.variable(name), known)
+			.or(() -> similarTo(name, known).map((meant) -> "Write '" + meant + "' instead of '" + name + "'"))
 			.orElse("Correct the name of '" + name + "', or remove it");
+	}
+
+	private static Optional<String> listAdvice(String variable, PropertyNames known) {
+		return known.containerOf(variable)
+			.filter((container) -> !known.isGroup(container))
+			.map(Object::toString)
+			.map((list) -> (list.equals(MemberRules.MEMBERS) || list.equals(MemberRules.LISTENERS))
+					? MemberRules.rightForm(list) : "Write '" + list + "' as a list, with commas between its values");
 	}
 
 	private static Optional<ConfigurationPropertyName> similarTo(ConfigurationPropertyName name, PropertyNames known) {
@@ -255,7 +267,7 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 				&& !"true".equalsIgnoreCase(value) && !"false".equalsIgnoreCase(value)) {
 			return Optional.of(subject + "switches the feature off: write exactly 'true' or 'false'");
 		}
-		if (IDENTITY.matcher(name).matches() && value.contains("${")
+		if (IDENTITY.matcher(name).matches() && value.contains("${") && !TrainingRun.isBuild()
 				&& !"false".equalsIgnoreCase(this.environment.getProperty("atomix.enabled"))) {
 			return Optional.of(subject
 					+ "is used literally, because its placeholder has no value. Set that property or "
@@ -299,8 +311,13 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 
 	private static String describeVariable(String variable, PropertyNames known) {
 		return "Environment variable '" + variable + "' has no effect: there is no such property. "
-				+ known.similarTo(variable)
-					.map((meant) -> "Did you mean " + PropertyNames.variable(meant) + " (" + meant + ")?")
+				+ listAdvice(variable, known).or(() -> known.similarTo(variable)
+					// A name in brackets has no such form.
+					.filter((meant) -> !meant.toString().contains("["))
+					.map((meant) -> "Did you mean " + PropertyNames.variable(meant) + " (" + meant + ")?"))
+					.or(() -> known.containerOf(variable)
+						.map((map) -> "Check the name of the option. A variable cannot declare a name with capitals or "
+								+ "punctuation, so declare that under '" + map + "' in a file"))
 					.orElse("Correct its name. If the variable is for something else, give it a name that does not "
 							+ "begin with " + VARIABLE);
 	}

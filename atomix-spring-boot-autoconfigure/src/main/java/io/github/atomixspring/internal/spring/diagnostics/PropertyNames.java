@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,6 +38,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.type.MethodMetadata;
 import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
 import org.springframework.util.ClassUtils;
@@ -63,11 +66,6 @@ public final class PropertyNames {
 			group("fencing", "fencing.AtomixFencingProperties"), group("jobs", "schedule.AtomixJobsProperties"),
 			group("kafka", "kafka.AtomixKafkaProperties"), group("outbox", "jdbc.AtomixOutboxProperties"),
 			group("shedlock", "shedlock.AtomixShedLockProperties"));
-
-	/**
-	 * A similar name has at most one typo for this many characters.
-	 */
-	private static final int CHARACTERS_PER_TYPO = 5;
 
 	private final Map<ConfigurationPropertyName, Class<?>> types = new LinkedHashMap<>();
 
@@ -146,7 +144,8 @@ public final class PropertyNames {
 	boolean contains(ConfigurationPropertyName name) {
 		return this.types.containsKey(name) || this.types.entrySet()
 			.stream()
-			.anyMatch((known) -> isList(known.getValue()) && known.getKey().isAncestorOf(name));
+			.anyMatch((known) -> isList(known.getValue()) && known.getKey().isParentOf(name)
+					&& name.isNumericIndex(name.getNumberOfElements() - 1));
 	}
 
 	/**
@@ -163,15 +162,18 @@ public final class PropertyNames {
 	 * @param variable the name of the variable, in upper case
 	 */
 	boolean isSetBy(String variable) {
-		return this.types.entrySet()
-			.stream()
-			.anyMatch((known) -> Stream.of(variable(known.getKey()), underscored(known.getKey().toString()))
-				.anyMatch((own) -> (variable.equals(own)) ? !isGroup(known.getKey()) : variable.startsWith(own + "_")
-						&& hasElement(known.getValue(), variable.substring(own.length() + 1))));
+		// An entry of a map, such as a lock, is declared by an empty value.
+		return reachedBy(variable).anyMatch((name) -> !isGroup(name) || this.types.get(name.getParent()) == Map.class)
+				|| reachedBy(variable.replaceFirst("_\\d+_?$", "")).map(this.types::get)
+					.anyMatch(PropertyNames::isList);
 	}
 
-	private static boolean hasElement(Class<?> type, String element) {
-		return isMap(type) || (isList(type) && element.matches("\\d+_?"));
+	// Spring Boot accepts several spellings, so it is asked.
+	private Stream<ConfigurationPropertyName> reachedBy(String variable) {
+		ConfigurationPropertySource source = Objects
+			.requireNonNull(ConfigurationPropertySource.from(new SystemEnvironmentPropertySource(
+					StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, Map.of(variable, ""))));
+		return this.types.keySet().stream().filter((name) -> source.getConfigurationProperty(name) != null);
 	}
 
 	/**
@@ -187,8 +189,22 @@ public final class PropertyNames {
 			.filter((name) -> variable(name).endsWith(end) || mainProperties.contains(variable(name)))
 			.min(Comparator.comparingInt((name) -> variable(name).length()))
 			.or(() -> names.stream()
-				.filter((name) -> typos(variable, variable(name)) <= end.length() / CHARACTERS_PER_TYPO)
-				.min(Comparator.comparingInt((name) -> typos(variable, variable(name)))));
+				.filter((name) -> SimilarNames.areSimilar(variable, name))
+				.min(Comparator.comparingInt((name) -> SimilarNames.distance(variable, name))));
+	}
+
+	/**
+	 * Returns the map or the list that an unknown name is below.
+	 * @param variable the name, in the form of an environment variable
+	 */
+	Optional<ConfigurationPropertyName> containerOf(String variable) {
+		return this.types.entrySet()
+			.stream()
+			.filter((known) -> isMap(known.getValue()) || isList(known.getValue()))
+			.map(Map.Entry::getKey)
+			.filter((name) -> variable.startsWith(variable(name) + "_")
+					|| variable.startsWith(underscored(name.toString()) + "_"))
+			.findFirst();
 	}
 
 	/**
@@ -201,29 +217,6 @@ public final class PropertyNames {
 
 	private static String underscored(String name) {
 		return name.replace('-', '_').replace('.', '_').toUpperCase(Locale.ROOT);
-	}
-
-	/**
-	 * Computes the edit distance of two names.
-	 * @param one a name
-	 * @param other another one
-	 * @return how many characters were added, left out or replaced
-	 */
-	private static int typos(String one, String other) {
-		int[] row = new int[other.length() + 1];
-		for (int j = 0; j < row.length; j++) {
-			row[j] = j;
-		}
-		for (int i = 1; i <= one.length(); i++) {
-			int diagonal = row[0];
-			row[0] = i;
-			for (int j = 1; j < row.length; j++) {
-				int replaced = diagonal + ((one.charAt(i - 1) != other.charAt(j - 1)) ? 1 : 0);
-				diagonal = row[j];
-				row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
-			}
-		}
-		return row[other.length()];
 	}
 
 	private static boolean isMap(Class<?> type) {
@@ -246,7 +239,8 @@ public final class PropertyNames {
 		@Override
 		public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target,
 				BindContext context) {
-			if (context.getDepth() > 0 && GROUPS.containsKey(name)) {
+			if ((context.getDepth() > 0 && GROUPS.containsKey(name))
+					|| VariableKeys.isDuplicate(name, target, context)) {
 				return null;
 			}
 			Class<?> type = target.getType().toClass();

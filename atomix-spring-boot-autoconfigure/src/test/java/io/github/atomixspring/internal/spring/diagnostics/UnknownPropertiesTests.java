@@ -57,8 +57,9 @@ class UnknownPropertiesTests {
 	private final ApplicationContextRunner contextRunner = TestAtomix.create().contextRunner();
 
 	@ParameterizedTest
-	@CsvSource({ "jobs.auto-start, jobs.auto-startup", "fenceing.enabled, fencing.enabled",
-			"cluster.nam, cluster.name" })
+	@CsvSource({ "jobs.auto-start, jobs.auto-startup", "fenceing.enabled, fencing.enabled", "cluster.nam, cluster.name",
+			"cluster.nmae, cluster.name", "node.ip, node.id", "maps.login-codes.ttl, maps.login-codes.time-to-live",
+			"topics.news.tpye, topics.news.type" })
 	void unknownPropertyFailsWithTheRightSpelling(String wrong, String right) {
 		this.contextRunner.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class))
 			.withPropertyValues("atomix." + wrong + "=true")
@@ -67,6 +68,16 @@ class UnknownPropertiesTests {
 					assertThat(failure.getProperty()).isEqualTo("atomix." + wrong);
 					assertThat(failure.getAction()).startsWith("Write 'atomix." + right + "' instead");
 				}));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "locks.nightly-report.lease", "locks.nightly-report.fair", "queues.outgoing-mails.size",
+			"semaphores.pdf-printers.count", "maps.login-codes.time", "registry.jdbc.pool" })
+	void unknownPropertyThatResemblesNoneGetsNoGuess(String name) {
+		this.contextRunner.withPropertyValues("atomix." + name + "=1")
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContaining("'atomix." + name + "'")
+				.hasMessageNotContaining("did you mean"));
 	}
 
 	@Test
