@@ -21,7 +21,6 @@ import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.internal.spring.diagnostics.SharedClusterWarnings;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.registry.ClusterRegistry;
-
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;

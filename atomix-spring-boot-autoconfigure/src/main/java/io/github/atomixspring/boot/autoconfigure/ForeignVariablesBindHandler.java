@@ -23,7 +23,6 @@ import java.util.Set;
 import io.github.atomixspring.internal.spring.diagnostics.EmptySections;
 import io.github.atomixspring.internal.spring.diagnostics.VariableKeys;
 import io.github.atomixspring.internal.spring.node.BuildBindHandler;
-
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

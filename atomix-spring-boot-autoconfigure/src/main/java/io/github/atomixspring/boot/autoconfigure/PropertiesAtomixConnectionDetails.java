@@ -20,7 +20,6 @@ import java.util.List;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
-
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.ssl.SslBundle;

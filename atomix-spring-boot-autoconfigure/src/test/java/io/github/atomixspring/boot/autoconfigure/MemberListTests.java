@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.atomixspring.cluster.Member;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheProperties;
 import io.github.atomixspring.sync.DistributedSemaphore;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;

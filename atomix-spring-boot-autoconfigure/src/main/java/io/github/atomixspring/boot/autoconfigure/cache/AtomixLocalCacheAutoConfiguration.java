@@ -27,7 +27,6 @@ import io.github.atomixspring.internal.spring.node.BuildBindHandler;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.CoherentCacheManager;
 import io.github.atomixspring.spring.cache.CoherentCacheRouting;
-
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

@@ -29,7 +29,6 @@ import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistrySetupException;
-
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -23,7 +23,6 @@ import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnceMethods;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.internal.spring.node.BuildBindHandler;
-
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.RuntimeHints;

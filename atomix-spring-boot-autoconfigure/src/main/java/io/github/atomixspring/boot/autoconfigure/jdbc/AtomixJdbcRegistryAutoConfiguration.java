@@ -32,7 +32,6 @@ import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.JdbcClusterArchive;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
-
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -34,7 +34,6 @@ import java.util.stream.Stream;
 import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.internal.settings.SettingRules.Violation;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
-
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

@@ -163,17 +163,20 @@ public final class PropertyNames {
 	 */
 	boolean isSetBy(String variable) {
 		// An entry of a map, such as a lock, is declared by an empty value.
-		return reachedBy(variable).anyMatch((name) -> !isGroup(name) || this.types.get(name.getParent()) == Map.class)
-				|| reachedBy(variable.replaceFirst("_\\d+_?$", "")).map(this.types::get)
-					.anyMatch(PropertyNames::isList);
+		boolean direct = reachedBy(variable).map(Map.Entry::getKey)
+			.anyMatch((name) -> !isGroup(name) || this.types.get(name.getParent()) == Map.class);
+		String withoutIndex = variable.replaceFirst("_\\d+_?$", "");
+		return direct || reachedBy(withoutIndex).anyMatch((known) -> isList(known.getValue()));
 	}
 
 	// Spring Boot accepts several spellings, so it is asked.
-	private Stream<ConfigurationPropertyName> reachedBy(String variable) {
+	private Stream<Map.Entry<ConfigurationPropertyName, Class<?>>> reachedBy(String variable) {
 		ConfigurationPropertySource source = Objects
 			.requireNonNull(ConfigurationPropertySource.from(new SystemEnvironmentPropertySource(
 					StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, Map.of(variable, ""))));
-		return this.types.keySet().stream().filter((name) -> source.getConfigurationProperty(name) != null);
+		return this.types.entrySet()
+			.stream()
+			.filter((known) -> source.getConfigurationProperty(known.getKey()) != null);
 	}
 
 	/**

@@ -34,7 +34,6 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.primitive.AtomixException;
-
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
