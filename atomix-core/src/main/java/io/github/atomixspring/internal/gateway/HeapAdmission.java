@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.TaskControlMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
@@ -53,6 +54,12 @@ final class HeapAdmission {
 	private static final long MAX_RESERVE = 8 << 20;
 
 	private static final int RESERVES_PER_LIMIT = 50;
+
+	/**
+	 * An import may exceed the budget by this share of the limit. The budget varies with
+	 * the other objects, so the export of a full cluster would not fit into the same heap.
+	 */
+	private static final int IMPORT_MARGINS_PER_LIMIT = 16;
 
 	private static final String OMITTED = ": (the details were dropped for lack of heap)";
 
@@ -83,12 +90,16 @@ final class HeapAdmission {
 			return (admission.level() == Admission.Level.REMOVALS) ? new HeapAdmission(gateway, admission, budget)
 					: null;
 		}
-		// The commands that wait for the log may all be tasks.
-		if (gateway.info().taskFootprint() + gateway.batcher().queuedBytes() >= budget.tasks()) {
+		if (tasks(gateway) >= budget.tasks()) {
 			return new HeapAdmission(gateway, admission, budget);
 		}
 		gateway.heapReserves().clear();
 		return null;
+	}
+
+	// The commands that wait for the log may all be tasks.
+	private static long tasks(Gateway gateway) {
+		return gateway.info().taskFootprint() + gateway.batcher().queuedBytes();
 	}
 
 	/**
@@ -102,6 +113,10 @@ final class HeapAdmission {
 			return refusal(migrate.command());
 		}
 		if (command.shrinks() || (!this.admission.isRestricted() && HeapDemand.ofTasks(command) == 0)) {
+			return null;
+		}
+		if (command instanceof TaskControlMessages.Import && !this.admission.isRestricted()
+				&& tasks(this.gateway) < this.budget.tasks() + this.budget.limit() / IMPORT_MARGINS_PER_LIMIT) {
 			return null;
 		}
 		return this.gateway.decide((state, index) -> {

@@ -26,12 +26,7 @@ import java.util.stream.IntStream;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
-import io.github.atomixspring.internal.gateway.RaftLogAccess;
-import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.peer.CapturedState;
-import io.github.atomixspring.internal.ratis.Engine;
-import io.github.atomixspring.internal.statemachine.ReplicatedState;
-import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +69,7 @@ final class LocalBackupSource implements BackupSource {
 			all &= isCaughtUp(server, partition, this.required);
 		}
 		// A backup would contain the pieces of the restore, and be outdated at its end.
-		return all && this.context.engines().stream().noneMatch(Engine::isRestoring);
+		return all && this.context.engines().stream().allMatch((engine) -> engine.pendingPieces() == 0);
 	}
 
 	/**
@@ -99,28 +94,7 @@ final class LocalBackupSource implements BackupSource {
 
 	@Override
 	public Duration runningTime() {
-		CompletableFuture<Duration> time = new CompletableFuture<>();
-		StateTask task = new StateTask() {
-
-			@Override
-			public void run(ReplicatedState state, long index) {
-				time.complete(Duration.ofMillis(state.stamp()));
-			}
-
-			@Override
-			public void abandoned() {
-				time.completeExceptionally(new UnavailableException("This member was stopped", null));
-			}
-
-		};
-		RaftLogAccess log = this.context.engines().get(0).log();
-		if (log != null) {
-			log.whenApplied(this.required[0], task);
-		}
-		else {
-			task.abandoned();
-		}
-		return await(time);
+		return await(this.context.engines().get(0).backups().read(this.required[0], (state, index) -> Duration.ofMillis(state.stamp())));
 	}
 
 	@Override

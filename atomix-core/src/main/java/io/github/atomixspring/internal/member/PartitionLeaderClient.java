@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.cluster.BackupException;
@@ -36,6 +37,7 @@ import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.ratis.Engine;
+import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
@@ -45,15 +47,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the requests of a backup or a restore to the leaders of the partitions, and
- * answers such requests of other members. This member must lead the first partition. The
- * leaders of the others may change meanwhile, so requests to them are retried for a
- * while.
+ * answers such requests of other members. This member must lead the first partition at the
+ * beginning. Leaders may change meanwhile, so requests to them are retried for a while.
  */
 final class PartitionLeaderClient implements PartitionLeaders {
 
 	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
 	private static final long RETRY_TIMEOUT = TimeUnit.SECONDS.toNanos(5);
+
+	/**
+	 * A restore fills the heaps, and their garbage collections can cause several
+	 * elections in a row.
+	 */
+	private static final long RESTORE_TIMEOUT = TimeUnit.SECONDS.toNanos(20);
+
+	/**
+	 * The last entry of a restore builds the whole state.
+	 */
+	private static final long APPLY_TIMEOUT = TimeUnit.MINUTES.toNanos(2);
 
 	private static final long RETRY_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -80,14 +92,27 @@ final class PartitionLeaderClient implements PartitionLeaders {
 
 	@Override
 	public CompletableFuture<Long> confirm(int partition) {
-		return (partition == 0) ? confirmHere(0) : withRetries(partition, () -> (leadsHere(partition))
-				? confirmHere(partition) : call(partition, null).thenApply(BackupReply::index));
+		return (partition == 0) ? confirmHere(0) : confirmAnywhere(partition, RETRY_TIMEOUT);
+	}
+
+	private CompletableFuture<Long> confirmAnywhere(int partition, long timeout) {
+		return withRetries(partition, timeout, () -> (leadsHere(partition)) ? confirmHere(partition)
+				: call(partition, null).thenApply(BackupReply::index));
 	}
 
 	@Override
 	public CompletableFuture<RestoreProgress> restore(int partition, LogEntry.Restore piece) {
-		return (partition == 0) ? restoreHere(0, piece) : withRetries(partition, () -> (leadsHere(partition))
-				? restoreHere(partition, piece) : call(partition, piece).thenApply(BackupReply::progress));
+		// A late request to discard pieces could hit those of the next restore.
+		long timeout = (piece.number() == BackupRequest.NO_PIECE) ? RETRY_TIMEOUT : RESTORE_TIMEOUT;
+		return withRetries(partition, timeout, () -> (leadsHere(partition)) ? restoreHere(partition, piece)
+				: call(partition, piece).thenApply(BackupReply::progress));
+	}
+
+	@Override
+	public <T> CompletableFuture<T> read(int partition, Function<ReplicatedState, T> reader) {
+		return confirmAnywhere(partition, RESTORE_TIMEOUT).thenCompose((index) -> this.config.scheduler()
+			.orTimeout(this.engines.get(partition).backups().read(index, (state, applied) -> reader.apply(state)),
+					APPLY_TIMEOUT));
 	}
 
 	/**
@@ -157,11 +182,11 @@ final class PartitionLeaderClient implements PartitionLeaders {
 			.thenApply(BackupReply::orThrow);
 	}
 
-	private <T> CompletableFuture<T> withRetries(int partition, Supplier<CompletableFuture<T>> attempt) {
-		return withRetries(partition, attempt, this.config.scheduler().nanoTime() + RETRY_TIMEOUT);
+	private <T> CompletableFuture<T> withRetries(int partition, long timeout, Supplier<CompletableFuture<T>> attempt) {
+		return retryUntil(partition, attempt, this.config.scheduler().nanoTime() + timeout);
 	}
 
-	private <T> CompletableFuture<T> withRetries(int partition, Supplier<CompletableFuture<T>> attempt, long deadline) {
+	private <T> CompletableFuture<T> retryUntil(int partition, Supplier<CompletableFuture<T>> attempt, long deadline) {
 		return attempt.get()
 			.exceptionallyCompose(
 					(failure) -> this.config.scheduler().delay(RETRY_PAUSE).thenComposeAsync((elapsed) -> {
@@ -170,7 +195,7 @@ final class PartitionLeaderClient implements PartitionLeaders {
 							return CompletableFuture.failedFuture(cause);
 						}
 						return (deadline - this.config.scheduler().nanoTime() > 0)
-								? withRetries(partition, attempt, deadline)
+								? retryUntil(partition, attempt, deadline)
 								: CompletableFuture.failedFuture(new UnavailableException(
 										"The leader of partition " + partition
 												+ " cannot be asked, nothing was done there: " + cause.getMessage(),

@@ -17,9 +17,11 @@
 package io.github.atomixspring.internal.member;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import io.github.atomixspring.internal.net.calls.RestoreProgress;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.statemachine.ReplicatedState;
 
 /**
  * The operations that a backup or a restore needs from the leaders of the partitions,
@@ -40,5 +42,12 @@ interface PartitionLeaders {
 	 * the piece, or does not answer
 	 */
 	CompletableFuture<RestoreProgress> restore(int partition, LogEntry.Restore piece);
+
+	/**
+	 * Reads this member's state once that has all entries that the present leader has
+	 * committed, whichever member it is.
+	 * @param reader must not block
+	 */
+	<T> CompletableFuture<T> read(int partition, Function<ReplicatedState, T> reader);
 
 }

@@ -44,6 +44,8 @@ final class Restoration {
 
 	private static final Logger logger = LoggerFactory.getLogger(Restoration.class);
 
+	private static final int MAX_ATTEMPTS = 3;
+
 	private final String id;
 
 	private final Path source;
@@ -117,13 +119,7 @@ final class Restoration {
 	}
 
 	private void await(int partition, LogEntry.Restore piece, int expected) {
-		RestoreProgress progress;
-		try {
-			progress = this.leaders.restore(partition, piece).join();
-		}
-		catch (CompletionException ex) {
-			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
-		}
+		RestoreProgress progress = append(partition, piece);
 		if (progress.restored() != expected) {
 			throw new BackupException((progress.primitives() > 0 && !this.forced)
 					? "The cluster has " + progress.primitives() + " primitives" + in(partition)
@@ -131,6 +127,43 @@ final class Restoration {
 					: "The backup " + this.source + " was not restored" + in(partition)
 							+ ": another restore ran at the same time, or this version cannot read its " + "content",
 					null);
+		}
+	}
+
+	/**
+	 * Appends a piece, also across a change of the leader. A member that holds most of a
+	 * large backup can lose the leadership to one long garbage collection.
+	 */
+	private RestoreProgress append(int partition, LogEntry.Restore piece) {
+		for (int attempt = 1;; attempt++) {
+			try {
+				return this.leaders.restore(partition, piece).join();
+			}
+			catch (CompletionException ex) {
+				RuntimeException failure = (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
+				if (!(failure instanceof UnknownOutcomeException)) {
+					throw failure;
+				}
+				RestoreProgress progress = readProgress(partition, failure);
+				if (progress.restored() != piece.number()) {
+					return progress;
+				}
+				if (attempt == MAX_ATTEMPTS) {
+					throw failure;
+				}
+			}
+		}
+	}
+
+	private RestoreProgress readProgress(int partition, RuntimeException unknownOutcome) {
+		try {
+			return this.leaders
+				.read(partition, (state) -> new RestoreProgress(state.restored(this.id), state.primitiveCount()))
+				.join();
+		}
+		catch (CompletionException ex) {
+			unknownOutcome.addSuppressed(ex);
+			throw unknownOutcome;
 		}
 	}
 

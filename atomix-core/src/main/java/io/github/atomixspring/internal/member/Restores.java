@@ -59,7 +59,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Restores backups into the running cluster, one at a time, and reports on them. This
- * member must lead the first partition, so a restore ends with its leadership.
+ * member must lead the first partition when a restore begins.
  */
 public final class Restores {
 
@@ -81,7 +81,7 @@ public final class Restores {
 
 	private final PartitionLeaders leaders;
 
-	private final Backups backups;
+	private final AbandonedRestores abandoned;
 
 	private final Headroom headroom;
 
@@ -98,11 +98,17 @@ public final class Restores {
 
 	private volatile @Nullable RestoreStatus status;
 
-	Restores(ServerConfig config, List<Engine> engines, PartitionLeaders leaders, Backups backups, Headroom headroom) {
+	/**
+	 * Whether this member's last restore has failed after it sent pieces, so that those
+	 * which are left are its own. Guarded by the lock.
+	 */
+	private boolean hasOwnLeftovers;
+
+	Restores(ServerConfig config, List<Engine> engines, PartitionLeaders leaders, Headroom headroom) {
 		this.config = config;
 		this.engines = List.copyOf(engines);
 		this.leaders = leaders;
-		this.backups = backups;
+		this.abandoned = new AbandonedRestores(this.engines, leaders, config.scheduler()::nanoTime);
 		this.headroom = headroom;
 		this.executor = (task) -> DaemonThreads.named("atomix-backup-" + config.self().id()).newThread(task).start();
 		this.cleanupTimer = new Interval(CLEANUP_INTERVAL, config.scheduler()::nanoTime);
@@ -119,7 +125,7 @@ public final class Restores {
 	 * Returns whether a restore is taking heap on this member, whichever member runs it.
 	 */
 	boolean isUnderWay() {
-		return this.running.get() != null || this.engines.stream().anyMatch(Engine::isRestoring);
+		return this.running.get() != null || this.engines.stream().anyMatch((engine) -> engine.pendingPieces() > 0);
 	}
 
 	/**
@@ -146,7 +152,7 @@ public final class Restores {
 	 * leads. Does not block. Used by one thread.
 	 */
 	void advance() {
-		if (this.running.get() == null && isUnderWay() && this.engines.get(0).isLeading()
+		if (this.abandoned.observe() && this.abandoned.isOverdue() && this.running.get() == null && this.engines.get(0).isLeading()
 				&& this.cleanupTimer.isDue()) {
 			this.executor.execute(this::cleanUp);
 		}
@@ -157,12 +163,13 @@ public final class Restores {
 			return;
 		}
 		try {
-			if (discardLeftovers()) {
+			List<Integer> partitions = this.abandoned.find();
+			if (!partitions.isEmpty() && this.abandoned.isOverdue()) {
+				this.abandoned.discard(partitions);
 				String message = "A restore was interrupted, and the pieces that the members had received are "
 						+ "discarded. Repeat it on instance '" + this.config.self().id() + "'";
 				logger.warn(message);
-				RestoreStatus last = this.status;
-				if (last == null || last.state() == RestoreStatus.State.DONE) {
+				if (!this.hasOwnLeftovers) {
 					// One partition may have switched before the others.
 					RestoreStatus.State state = (this.engines.size() > 1) ? RestoreStatus.State.UNKNOWN
 							: RestoreStatus.State.FAILED;
@@ -178,27 +185,24 @@ public final class Restores {
 		}
 	}
 
-	private boolean discardLeftovers() {
-		boolean found = false;
-		for (int partition = 0; partition < this.engines.size(); partition++) {
-			// This member may not have applied the end of a successful restore yet.
-			if (this.engines.get(partition).isRestoring() && isStillRestoring(partition)) {
-				Restoration.discard(this.leaders, partition).join();
-				found = true;
-			}
+	/**
+	 * Makes sure that the cluster has no pieces of another restore.
+	 */
+	private void discardLeftovers() {
+		List<Integer> partitions = this.abandoned.find();
+		if (!partitions.isEmpty() && !this.hasOwnLeftovers && !this.abandoned.isOverdue()) {
+			throw new BackupException("Another restore is running on an earlier Raft leader, whose log and endpoint "
+					+ "show its outcome. If that member has stopped, try again in "
+					+ AbandonedRestores.TIMEOUT.toSeconds() + " s", null);
 		}
-		return found;
-	}
-
-	private boolean isStillRestoring(int partition) {
-		this.backups.capture(partition, this.leaders.confirm(partition).join()).join();
-		return this.engines.get(partition).isRestoring();
+		this.abandoned.discard(partitions);
+		this.hasOwnLeftovers = false;
 	}
 
 	private boolean clusterHasData() {
 		long bytes = 0;
 		for (int partition = 0; partition < this.engines.size(); partition++) {
-			Iterator<SnapshotPart> parts = this.backups.capture(partition, 0).join().parts();
+			Iterator<SnapshotPart> parts = this.engines.get(partition).backups().capture(0).join().parts();
 			while (parts.hasNext() && bytes < MIN_DATA_BYTES) {
 				SnapshotPart part = parts.next();
 				bytes += (part instanceof SnapshotPart.Restoring) ? 0 : SnapshotFile.encode(part).length;
@@ -314,6 +318,7 @@ public final class Restores {
 					Restores.this.engines.size());
 			try (RestoreSpool spool = new RestoreSpool(Restores.this.config.directory())) {
 				spool.write(readAndPrepare(), Restores.this.headroom);
+				Restores.this.hasOwnLeftovers = true;
 				restoration.send(spool, () -> {
 					this.guard.checkSent();
 					this.percent = spool.percent();
@@ -326,6 +331,7 @@ public final class Restores {
 			}
 			report("The members have received the backup " + this.source + ", and are switching to it");
 			restoration.complete();
+			Restores.this.hasOwnLeftovers = false;
 		}
 
 		private List<ReplicatedState> readAndPrepare() {

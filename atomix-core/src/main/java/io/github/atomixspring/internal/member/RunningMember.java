@@ -147,7 +147,7 @@ final class RunningMember implements Supervised<RaftNode> {
 		// These parts serve the requests of operators and of other members.
 		PartitionLeaderClient backupCalls = new PartitionLeaderClient(context, this.levels);
 		this.backups = new Backups(config, engines, backupCalls);
-		this.restores = new Restores(config, engines, backupCalls, this.backups, headroom);
+		this.restores = new Restores(config, engines, backupCalls, headroom);
 		BackupSchedule schedule = config.backups();
 		this.scheduledBackups = (schedule != null)
 				? new ScheduledBackups(config, schedule, new LocalBackupSource(context), disks) : null;

@@ -515,10 +515,10 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Returns whether this state has pieces of a restore that is not complete.
+	 * Returns how many pieces this state has of a restore that is not complete.
 	 */
-	public boolean isRestoring() {
-		return this.restoration != null;
+	public int pendingPieces() {
+		return (this.restoration != null) ? this.restoration.size() : 0;
 	}
 
 	/**

@@ -95,11 +95,21 @@ class HeapAdmissionTests {
 		assertThat(fill((i) -> task(MAILS, "k" + i, 100_000))).isEqualTo(42);
 		assertThat(refusal(task(MAILS, null, 1))).contains("'mails'", "'small'", "4 MB");
 		Call call = new Call(null, new byte[1], 0, 0, null, null, false);
-		assertRefused(forward(MAILS, call), new TaskControlMessages.Add(MAILS, call),
-				new TaskControlMessages.Import(MAILS, List.of(new WholeTask(call, 0, null, false, false))));
+		assertRefused(forward(MAILS, call), new TaskControlMessages.Add(MAILS, call));
 		assertAccepted(task(queue("other"), null, MB), forward(queue("third"), call), put("prices", 1, MB));
 		assertAccepted(new TaskMessages.Withdraw(MAILS, "k0"), new Command.Destroy(queue("other")));
 		assertAccepted(task(MAILS, null, 1));
+	}
+
+	@Test
+	void importMayExceedTheBudgetALittleUnlessTheHeapIsShort() {
+		fill((i) -> task(MAILS, null, 100_000));
+		Call call = new Call(null, new byte[100_000], 0, 0, null, null, false);
+		Command imported = new TaskControlMessages.Import(MAILS, List.of(new WholeTask(call, 0, null, false, false)));
+		assertThat(fill((i) -> imported)).isBetween(5, 7);
+		this.member.heapBudget(new HeapBudget("small", 10 * MB, 10 * MB));
+		shortage();
+		assertRefused(imported);
 	}
 
 	@Test

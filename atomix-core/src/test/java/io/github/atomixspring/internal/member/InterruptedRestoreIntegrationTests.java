@@ -16,8 +16,9 @@
 
 package io.github.atomixspring.internal.member;
 
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
+import java.util.Set;
 
 import io.github.atomixspring.cluster.RestoreStatus;
 import io.github.atomixspring.internal.protocol.LogEntry;
@@ -25,15 +26,19 @@ import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.testing.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests a restore whose member dies after it has sent a piece.
+ * Tests restores whose member has died after it sent a piece.
  */
-@Tag("full-length")
+@Tag("slow")
 class InterruptedRestoreIntegrationTests {
+
+	@TempDir
+	private Path directory;
 
 	@Test
 	void leaderDiscardsThePiecesAndReportsIt() {
@@ -43,9 +48,13 @@ class InterruptedRestoreIntegrationTests {
 			LogEntry.Restore piece = new LogEntry.Restore("interrupted", true, 0, false, List.of(new byte[100]));
 			assertThat(leader.engine(0).backups().restore(piece).join().restored()).isOne();
 			Restores restores = leader.restores().orElseThrow();
-			RestoreStatus status = await().atMost(TestCluster.TIMEOUT).until(restores::status, Objects::nonNull);
+			Path missing = this.directory.resolve("missing");
+			assertThat(restores.restore(missing, Set.of())).failsWithin(TestCluster.TIMEOUT)
+				.withThrowableThat()
+				.withMessageContaining("Another restore");
+			RestoreStatus status = await().atMost(AbandonedRestores.TIMEOUT.plus(TestCluster.TIMEOUT))
+				.until(restores::status, (current) -> current.source() == null);
 			assertThat(status.state()).isEqualTo(RestoreStatus.State.FAILED);
-			assertThat(status.source()).isNull();
 			assertThat(leader.engine(0).backups().capture(0).join().parts()).toIterable()
 				.noneMatch(SnapshotPart.Restoring.class::isInstance);
 		}

@@ -18,12 +18,15 @@ package io.github.atomixspring.internal.member;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.BackupException;
@@ -89,7 +92,7 @@ class RestoresTests {
 		List<Engine> engines = IntStream.range(0, PARTITIONS)
 			.<Engine>mapToObj((partition) -> mock(Engine.class))
 			.toList();
-		this.restores = new Restores(config, engines, this.leaders, new Backups(config, engines, this.leaders),
+		this.restores = new Restores(config, engines, this.leaders,
 				new Headroom(config, SpaceProbe.FILE_STORE, new OldGenerationProbe(), () -> 0));
 	}
 
@@ -144,6 +147,14 @@ class RestoresTests {
 		assertThat(this.restores.status().state()).isEqualTo(RestoreStatus.State.UNKNOWN);
 		this.leaders.failure = null;
 		this.restores.restore(this.file, Set.of(RestoreOption.FORCE)).join();
+		assertThat(this.leaders.states).allMatch((state) -> state.primitiveCount() == 1);
+	}
+
+	@Test
+	void restoreGoesOnWhenEachAnswerIsLost() {
+		this.leaders.leaderChanges.addAll(List.of(false, true, true, false, false, true, true, false, true, true));
+		assertThat(failure(false)).isNull();
+		assertThat(this.leaders.leaderChanges).isEmpty();
 		assertThat(this.leaders.states).allMatch((state) -> state.primitiveCount() == 1);
 	}
 
@@ -215,6 +226,11 @@ class RestoresTests {
 		 */
 		private CompletableFuture<Void> second = CompletableFuture.completedFuture(null);
 
+		/**
+		 * For each of the next pieces, whether it is committed before its answer is lost.
+		 */
+		private final Queue<Boolean> leaderChanges = new ArrayDeque<>();
+
 		private int failing;
 
 		private boolean lastOnly;
@@ -234,7 +250,19 @@ class RestoresTests {
 		}
 
 		@Override
+		public <T> CompletableFuture<T> read(int partition, Function<ReplicatedState, T> reader) {
+			return CompletableFuture.completedFuture(reader.apply(this.states.get(partition)));
+		}
+
+		@Override
 		public CompletableFuture<RestoreProgress> restore(int partition, LogEntry.Restore piece) {
+			Boolean committed = this.leaderChanges.poll();
+			if (committed != null) {
+				if (committed) {
+					apply(this.states.get(partition), piece);
+				}
+				return CompletableFuture.failedFuture(new UnknownOutcomeException("x", "the leader has changed", null));
+			}
 			if (this.failure != null && partition == this.failing && piece.number() >= 0
 					&& (piece.last() || !this.lastOnly)) {
 				return CompletableFuture.failedFuture(this.failure);

@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that whatever a member holds also fits where it has to be loaded again.
  */
 @Tag("slow")
-class FullHeapIntegrationTests {
+class LargeStateIntegrationTests {
 
 	private final List<Integer> ports = FreePorts.find(3);
 
@@ -65,8 +65,8 @@ class FullHeapIntegrationTests {
 	void followerWithMoreThanHalfOfItsHeapInUseInstallsASnapshot() throws Exception {
 		List<Member> members = members(3);
 		Process follower = play("follow", 3);
-		try (AtomixReplica second = FullHeapMember.start("n2", this.directory.resolve("n2"), members);
-				AtomixReplica third = FullHeapMember.start("n3", this.directory.resolve("n3"), members)) {
+		try (AtomixReplica second = LargeStateMember.start("n2", this.directory.resolve("n2"), members);
+				AtomixReplica third = LargeStateMember.start("n3", this.directory.resolve("n3"), members)) {
 			fill(second);
 			second.atomicLong("end").set(second.status().appliedIndex());
 			awaitSuccess(follower);
@@ -75,8 +75,8 @@ class FullHeapIntegrationTests {
 		}
 		// A leader keeps its log for a follower that it has known, but not across a
 		// restart.
-		try (AtomixReplica second = FullHeapMember.start("n2", this.directory.resolve("n2"), members);
-				AtomixReplica third = FullHeapMember.start("n3", this.directory.resolve("n3"), members)) {
+		try (AtomixReplica second = LargeStateMember.start("n2", this.directory.resolve("n2"), members);
+				AtomixReplica third = LargeStateMember.start("n3", this.directory.resolve("n3"), members)) {
 			fill(second);
 			second.takeSnapshot().join();
 			third.takeSnapshot().join();
@@ -86,7 +86,7 @@ class FullHeapIntegrationTests {
 	}
 
 	private static void fill(Atomix node) {
-		IntStream.range(0, 180).forEach((batch) -> FullHeapMember.write(node, batch));
+		IntStream.range(0, 180).forEach((batch) -> LargeStateMember.write(node, batch));
 	}
 
 	private List<Member> members(int count) {
@@ -101,7 +101,7 @@ class FullHeapIntegrationTests {
 			.collect(Collectors.joining(","));
 		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 				"-Xmx112m", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", "-cp",
-				System.getProperty("java.class.path"), FullHeapMember.class.getName(), scenario,
+				System.getProperty("java.class.path"), LargeStateMember.class.getName(), scenario,
 				this.directory.toString(), list)
 			.redirectErrorStream(true)
 			.redirectOutput(this.directory.resolve("log").toFile())

@@ -42,14 +42,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
- * A member in a process with a small heap, for {@link FullHeapIntegrationTests}. Each
+ * A member in a process with a small heap, for {@link LargeStateIntegrationTests}. Each
  * scenario fails with an exception, or by running out of memory.
  */
-final class FullHeapMember {
+final class LargeStateMember {
 
 	private static final String VALUE = "x".repeat(3000);
 
-	private FullHeapMember() {
+	private LargeStateMember() {
 	}
 
 	/**
@@ -67,7 +67,7 @@ final class FullHeapMember {
 			}
 		}
 		catch (RuntimeException | AssertionError ex) {
-			LoggerFactory.getLogger(FullHeapMember.class).error("The scenario has failed", ex);
+			LoggerFactory.getLogger(LargeStateMember.class).error("The scenario has failed", ex);
 			Runtime.getRuntime().halt(1);
 		}
 		Runtime.getRuntime().halt(0);
