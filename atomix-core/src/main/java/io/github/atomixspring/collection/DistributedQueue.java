@@ -151,8 +151,8 @@ public interface DistributedQueue<E> extends BlockingQueue<E>, DistributedPrimit
 	 * Adds a listener for the events of the queue. It is registered again automatically
 	 * in a new session. It receives a {@link QueueEvent.Type#RESYNC} event whenever
 	 * events may have been missed: in a new session, after too many events were queued,
-	 * and when the queue was destroyed. An event that cannot be decoded is logged and
-	 * skipped.
+	 * and when the queue was destroyed. It also receives one in place of an event that
+	 * cannot be decoded.
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(QueueListener<E> listener);

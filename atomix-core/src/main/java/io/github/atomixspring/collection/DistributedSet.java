@@ -86,7 +86,8 @@ public interface DistributedSet<E> extends Set<E>, DistributedPrimitive {
 	 * Adds a listener for the events of the set. It is registered again automatically in
 	 * a new session. It receives a {@link SetEvent.Type#RESYNC} event whenever events may
 	 * have been missed: in a new session, after too many events were queued, and when the
-	 * set was destroyed. An event that cannot be decoded is logged and skipped.
+	 * set was destroyed. It also receives one in place of an event that cannot be
+	 * decoded.
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(SetListener<E> listener);

@@ -189,9 +189,8 @@ final class MultimapProxy<K, V> extends AbstractPrimitive implements Distributed
 	@Override
 	protected void handle(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
-			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish(changed, (listener) -> listener.concerns(changed),
-					(listener) -> listener.listener().onEvent(toEvent(changed)));
+			this.feed.publish(changed, (listener) -> listener.concerns(changed), () -> toEvent(changed),
+					(listener, decoded) -> listener.listener().onEvent(decoded));
 		}
 	}
 

@@ -295,8 +295,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	@Override
 	protected void handle(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
-			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish(changed, (listener) -> listener.onEvent(toEvent(changed)));
+			this.feed.publish(changed, () -> toEvent(changed), QueueListener::onEvent);
 		}
 		this.waits.onEvent(event);
 	}

@@ -182,8 +182,7 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 	@Override
 	protected void handle(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
-			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish(changed, (listener) -> listener.onEvent(toEvent(changed)));
+			this.feed.publish(changed, () -> toEvent(changed), SetListener::onEvent);
 		}
 	}
 

@@ -185,8 +185,8 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 	 * Adds a listener for the events of all keys. It is registered again automatically in
 	 * a new session. It receives a {@link CounterMapEvent.Type#RESYNC} event whenever
 	 * events may have been missed: in a new session, after too many events were queued,
-	 * and when the map was destroyed. An event that cannot be decoded is logged and
-	 * skipped.
+	 * and when the map was destroyed. It also receives one in place of an event that
+	 * cannot be decoded.
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(CounterMapListener<K> listener);

@@ -207,7 +207,8 @@ public interface DistributedTree<V> extends DistributedPrimitive {
 	 * Adds a listener for the events of all nodes. It is registered again automatically
 	 * in a new session. It receives a {@link TreeEvent.Type#RESYNC} event whenever events
 	 * may have been missed: in a new session, after too many events were queued, and when
-	 * the tree was destroyed. An event that cannot be decoded is logged and skipped.
+	 * the tree was destroyed. It also receives one in place of an event that cannot be
+	 * decoded.
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(TreeListener<V> listener);

@@ -602,10 +602,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 */
 	final void publish(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
-			// The listener's executor decodes the event, because a codec is user code and
-			// must not hold up the mailbox.
-			this.feed.publish(changed, (listener) -> listener.concerns(changed),
-					(listener) -> listener.listener().onEvent(toEvent(changed)));
+			this.feed.publish(changed, (listener) -> listener.concerns(changed), () -> toEvent(changed),
+					(listener, decoded) -> listener.listener().onEvent(decoded));
 		}
 	}
 

@@ -156,9 +156,8 @@ final class TreeProxy<V> extends AbstractPrimitive implements DistributedTree<V>
 	protected void handle(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
 			String path = TreeMessages.path(changed.key());
-			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish(changed, (listener) -> listener.concerns(path),
-					(concerned) -> concerned.listener().onEvent(toEvent(path, changed)));
+			this.feed.publish(changed, (listener) -> listener.concerns(path), () -> toEvent(path, changed),
+					(concerned, decoded) -> concerned.listener().onEvent(decoded));
 		}
 	}
 

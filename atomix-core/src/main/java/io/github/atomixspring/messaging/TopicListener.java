@@ -29,15 +29,15 @@ public interface TopicListener<T> {
 	/**
 	 * Called for each message, in order, on the callback executor and never by two
 	 * threads at once. It may block. An exception is logged and does not stop later
-	 * calls. A message that cannot be decoded is logged and skipped.
+	 * calls.
 	 */
 	void onMessage(T message);
 
 	/**
 	 * Called, like {@link #onMessage}, when messages may have been missed: because the
 	 * session of this instance was lost, too many events were queued for the instance or
-	 * for this listener, or the topic was destroyed. The call comes after the last
-	 * message before the gap and before the first one after it.
+	 * for this listener, a message could not be decoded, or the topic was destroyed. The
+	 * call comes after the last message before the gap and before the first one after it.
 	 */
 	default void onResync() {
 	}

@@ -165,10 +165,8 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 	@Override
 	protected void handle(Event event) {
 		if (event instanceof TopicMessages.Published published) {
-			// Decoded by the listener's own executor: codecs are code of users.
 			Supplier<T> message = () -> this.encoding.decode(published.message());
-			this.feed.publish(published, (listener) -> listener != this.placeholder,
-					(listener) -> listener.onMessage(message.get()));
+			this.feed.publish(published, (listener) -> listener != this.placeholder, message, TopicListener::onMessage);
 			this.leased.deliver(published.weight(), message);
 			if (published.awaited()) {
 				this.acknowledgements.received(published.number());

@@ -142,7 +142,8 @@ public interface DistributedValue<V> extends DistributedPrimitive {
 	 * Adds a listener for changes of the value. It is registered again automatically in a
 	 * new session. It receives a {@link ValueEvent.Type#RESYNC} event whenever events may
 	 * have been missed: in a new session, after too many events were queued, and when the
-	 * value was destroyed. An event that cannot be decoded is logged and skipped.
+	 * value was destroyed. It also receives one in place of an event that cannot be
+	 * decoded.
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(ValueListener<V> listener);

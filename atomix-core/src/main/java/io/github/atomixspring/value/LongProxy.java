@@ -149,7 +149,7 @@ final class LongProxy extends AbstractPrimitive implements DistributedLong {
 		if (event instanceof LongMessages.Changed changed) {
 			LongEvent told = new LongEvent(name(), changed.reset() ? LongEvent.Type.EXPIRED : LongEvent.Type.UPDATED,
 					changed.old(), changed.value(), changed.version());
-			this.feed.publish(changed, (listener) -> listener.onEvent(told));
+			this.feed.publish(changed, () -> told, LongListener::onEvent);
 		}
 	}
 

@@ -181,8 +181,7 @@ final class ValueProxy<V> extends AbstractPrimitive implements DistributedValue<
 	@Override
 	protected void handle(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
-			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish(changed, (listener) -> listener.onEvent(toEvent(changed)));
+			this.feed.publish(changed, () -> toEvent(changed), ValueListener::onEvent);
 		}
 	}
 

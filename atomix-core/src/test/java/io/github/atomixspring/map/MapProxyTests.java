@@ -539,7 +539,7 @@ class MapProxyTests {
 		this.map.addListener(this.events::add);
 		text.put("a", "a long text");
 		this.other.put("b", 1);
-		assertThat(this.events).extracting(MapEvent::key).containsExactly("b");
+		assertThat(this.events).extracting(MapEvent::key).containsExactly(null, "b");
 		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> this.map.get("a"))
 			.withMessageContaining("'m'");
 		assertThat(this.map.get("b")).isEqualTo(1);

@@ -201,7 +201,7 @@ class ValueProxyTests {
 		this.value.set(null);
 		wrong.set(5);
 		assertThat(this.events).hasSize(3);
-		assertThat(numbers).extracting(ValueEvent::newValue).containsExactly(5);
+		assertThat(numbers).extracting(ValueEvent::newValue).containsExactly(null, null, 5);
 		this.value.set("a long text");
 		assertThatExceptionOfType(CodecException.class).isThrownBy(wrong::get).withMessageContaining("'v'");
 	}

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.proxy;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -136,29 +137,25 @@ public final class EventFeed<L> {
 	}
 
 	/**
-	 * Calls all listeners. Called in the mailbox.
-	 * @param event the event that the call tells of
+	 * Tells all listeners of an event. Called in the mailbox.
+	 * @see #publish(Event, Predicate, Supplier, BiConsumer)
 	 */
-	public void publish(Event event, Consumer<L> call) {
-		publish(event, (listener) -> true, call);
+	public <E> void publish(Event event, Supplier<E> decoder, BiConsumer<L, E> call) {
+		publish(event, (listener) -> true, decoder, call);
 	}
 
 	/**
-	 * Calls those listeners that it concerns. One that is too slow is told of a gap
-	 * instead. Called in the mailbox.
-	 * @param event the event that the call tells of
-	 * @param concerned tells whether it concerns a listener
+	 * Tells the listeners that an event concerns. A listener is told of a gap instead if
+	 * it is too slow, or if the event cannot be decoded. Called in the mailbox.
+	 * @param decoder runs on the listener's executor, because a codec is user code and
+	 * must not hold up the mailbox
 	 */
-	public void publish(Event event, Predicate<L> concerned, Consumer<L> call) {
+	public <E> void publish(Event event, Predicate<L> concerned, Supplier<E> decoder, BiConsumer<L, E> call) {
 		announceGap();
-		offer(event.weight(), concerned, call);
-	}
-
-	private void offer(long weight, Predicate<L> concerned, Consumer<L> call) {
 		Consumer<L> replacement = Objects.requireNonNull(this.resync);
 		for (ListenerSet.Entry<L> entry : this.listeners.entries()) {
 			if (concerned.test(entry.listener())) {
-				entry.offer(weight, call, replacement);
+				entry.offer(event.weight(), decoder, call, replacement);
 			}
 		}
 	}
@@ -182,8 +179,9 @@ public final class EventFeed<L> {
 	public void announceGap() {
 		if (this.missed) {
 			this.missed = false;
-			if (this.resync != null) {
-				offer(0, (listener) -> true, this.resync);
+			Consumer<L> call = this.resync;
+			if (call != null) {
+				this.listeners.entries().forEach((entry) -> entry.offer(0, call, call));
 			}
 			this.onGap.run();
 		}

@@ -19,8 +19,11 @@ package io.github.atomixspring.internal.proxy;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
+import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.slf4j.Logger;
@@ -105,6 +108,18 @@ public final class ListenerSet<L> {
 
 		private volatile boolean closed;
 
+		/**
+		 * The number of the last encoded event that was offered. Only the mailbox writes
+		 * it.
+		 */
+		private volatile long offered;
+
+		/**
+		 * The number of the last event for which the latest resync has made up, or zero
+		 * if the listener has received an event since then.
+		 */
+		private long resynced;
+
 		private Entry(ListenerSet<L> set, L listener) {
 			this.set = set;
 			this.listener = listener;
@@ -130,6 +145,36 @@ public final class ListenerSet<L> {
 		 */
 		public void offer(long weight, Consumer<L> call, Consumer<L> replacement) {
 			this.queue.add(weight, () -> invoke(call), () -> invoke(replacement));
+		}
+
+		/**
+		 * Offers an event that has to be decoded first.
+		 * @param resync also takes the place of an event that cannot be decoded
+		 */
+		<E> void offer(long weight, Supplier<E> decoder, BiConsumer<L, E> call, Consumer<L> resync) {
+			long number = ++this.offered;
+			offer(weight, (listener) -> deliver(number, decoder, call, resync), resync);
+		}
+
+		private <E> void deliver(long number, Supplier<E> decoder, BiConsumer<L, E> call, Consumer<L> resync) {
+			E event;
+			try {
+				event = decoder.get();
+			}
+			catch (CodecException ex) {
+				// A listener may reload everything, so a series of such events that had
+				// already arrived gets only one resync.
+				if (number > this.resynced) {
+					long arrived = this.offered;
+					logger.warn("A listener of {} cannot decode an event, and receives a resync notification instead. "
+							+ "Check that all instances use compatible types", this.set.source, ex);
+					resync.accept(this.listener);
+					this.resynced = arrived;
+				}
+				return;
+			}
+			this.resynced = 0;
+			call.accept(this.listener, event);
 		}
 
 		/**

@@ -78,9 +78,10 @@ public @interface TopicListener {
 	/**
 	 * Name of a method of the same class, without parameters, that is called when
 	 * messages may have been missed: because the session of this instance was lost, too
-	 * many events were queued for it, the topic was destroyed, or the listener was
-	 * stopped and restarted. The call comes after the last message before the gap and
-	 * before the first one after it. By default the gap is logged.
+	 * many events were queued for it, a message could not be decoded, the topic was
+	 * destroyed, or the listener was stopped and restarted. The call comes after the last
+	 * message before the gap and before the first one after it. By default the gap is
+	 * logged.
 	 * @return the name of the method
 	 */
 	String onResync() default "";

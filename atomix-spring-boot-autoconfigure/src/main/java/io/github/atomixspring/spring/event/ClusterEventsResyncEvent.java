@@ -21,8 +21,8 @@ import org.springframework.context.ApplicationEvent;
 /**
  * Published when events from other instances may have been missed: because this instance
  * was disconnected for longer than its session timeout, too many events were queued for
- * it, or it was stopped and restarted. Rebuild any state that you derive from such
- * events.
+ * it, an event could not be decoded, or the instance was stopped and restarted. Rebuild
+ * any state that you derive from such events.
  *
  * @since 0.1.0
  */

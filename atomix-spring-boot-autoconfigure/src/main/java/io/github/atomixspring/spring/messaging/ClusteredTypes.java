@@ -101,8 +101,9 @@ final class ClusteredTypes {
 	 * Reads an event.
 	 * @param type the name of its class
 	 * @param event the event as text
-	 * @return the event, or null if this application does not have its type, or has it in
-	 * another form
+	 * @return the event, or null if this application does not have its type
+	 * @throws CodecException if this application has the type in another form. That is
+	 * already logged
 	 */
 	@Nullable Object read(String type, String event) {
 		TextCodec codec = this.codecsByName.computeIfAbsent(type, this::codec).orElse(null);
@@ -121,7 +122,7 @@ final class ClusteredTypes {
 			else {
 				logger.debug(text + ex.getMessage());
 			}
-			return null;
+			throw ex;
 		}
 	}
 

@@ -330,7 +330,7 @@ class ClusterEventsTests {
 	}
 
 	@Test
-	void eventThatCannotBeReadIsIgnored(CapturedOutput output) {
+	void eventThatCannotBeReadIsAGap(CapturedOutput output) {
 		run(Recorder.class, Recorder.class, (one, two) -> {
 			DistributedTopic<Sent> topic = cluster.replica().topic("atomix.application-events", Sent.class);
 			Sent ofAnotherRelease = new Sent("other", "n1", Announcement.class.getName(), "{\"text\":{\"de\":\"a\"}}");
@@ -339,7 +339,7 @@ class ClusterEventsTests {
 			topic.close();
 			publish(two, "b");
 			await().until(() -> log(one).contains("b"));
-			assertThat(log(one)).containsExactly("b");
+			assertThat(log(one)).containsExactly("resync", "resync", "b");
 			// The second has passed the unreadable ones only when it has a later one.
 			publish(one, "c");
 			await().until(() -> log(two).contains("c"));
