@@ -111,6 +111,18 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	}
 
 	/**
+	 * Counts a call that waits in its primitive toward the limit on waiting calls.
+	 * @param bytes the encoded size of its arguments
+	 * @return ends the count, and may be closed more than once
+	 * @throws io.github.atomixspring.primitive.LimitExceededException if the limit is
+	 * reached
+	 */
+	default Registration reserve(long bytes) {
+		return () -> {
+		};
+	}
+
+	/**
 	 * Returns whether the leader has reported that it cannot write to the archive.
 	 */
 	default boolean isArchiveDown() {

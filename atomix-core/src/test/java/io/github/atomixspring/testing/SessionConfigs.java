@@ -18,6 +18,7 @@ package io.github.atomixspring.testing;
 
 import java.time.Duration;
 
+import io.github.atomixspring.internal.session.CallLimit;
 import io.github.atomixspring.internal.session.SessionConfig;
 
 /**
@@ -32,14 +33,21 @@ public final class SessionConfigs {
 		return new SessionConfig(config.cluster(), config.node(), config.timeout(), config.operationTimeout(),
 				closeTimeout, config.maxBatchesInFlight(), config.maxBytesInFlight(), config.maxCommandBytes(),
 				config.callbackExecutor(), config.partitions(), config.scheduler(), config.archiveLimits(),
-				config.callerContext());
+				config.callerContext(), config.callLimit());
+	}
+
+	public static SessionConfig withHeap(SessionConfig config, long heap) {
+		return new SessionConfig(config.cluster(), config.node(), config.timeout(), config.operationTimeout(),
+				config.closeTimeout(), config.maxBatchesInFlight(), config.maxBytesInFlight(), config.maxCommandBytes(),
+				config.callbackExecutor(), config.partitions(), config.scheduler(), config.archiveLimits(),
+				config.callerContext(), new CallLimit(heap));
 	}
 
 	public static SessionConfig withByteLimits(SessionConfig config, int maxBytesInFlight, int maxCommandBytes) {
 		return new SessionConfig(config.cluster(), config.node(), config.timeout(), config.operationTimeout(),
 				config.closeTimeout(), config.maxBatchesInFlight(), maxBytesInFlight, maxCommandBytes,
 				config.callbackExecutor(), config.partitions(), config.scheduler(), config.archiveLimits(),
-				config.callerContext());
+				config.callerContext(), config.callLimit());
 	}
 
 }

@@ -24,4 +24,11 @@ package io.github.atomixspring.internal.protocol;
  */
 public interface Releasing {
 
+	/**
+	 * Returns whether a command is releasing, and deletes no data of users.
+	 */
+	static boolean givesBack(Command command) {
+		return command instanceof Releasing && !(command instanceof Deleting);
+	}
+
 }

@@ -319,6 +319,10 @@ final class CommandQueue {
 		return !this.batches.isEmpty();
 	}
 
+	int count() {
+		return this.queued.size() + this.sent.size();
+	}
+
 	/**
 	 * Returns the size of all commands that are kept.
 	 */

@@ -217,6 +217,10 @@ final class QueryQueue {
 		return (queries.hasNext()) ? queries.next() : null;
 	}
 
+	int count() {
+		return this.pending.size();
+	}
+
 	/**
 	 * Returns the size of all queries that wait.
 	 */

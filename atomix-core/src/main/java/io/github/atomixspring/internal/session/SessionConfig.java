@@ -43,11 +43,12 @@ import org.jspecify.annotations.Nullable;
  * @param scheduler the scheduler of the node
  * @param archiveLimits the limits on waiting for the archive
  * @param callerContext is shared by all sessions of the node
+ * @param callLimit counts the waiting calls of all sessions of the node
  */
 public record SessionConfig(String cluster, String node, Duration timeout, Duration operationTimeout,
 		Duration closeTimeout, int maxBatchesInFlight, int maxBytesInFlight, int maxCommandBytes,
 		@Nullable Executor callbackExecutor, int partitions, Scheduler scheduler, ArchiveLimits archiveLimits,
-		CallerContext callerContext) {
+		CallerContext callerContext, CallLimit callLimit) {
 
 	/**
 	 * The shortest timeout of a session: below it the margin of the lease eats it up.
@@ -70,7 +71,8 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	private static final Duration MAX_DURATION = Duration.ofDays(365);
 
 	/**
-	 * The size of the operations that wait for their answers. The next one fails with
+	 * The encoded size of the operations that wait for their answers, and likewise of
+	 * those that wait for their turn. The next one fails with
 	 * {@code LimitExceededException}.
 	 */
 	private static final int DEFAULT_MAX_BYTES_IN_FLIGHT = 16 << 20;
@@ -98,7 +100,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public static SessionConfig of(String cluster, String node, Scheduler scheduler) {
 		return new SessionConfig(cluster, node, DEFAULT_TIMEOUT, DEFAULT_OPERATION_TIMEOUT, DEFAULT_CLOSE_TIMEOUT, 2,
 				DEFAULT_MAX_BYTES_IN_FLIGHT, Command.MAX_BYTES, null, 1, scheduler, ArchiveLimits.DEFAULTS,
-				new CallerContext());
+				new CallerContext(), new CallLimit(Runtime.getRuntime().maxMemory()));
 	}
 
 	/**
@@ -107,7 +109,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withTimeout(Duration timeout) {
 		return new SessionConfig(this.cluster, this.node, timeout, this.operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
-				this.partitions, this.scheduler, this.archiveLimits, this.callerContext);
+				this.partitions, this.scheduler, this.archiveLimits, this.callerContext, this.callLimit);
 	}
 
 	/**
@@ -116,7 +118,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withOperationTimeout(Duration operationTimeout) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
-				this.partitions, this.scheduler, this.archiveLimits, this.callerContext);
+				this.partitions, this.scheduler, this.archiveLimits, this.callerContext, this.callLimit);
 	}
 
 	/**
@@ -126,7 +128,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withCallbackExecutor(@Nullable Executor callbackExecutor) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, callbackExecutor, this.partitions,
-				this.scheduler, this.archiveLimits, this.callerContext);
+				this.scheduler, this.archiveLimits, this.callerContext, this.callLimit);
 	}
 
 	/**
@@ -136,7 +138,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withPartitions(int partitions) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor, partitions,
-				this.scheduler, this.archiveLimits, this.callerContext);
+				this.scheduler, this.archiveLimits, this.callerContext, this.callLimit);
 	}
 
 	/**
@@ -145,7 +147,7 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	public SessionConfig withArchiveLimits(ArchiveLimits limits) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
-				this.partitions, this.scheduler, limits, this.callerContext);
+				this.partitions, this.scheduler, limits, this.callerContext, this.callLimit);
 	}
 
 	/**

@@ -34,6 +34,7 @@ import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.BackgroundWork;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -253,6 +254,17 @@ class ArchiveWaitsTests {
 			make(1, () -> this.session.submit(INCREMENT));
 		}
 		assertFailed(make(1, () -> this.session.submit(INCREMENT)), UnavailableException.class, DOWN);
+		assertThat(make(1, () -> this.session.submit(ACQUIRE)).get(0)).isCompleted();
+	}
+
+	@Test
+	void heldWritesAreLimitedByTheHeapAndLeaveRoomForLocks() {
+		connect(SessionConfigs.withHeap(this.config, 6 << 20));
+		beginOutage();
+		assertThat(make(1024, () -> this.session.submit(INCREMENT))).noneMatch(CompletableFuture::isDone);
+		assertThat(make(1, () -> this.session.submit(INCREMENT)).get(0)).failsWithin(Duration.ZERO)
+			.withThrowableThat()
+			.withCauseInstanceOf(LimitExceededException.class);
 		assertThat(make(1, () -> this.session.submit(ACQUIRE)).get(0)).isCompleted();
 	}
 
