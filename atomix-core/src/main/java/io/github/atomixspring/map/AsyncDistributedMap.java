@@ -33,6 +33,33 @@ import org.jspecify.annotations.Nullable;
  * The async API of a {@link DistributedMap}, with the same operations under the same
  * names.
  *
+ * <h2>Order</h2>
+ * <p>
+ * Calls that one thread makes on this map take effect in their order, even if it does not
+ * wait for their futures. A linearizable read sees the writes that were called before it,
+ * and may see later ones. These calls are exceptions:
+ * <ul>
+ * <li>A later call can overtake {@code merge} or a {@code compute} method, because these
+ * read before they write. The same can happen to a {@code replace} or {@code remove} with
+ * an expected value.
+ * <li>A {@link ReadConsistency#SEQUENTIAL sequential} read, or one from a near cache, may
+ * miss a write whose future has not completed.
+ * </ul>
+ * Futures may complete in another order. To order any two calls, make the second in a
+ * stage that depends on the first.
+ *
+ * <h2>Updates of one key</h2>
+ * <p>
+ * An instance runs its calls of {@code merge} and the {@code compute} methods for one key
+ * in turn, so a burst takes about one write for each call. A function runs again if
+ * another write comes first. If a function blocks, later calls overtake it after one or
+ * two seconds.
+ * <p>
+ * A call waits for its turn as long as the cluster answers, and counts toward the limit
+ * on waiting calls. Beyond that limit, calls fail with
+ * {@link io.github.atomixspring.primitive.LimitExceededException}. An update may still
+ * take effect after you have canceled its future or let it time out.
+ *
  * @param <K> the type of the keys
  * @param <V> the type of the values
  * @since 0.1.0

@@ -30,7 +30,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -56,6 +55,9 @@ import io.github.atomixspring.internal.proxy.KeyLocator;
 import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.KeyedListener;
 import io.github.atomixspring.internal.proxy.OperationChannel;
+import io.github.atomixspring.internal.proxy.StoredValue;
+import io.github.atomixspring.internal.proxy.UpdateQueues;
+import io.github.atomixspring.internal.proxy.UpdateQueues.Outcome;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.settings.Arguments;
 import io.github.atomixspring.map.MapFunction.Decision;
@@ -87,6 +89,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	private final OperationChannel operations;
 
+	private final UpdateQueues<StoredValue> updates;
+
 	private final EventFeed<KeyedListener<MapListener<K, V>>> feed;
 
 	private final Encoding<K> keys;
@@ -106,6 +110,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	MapCalls(OperationChannel operations, EventFeed<KeyedListener<MapListener<K, V>>> feed, Encoding<K> keys,
 			Encoding<V> values, @Nullable CacheLoader<K> loader, MapOptions<K, V> options) {
 		this.operations = operations;
+		this.updates = new UpdateQueues<>(operations.session());
 		this.feed = feed;
 		this.keys = keys;
 		this.values = values;
@@ -120,6 +125,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 */
 	MapCalls(MapCalls<K, V> calls, OperationChannel operations) {
 		this.operations = operations;
+		this.updates = calls.updates;
 		this.feed = calls.feed;
 		this.keys = calls.keys;
 		this.values = calls.values;
@@ -214,7 +220,10 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 					? Optional.of(new KeyValue(this.keys.bytesOfKey(key), cell.value(), cell.version()))
 					: Optional.empty());
 		}
-		EncodedKey encoded = encodeKey(key);
+		return findInCluster(key, encodeKey(key), howFresh);
+	}
+
+	private CompletableFuture<Optional<KeyValue>> findInCluster(K key, EncodedKey encoded, ReadConsistency howFresh) {
 		return (encoded.earlier() == null) ? ask(key, encoded, howFresh, true)
 				: this.operations.withLocated(locate(List.of(encoded), howFresh, null),
 						(located) -> ask(key, located.get(0), howFresh, located.get(0) == encoded));
@@ -544,43 +553,43 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	@Override
 	public CompletableFuture<@Nullable V> compute(K key,
 			BiFunction<? super K, ? super @Nullable V, ? extends @Nullable V> function) {
-		return update(key, MapFunction.compute(key, function));
+		return update(key, null, MapFunction.compute(key, function));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable V> computeIfAbsent(K key, Function<? super K, ? extends @Nullable V> function) {
-		return update(key, MapFunction.computeIfAbsent(key, function));
+		return update(key, null, MapFunction.computeIfAbsent(key, function));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable V> computeIfPresent(K key,
 			BiFunction<? super K, ? super V, ? extends @Nullable V> function) {
-		return update(key, MapFunction.computeIfPresent(key, function));
+		return update(key, null, MapFunction.computeIfPresent(key, function));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable V> merge(K key, V value,
 			BiFunction<? super V, ? super V, ? extends @Nullable V> function) {
-		return update(key, MapFunction.merge(key, value, function));
+		return update(key, value, MapFunction.merge(key, value, function));
 	}
 
-	private CompletableFuture<@Nullable V> update(K key, MapFunction<V> function) {
+	private CompletableFuture<@Nullable V> update(K key, @Nullable V argument, MapFunction<V> function) {
 		EncodedKey encoded = encodeKey(key);
-		Executor executor = this.operations.session().callbackExecutor();
-		return this.operations.expose(read(key, ReadConsistency.LINEARIZABLE).thenComposeAsync((old) -> update(encoded,
-				old.map(Versioned::value).orElse(null), old.map(Versioned::version).orElse(0L), function, executor),
-				executor));
+		return this.operations
+			.expose(this.updates.run(encoded.identity(), () -> encoded.size() + this.values.sizeOf(argument),
+					() -> findInCluster(key, encoded, ReadConsistency.LINEARIZABLE).thenApply(StoredValue::of),
+					(old) -> attempt(encoded, old, function)));
 	}
 
-	private CompletableFuture<@Nullable V> update(EncodedKey key, @Nullable V old, long version,
-			MapFunction<V> function, Executor executor) {
-		Decision<V> decision = function.apply(old);
+	private CompletableFuture<Outcome<StoredValue, @Nullable V>> attempt(EncodedKey key, StoredValue old,
+			MapFunction<V> function) {
+		Decision<V> decision = function.apply(this.values.decodeNullable(old.bytes()));
 		if (!decision.isWrite()) {
-			return CompletableFuture.completedFuture(decision.value());
+			return Outcome.withoutWrite(decision.value());
 		}
-		return writeEntry(key, decision.value(), Condition.version(version))
-			.thenComposeAsync((outcome) -> outcome.updated() ? CompletableFuture.completedFuture(decision.value())
-					: update(key, old(outcome), outcome.oldVersion(), function, executor), executor);
+		byte[] bytes = this.values.encodeNullable(decision.value());
+		return update(key, bytes, (bytes != null) ? this.defaultTimeToLive : 0, Condition.version(old.version()))
+			.thenApply((answer) -> StoredValue.afterWrite(answer, bytes, decision.value()));
 	}
 
 	@Override

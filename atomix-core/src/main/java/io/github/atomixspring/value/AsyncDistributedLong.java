@@ -27,6 +27,15 @@ import io.github.atomixspring.primitive.Registration;
 /**
  * The async API of a {@link DistributedLong}, with the same operations under the same
  * names.
+ * <p>
+ * Calls that one thread makes take effect in their order, even if it does not wait for
+ * their futures. However, a later call can overtake one that takes a function, and a
+ * {@link ReadConsistency#SEQUENTIAL sequential} read may miss a write whose future has
+ * not completed.
+ * <p>
+ * An instance runs the calls that take a function in turn, like the updates of one key in
+ * an {@link io.github.atomixspring.map.AsyncDistributedMap}. A function may run several
+ * times. To count, prefer {@link #addAndGet}, which needs no turn.
  *
  * @since 0.1.0
  */

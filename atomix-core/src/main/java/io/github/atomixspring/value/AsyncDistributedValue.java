@@ -30,6 +30,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The async API of a {@link DistributedValue}, with the same operations under the same
  * names.
+ * <p>
+ * Calls that one thread makes take effect in their order, even if it does not wait for
+ * their futures. However, a later call can overtake one that takes a function or an
+ * expected value, and a {@link ReadConsistency#SEQUENTIAL sequential} read may miss a
+ * write whose future has not completed.
+ * <p>
+ * An instance runs the calls that take a function in turn, like the updates of one key in
+ * an {@link io.github.atomixspring.map.AsyncDistributedMap}. A function may run several
+ * times.
  *
  * @param <V> the type of the value
  * @since 0.1.0

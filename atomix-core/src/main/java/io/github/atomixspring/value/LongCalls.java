@@ -19,7 +19,6 @@ package io.github.atomixspring.value;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongBinaryOperator;
 import java.util.function.LongUnaryOperator;
@@ -31,16 +30,20 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.OperationChannel;
+import io.github.atomixspring.internal.proxy.UpdateQueues;
+import io.github.atomixspring.internal.proxy.UpdateQueues.Outcome;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 
 /**
- * The operations of a number: its async API, and what the blocking one waits for. That
- * applies functions by itself, on the thread of the caller.
+ * The asynchronous operations of a number. The blocking API waits for these operations
+ * too, but applies functions itself, on the caller's thread.
  */
 final class LongCalls implements AsyncDistributedLong {
 
 	private final OperationChannel operations;
+
+	private final UpdateQueues<Long> updates;
 
 	private final EventFeed<LongListener> feed;
 
@@ -52,6 +55,7 @@ final class LongCalls implements AsyncDistributedLong {
 	 */
 	LongCalls(OperationChannel operations, EventFeed<LongListener> feed, LongOptions options) {
 		this.operations = operations;
+		this.updates = new UpdateQueues<>(operations.session());
 		this.feed = feed;
 		this.consistency = options.readConsistency();
 	}
@@ -144,15 +148,14 @@ final class LongCalls implements AsyncDistributedLong {
 
 	private CompletableFuture<Long> update(LongUnaryOperator function, Function<Updated, Long> result) {
 		Objects.requireNonNull(function, "'function' must not be null");
-		Executor executor = this.operations.session().callbackExecutor();
-		return this.operations.expose(
-				read(ReadConsistency.LINEARIZABLE).thenComposeAsync((old) -> update(old, function, executor), executor)
-					.thenApply(result));
+		CompletableFuture<Updated> change = this.updates.run(this, () -> Long.BYTES,
+				() -> read(ReadConsistency.LINEARIZABLE), (old) -> attempt(old, function));
+		return this.operations.expose(change.thenApply(result));
 	}
 
-	private CompletableFuture<Updated> update(long old, LongUnaryOperator function, Executor executor) {
-		return replace(old, function.applyAsLong(old)).thenComposeAsync((outcome) -> outcome.updated()
-				? CompletableFuture.completedFuture(outcome) : update(outcome.old(), function, executor), executor);
+	private CompletableFuture<Outcome<Long, Updated>> attempt(long old, LongUnaryOperator function) {
+		return replace(old, function.applyAsLong(old)).thenApply((answer) -> new Outcome<>(answer.updated(), answer,
+				(answer.updated()) ? answer.value() : answer.old()));
 	}
 
 	@Override

@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -33,20 +32,25 @@ import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.OperationChannel;
+import io.github.atomixspring.internal.proxy.StoredValue;
+import io.github.atomixspring.internal.proxy.UpdateQueues;
+import io.github.atomixspring.internal.proxy.UpdateQueues.Outcome;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.Versioned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of a value: its async API, and what the blocking one waits for. That
- * applies functions by itself, on the thread of the caller.
+ * The asynchronous operations of a value. The blocking API waits for these operations
+ * too, but applies functions itself, on the caller's thread.
  *
  * @param <V> the type of the value
  */
 final class ValueCalls<V> implements AsyncDistributedValue<V> {
 
 	private final OperationChannel operations;
+
+	private final UpdateQueues<StoredValue> updates;
 
 	private final EventFeed<ValueListener<V>> feed;
 
@@ -62,6 +66,7 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 	ValueCalls(OperationChannel operations, EventFeed<ValueListener<V>> feed, Encoding<V> encoding,
 			ValueOptions<V> options) {
 		this.operations = operations;
+		this.updates = new UpdateQueues<>(operations.session());
 		this.feed = feed;
 		this.encoding = encoding;
 		this.consistency = options.readConsistency();
@@ -88,8 +93,12 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 	}
 
 	private CompletableFuture<Optional<Versioned<V>>> read(ReadConsistency consistency) {
+		return find(consistency).thenApply((entry) -> entry.map(this::decode));
+	}
+
+	private CompletableFuture<Optional<KeyValue>> find(ReadConsistency consistency) {
 		return this.operations.entries(new ValueMessages.Get(this.operations.id()), consistency)
-			.thenApply((entries) -> entries.stream().findFirst().map(this::decode));
+			.thenApply((entries) -> entries.stream().findFirst());
 	}
 
 	private Versioned<V> decode(KeyValue entry) {
@@ -158,47 +167,45 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 
 	@Override
 	public CompletableFuture<@Nullable V> updateAndGet(UnaryOperator<@Nullable V> function) {
-		return update(function, Change::after);
+		return update(null, function, Change::after);
 	}
 
 	@Override
 	public CompletableFuture<@Nullable V> getAndUpdate(UnaryOperator<@Nullable V> function) {
-		return update(function, Change::before);
+		return update(null, function, Change::before);
 	}
 
 	@Override
 	public CompletableFuture<@Nullable V> accumulateAndGet(V value, BinaryOperator<@Nullable V> function) {
 		Objects.requireNonNull(function, "'function' must not be null");
-		return update((old) -> function.apply(old, value), Change::after);
+		return update(value, (old) -> function.apply(old, value), Change::after);
 	}
 
 	@Override
 	public CompletableFuture<@Nullable V> getAndAccumulate(V value, BinaryOperator<@Nullable V> function) {
 		Objects.requireNonNull(function, "'function' must not be null");
-		return update((old) -> function.apply(old, value), Change::before);
+		return update(value, (old) -> function.apply(old, value), Change::before);
 	}
 
-	private CompletableFuture<@Nullable V> update(UnaryOperator<@Nullable V> function,
+	private CompletableFuture<@Nullable V> update(@Nullable V argument, UnaryOperator<@Nullable V> function,
 			Function<Change<V>, @Nullable V> result) {
 		Objects.requireNonNull(function, "'function' must not be null");
-		Executor executor = this.operations.session().callbackExecutor();
-		return this.operations.expose(read(ReadConsistency.LINEARIZABLE)
-			.thenComposeAsync((old) -> update(old.map(Versioned::value).orElse(null),
-					old.map(Versioned::version).orElse(0L), function, executor), executor)
-			.thenApply(result));
+		CompletableFuture<Change<V>> change = this.updates.run(this, () -> this.encoding.sizeOf(argument),
+				() -> find(ReadConsistency.LINEARIZABLE).thenApply(StoredValue::of), (old) -> attempt(old, function));
+		return this.operations.expose(change.thenApply(result));
 	}
 
-	private CompletableFuture<Change<V>> update(@Nullable V old, long version, UnaryOperator<@Nullable V> function,
-			Executor executor) {
+	private CompletableFuture<Outcome<StoredValue, Change<V>>> attempt(StoredValue stored,
+			UnaryOperator<@Nullable V> function) {
+		V old = this.encoding.decodeNullable(stored.bytes());
 		V value = function.apply(old);
+		Change<V> change = new Change<>(old, value);
 		if (old == null && value == null) {
-			return CompletableFuture.completedFuture(new Change<>(null, null));
+			return Outcome.withoutWrite(change);
 		}
-		return write(value, version)
-			.thenComposeAsync(
-					(outcome) -> outcome.updated() ? CompletableFuture.completedFuture(new Change<>(old, value))
-							: update(this.encoding.decodeOld(outcome), outcome.oldVersion(), function, executor),
-					executor);
+		byte[] bytes = this.encoding.encodeNullable(value);
+		return write(bytes, 0, Condition.version(stored.version()))
+			.thenApply((answer) -> StoredValue.afterWrite(answer, bytes, change));
 	}
 
 	@Override

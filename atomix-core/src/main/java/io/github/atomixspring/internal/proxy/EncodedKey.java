@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.proxy;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -71,6 +72,17 @@ public record EncodedKey(KeyForm present, @Nullable Migration migration, @Nullab
 	 */
 	public List<KeyForm> forms() {
 		return (this.migration != null) ? List.of(this.present, this.migration.formerForm()) : List.of(this.present);
+	}
+
+	/**
+	 * Returns an object that is equal for keys that surely find the same entry.
+	 */
+	public Object identity() {
+		if (!hasOtherBytes()) {
+			return ByteBuffer.wrap(bytes());
+		}
+		return List.of(ByteBuffer.wrap(bytes()), ByteBuffer.wrap(former()),
+				(this.earlier != null) ? this.earlier.keys().stream().map(EncodedKey::identity).toList() : List.of());
 	}
 
 	/**
