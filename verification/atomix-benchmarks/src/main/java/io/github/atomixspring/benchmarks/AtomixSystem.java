@@ -214,6 +214,11 @@ final class AtomixSystem implements CrowdClient {
 	}
 
 	@Override
+	public CompletableFuture<?> mergeAsync(String key, byte[] value) {
+		return map(key).async().merge(key, value, (old, given) -> given);
+	}
+
+	@Override
 	public BenchmarkLock lock(String name) {
 		return BenchmarkLock.of(this.atomix.lock(name));
 	}

@@ -60,6 +60,14 @@ interface KeyValueSystem extends Node, AutoCloseable {
 	CompletableFuture<?> getAsync(String key);
 
 	/**
+	 * Replaces a value by means of a function, which runs in this process.
+	 * @return completes when it is committed
+	 */
+	default CompletableFuture<?> mergeAsync(String key, byte[] value) {
+		throw new UnsupportedOperationException("There are no merges");
+	}
+
+	/**
 	 * Returns a lock for use by one thread at a time.
 	 * @param name the name, the same for all contenders
 	 */

@@ -39,6 +39,9 @@ enum Step {
 	/** Linearizable get, 256 in flight from one thread. */
 	GET_ASYNC_256(Kind.GET_ASYNC, 256, "get, 256 in flight"),
 
+	/** Merges of one key, 256 in flight from one thread. */
+	MERGE_ASYNC_256(Kind.MERGE_ASYNC, 256, "merge of one key, 256 in flight"),
+
 	/** Nine linearizable gets for each put, one thread. */
 	MIXED_1(Kind.MIXED, 1, "90 % get, 10 % put, 1 thread"),
 
@@ -313,6 +316,9 @@ enum Step {
 
 		/** Gets by one thread that does not wait. */
 		GET_ASYNC,
+
+		/** Merges of one key by one thread that does not wait. */
+		MERGE_ASYNC,
 
 		/** Gets and puts by blocking threads. */
 		MIXED,

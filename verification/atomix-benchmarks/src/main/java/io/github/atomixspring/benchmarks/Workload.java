@@ -92,6 +92,7 @@ final class Workload {
 			case HANDOVER -> handOver(step, duration);
 			case PUT_ASYNC -> async(step, duration, () -> this.system.putAsync(key(), this.value));
 			case GET_ASYNC -> async(step, duration, () -> this.system.getAsync(key()));
+			case MERGE_ASYNC -> async(step, duration, () -> this.system.mergeAsync(key(0), this.value));
 			case PUBLISH_TO_ONE -> publish(step, duration, 1);
 			case PUBLISH_TO_FIFTY -> publish(step, duration, 50);
 			case QUEUE -> handOff(step, duration);

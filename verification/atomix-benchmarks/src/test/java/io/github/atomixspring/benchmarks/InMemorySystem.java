@@ -57,6 +57,11 @@ class InMemorySystem implements KeyValueSystem {
 	}
 
 	@Override
+	public CompletableFuture<?> mergeAsync(String key, byte[] value) {
+		return CompletableFuture.runAsync(() -> this.entries.merge(key, value, (old, given) -> given));
+	}
+
+	@Override
 	public BenchmarkLock lock(String name) {
 		ReentrantLock lock = this.locks.computeIfAbsent(name, (key) -> new ReentrantLock(true));
 		return new BenchmarkLock() {
