@@ -97,6 +97,8 @@ package io.github.atomixspring.primitive;
  * <li>This instance was out of contact with the cluster for so long that its session
  * expired.
  * <li>The primitive was destroyed.
+ * <li>This instance could not decode an event, for example because a newer version of the
+ * application wrote its old or new value. A warning is logged.
  * <li>More than 10,000 events, or 8 MiB of them, were waiting for this instance or for
  * this listener. A listener that is too slow gets one {@code RESYNC} in place of its
  * backlog, and a warning is logged.
