@@ -17,13 +17,16 @@
 package io.github.atomixspring.internal.session;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.primitive.AtomixException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The future a user gets: completed on the executor of callbacks, so that what depends on
- * it runs there. Cancelling it cancels the source.
+ * The future that a user gets. It is completed on the callback executor, so that its
+ * dependent stages run there. Canceling it cancels the source.
  *
  * @param <T> the type of the result
  */
@@ -31,19 +34,50 @@ final class ExposedFuture<T> extends CompletableFuture<T> {
 
 	private final CompletableFuture<T> source;
 
-	private final Executor executor;
+	private final CallbackExecutor executor;
 
-	ExposedFuture(CompletableFuture<T> source, Executor executor) {
+	ExposedFuture(CompletableFuture<T> source, CallbackExecutor executor) {
 		this.source = source;
 		this.executor = executor;
-		source.whenCompleteAsync((value, failure) -> {
-			if (failure != null) {
-				completeExceptionally(AtomixException.unwrap(failure));
-			}
-			else {
-				complete(value);
-			}
-		}, executor);
+		source.whenCompleteAsync(this::finish, executor);
+	}
+
+	private void finish(T value, @Nullable Throwable failure) {
+		Futures.complete(this, value, (failure != null) ? AtomixException.unwrap(failure) : null);
+	}
+
+	@Override
+	public T join() {
+		if (needsAnotherThread()) {
+			arrival().join();
+			finishIfArrived();
+		}
+		return super.join();
+	}
+
+	@Override
+	public T get() throws InterruptedException, ExecutionException {
+		if (needsAnotherThread()) {
+			arrival().get();
+			finishIfArrived();
+		}
+		return super.get();
+	}
+
+	// If all callback threads waited for a further one, none might be left to start. So a
+	// callback that waits for this future completes it itself.
+	private boolean needsAnotherThread() {
+		return !isDone() && this.executor.isCallback();
+	}
+
+	private CompletableFuture<?> arrival() {
+		return anyOf(this, this.source).handle((value, failure) -> true);
+	}
+
+	private void finishIfArrived() {
+		if (this.source.isDone()) {
+			this.source.whenComplete(this::finish);
+		}
 	}
 
 	@Override

@@ -18,11 +18,16 @@ package io.github.atomixspring.internal.spring;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.internal.runtime.DaemonThreads;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.Registration;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +37,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DelayedTasks {
 
+	private static final Log logger = LogFactory.getLog(DelayedTasks.class);
+
+	private static final long RETRY_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private static final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(10),
+			() -> Schedulers.fallback().nanoTime());
+
 	private DelayedTasks() {
 	}
 
@@ -40,8 +52,32 @@ public final class DelayedTasks {
 	 * @return closes to cancel the task
 	 */
 	public static Registration schedule(Scheduler scheduler, Duration delay, Runnable task) {
-		return scheduler.schedule(TimeUnit.NANOSECONDS.convert(delay),
-				() -> DaemonThreads.named("atomix-delayed-task").newThread(task).start());
+		return schedule(scheduler, delay, task, DaemonThreads.named("atomix-delayed-task"));
+	}
+
+	static Registration schedule(Scheduler scheduler, Duration delay, Runnable task, ThreadFactory threads) {
+		AtomicBoolean canceled = new AtomicBoolean();
+		Registration timer = scheduler.schedule(TimeUnit.NANOSECONDS.convert(delay),
+				() -> start(scheduler, () -> threads.newThread(task).start(), canceled));
+		return () -> {
+			canceled.set(true);
+			timer.close();
+		};
+	}
+
+	private static void start(Scheduler scheduler, Runnable start, AtomicBoolean canceled) {
+		try {
+			if (!canceled.get()) {
+				start.run();
+			}
+		}
+		catch (OutOfMemoryError ex) {
+			scheduler.schedule(RETRY_PAUSE, () -> start(scheduler, start, canceled));
+			if (warnings.isDue()) {
+				logger.warn("Timeouts and retries are delayed, because no thread can be started (" + ex.getMessage()
+						+ "). Raise the limit on the threads or the memory of the process");
+			}
+		}
 	}
 
 	/**

@@ -193,8 +193,18 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 			catch (RuntimeException | Error ex) {
 				result.completeExceptionally(ex);
 			}
-		}, this.answers);
+		}, this::answer);
 		return result;
+	}
+
+	private void answer(Runnable completion) {
+		try {
+			this.answers.execute(completion);
+		}
+		catch (OutOfMemoryError ex) {
+			// No thread could be started, and the caller must not wait forever.
+			completion.run();
+		}
 	}
 
 	private Throwable diagnose(String address, Throwable failure) {
