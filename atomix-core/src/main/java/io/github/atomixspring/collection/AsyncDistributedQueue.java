@@ -27,10 +27,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The async API of a {@link DistributedQueue}, with the same operations under the same
  * names, except that {@link #drain(int)} returns the elements that
- * {@link DistributedQueue#drainTo(Collection, int)} adds to a collection. Ending the
- * future of a wait early, for example with {@code cancel} or {@code orTimeout}, withdraws
- * the wait: an element that was just taken returns to its place, and one that was already
- * added stays in the queue.
+ * {@link DistributedQueue#drainTo(Collection, int)} adds to a collection.
+ *
+ * <h2>Timeouts and cancellation</h2>
+ * <p>
+ * Process an element in the chain of stages that receives it. A timeout or a cancellation
+ * at the end of that chain then loses nothing: the element either stays in the queue, or
+ * all functions of the chain run, even that of the ended stage. The rules and their
+ * exceptions are those of {@link io.github.atomixspring.lock.AsyncDistributedLock}.
+ * <p>
+ * Only the calls that wait can be withdrawn. {@link #poll()} and {@link #drain(int)}
+ * remove their elements in any case, so ending their own future early loses them.
+ * <p>
+ * A wait for room is only withdrawn if you end its own future. An element that was
+ * already added stays in the queue.
  *
  * @param <E> the type of the elements
  * @since 0.1.0

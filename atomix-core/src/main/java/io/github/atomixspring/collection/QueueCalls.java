@@ -167,8 +167,9 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	@Override
 	public CompletableFuture<@Nullable E> poll() {
-		return this.operations.expose(remove(1)
-			.thenApply((result) -> result.values().isEmpty() ? null : decodeTaken(result.values().get(0))));
+		return this.operations.handOut(
+				remove(1).thenApply((result) -> result.values().isEmpty() ? null : decodeTaken(result.values().get(0))),
+				Objects::nonNull);
 	}
 
 	@Override
@@ -187,8 +188,10 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	@Override
 	public CompletableFuture<List<E>> drain(int limit) {
 		List<byte[]> drained = new ArrayList<>();
-		return this.operations.expose(drain(limit, drained).thenApply((end) -> Encoding.returned(drained,
-				() -> drained.stream().map(this.encoding::decode).collect(Collectors.toList()))));
+		return this.operations.handOut(
+				drain(limit, drained).thenApply((end) -> Encoding.returned(drained,
+						() -> drained.stream().map(this.encoding::decode).collect(Collectors.toList()))),
+				(elements) -> !drained.isEmpty());
 	}
 
 	private CompletableFuture<Void> drain(int limit, List<byte[]> drained) {

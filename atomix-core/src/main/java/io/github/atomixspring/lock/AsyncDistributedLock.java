@@ -22,9 +22,41 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The async API of a {@link DistributedLock}. A lock that is acquired here belongs to a
- * handle, not to a thread. Ending the future of an acquisition early, for example with
- * {@code cancel} or {@code orTimeout}, withdraws the request; if the lock was granted at
- * the same moment, it is released.
+ * handle, not to a thread. Release the handle in the chain of stages that receives it,
+ * and put a timeout at the end:
+ *
+ * <pre>
+ * lock.async().lock().thenApply((handle) -&gt; {
+ *     try (handle) {
+ *         return work();
+ *     }
+ * }).orTimeout(5, TimeUnit.SECONDS);
+ * </pre>
+ *
+ * <h2>Timeouts and cancellation</h2>
+ * <p>
+ * You can end the future of an acquisition early, or any stage that depends on it, for
+ * example with {@code cancel} or {@code orTimeout}.
+ * <ul>
+ * <li>Before the grant, that withdraws the request and cancels its future, unless another
+ * stage or a thread still waits for it. To time out and wait again later, end a
+ * {@link CompletableFuture#copy() copy}, which never withdraws the request.
+ * <li>After the grant, it does not stop the chain. While the lock is held, even the
+ * function of an ended stage runs, so that it can release the lock.
+ * </ul>
+ * In these cases, you have to cancel the first future yourself, and release the handle if
+ * it has already arrived:
+ * <ul>
+ * <li>The ended stage belongs to another chain, as after {@code allOf}, {@code anyOf} or
+ * {@code other.thenCompose((value) -> lock.async().lock())}. Attach the function that
+ * releases the handle directly to the future of {@code lock()} instead.
+ * <li>The acquisition loses the race of {@code anyOf} or {@code applyToEither}.
+ * <li>Another stage still waits, but does not release the handle, such as one that only
+ * logs.
+ * <li>The ended stage only passes the handle on. If the grant arrives at that moment, the
+ * later stages get the failure in place of the handle. Reactor and Kotlin's {@code await}
+ * can drop a handle in the same way.
+ * </ul>
  *
  * @since 0.1.0
  */

@@ -75,13 +75,17 @@ final class LockCalls implements AsyncDistributedLock {
 	}
 
 	private CompletableFuture<LockHandle> require(Wait<Grant> acquisition) {
-		return this.lock.acquisitions()
-			.waits()
-			.expose(this.lock.own(acquisition), (grant) -> handle(grant.orElseThrow()));
+		return handOut(acquisition, (grant) -> handle(grant.orElseThrow()));
 	}
 
 	private CompletableFuture<Optional<LockHandle>> expose(Wait<Grant> acquisition) {
-		return this.lock.acquisitions().waits().expose(this.lock.own(acquisition), (grant) -> grant.map(this::handle));
+		return handOut(acquisition, (grant) -> grant.map(this::handle));
+	}
+
+	private <R> CompletableFuture<R> handOut(Wait<Grant> acquisition, Function<Optional<Grant>, R> mapping) {
+		return this.lock.acquisitions()
+			.waits()
+			.handOut(this.lock.own(acquisition), mapping, (grant) -> grant.state() == Grant.State.HELD);
 	}
 
 	private LockHandle handle(Grant grant) {

@@ -20,6 +20,7 @@ import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -84,12 +85,12 @@ final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistr
 
 	@Override
 	public CompletableFuture<Map.@Nullable Entry<K, V>> pollFirstEntry() {
-		return this.operations.expose(poll(Range.ALL, false));
+		return this.operations.handOut(poll(Range.ALL, false), Objects::nonNull);
 	}
 
 	@Override
 	public CompletableFuture<Map.@Nullable Entry<K, V>> pollLastEntry() {
-		return this.operations.expose(poll(Range.ALL, true));
+		return this.operations.handOut(poll(Range.ALL, true), Objects::nonNull);
 	}
 
 	/**

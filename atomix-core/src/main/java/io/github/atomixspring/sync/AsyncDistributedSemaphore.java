@@ -22,9 +22,12 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The async API of a {@link DistributedSemaphore}. Each acquisition is for at least one
- * permit, and belongs to a handle. Ending the future of an acquisition early, for example
- * with {@code cancel} or {@code orTimeout}, withdraws the request; if the permits were
- * granted at the same moment, they are released.
+ * permit, and belongs to a handle.
+ * <p>
+ * Release the handle in the chain of stages that receives it. A timeout or a cancellation
+ * at the end of that chain then either withdraws the request, or lets the chain run. The
+ * rules and their exceptions are those of
+ * {@link io.github.atomixspring.lock.AsyncDistributedLock}.
  *
  * @since 0.1.0
  */

@@ -193,7 +193,8 @@ final class CacheClaims {
 	// loader.
 	private CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock, Duration timeout) {
 		try (Registration strict = StrictWaits.set(true)) {
-			return timeout.isZero() ? lock.async().tryLock() : lock.async().tryLock(timeout);
+			// Other callers share the load, so one who cancels must not end the wait.
+			return (timeout.isZero() ? lock.async().tryLock() : lock.async().tryLock(timeout)).copy();
 		}
 	}
 
