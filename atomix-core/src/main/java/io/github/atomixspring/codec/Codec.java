@@ -28,6 +28,16 @@ package io.github.atomixspring.codec;
  * cannot decode it, the write has still taken effect, and they throw an
  * {@code UnreadableResultException} with its bytes.
  *
+ * <h2>Threads</h2>
+ * <p>
+ * A codec must be quick, and must neither block nor call Atomix. Arguments are usually
+ * encoded on the caller's thread. But the results of calls, also of blocking ones, are
+ * usually decoded on the internal thread that receives the cluster's answers. A slow
+ * codec therefore delays all calls of the instance, and a blocking call to Atomix fails
+ * there with an {@link IllegalStateException}. If your codec needs something, such as an
+ * encryption key, load it beforehand. Events and messages are decoded on the thread of
+ * their listener.
+ *
  * <h2>How keys and values are compared</h2>
  * <p>
  * The cluster compares encoded bytes, and never calls your {@code equals}. The stored
