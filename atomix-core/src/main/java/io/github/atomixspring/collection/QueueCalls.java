@@ -191,7 +191,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 		return this.operations.handOut(
 				drain(limit, drained).thenApply((end) -> Encoding.returned(drained,
 						() -> drained.stream().map(this.encoding::decode).collect(Collectors.toList()))),
-				(elements) -> !drained.isEmpty());
+				(elements) -> !elements.isEmpty());
 	}
 
 	private CompletableFuture<Void> drain(int limit, List<byte[]> drained) {

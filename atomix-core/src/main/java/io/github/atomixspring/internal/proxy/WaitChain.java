@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
+import io.github.atomixspring.internal.runtime.Futures;
+import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +69,21 @@ final class WaitChain<R> {
 		this.withdrawal = withdrawal;
 		this.future = new WaitStage<>(this, this.root, executor);
 		this.root.stage = this.future;
+	}
+
+	/**
+	 * Returns the first future of a chain whose call cannot be withdrawn.
+	 * @param granted whether a result contains anything
+	 * @param callbacks completes the future
+	 */
+	static <R> CompletableFuture<R> irrevocable(CompletableFuture<R> call, Predicate<R> granted, Executor callbacks) {
+		WaitChain<R> chain = new WaitChain<>(null, callbacks);
+		call.whenCompleteAsync((result, ex) -> {
+			boolean used = ex == null && granted.test(result);
+			chain.accepts(() -> used);
+			Futures.complete(chain.future, result, (ex != null) ? AtomixException.unwrap(ex) : null);
+		}, callbacks);
+		return chain.future;
 	}
 
 	CompletableFuture<R> future() {
