@@ -213,9 +213,9 @@ final class PrimitiveRegistry {
 				}
 			}
 			else if (!(primitive instanceof SharedPrimitive shared && shared.finishClose())) {
-				throw new IllegalArgumentException(type + " '" + name + "' is in use on this instance with "
-						+ instance.options + " and cannot be obtained with " + options + ": use the same options "
-						+ "everywhere, or close it first");
+				throw new IllegalArgumentException(
+						type + " '" + name + "' is in use on this instance with " + instance.options
+								+ " and cannot be obtained with " + options + ": use the same options " + "everywhere");
 			}
 		}
 	}
@@ -263,12 +263,8 @@ final class PrimitiveRegistry {
 	void close() {
 		this.closed.set(true);
 		for (Instance instance : this.instances.values()) {
-			DistributedPrimitive primitive = instance.primitive.get();
-			if (primitive instanceof SharedPrimitive shared) {
-				shared.closeForAll();
-			}
-			else if (primitive != null) {
-				primitive.close();
+			if (instance.primitive.get() instanceof AbstractPrimitive open) {
+				open.closeForAll();
 			}
 		}
 	}

@@ -25,14 +25,22 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 import io.github.atomixspring.election.DistributedLeaderElection;
+import io.github.atomixspring.internal.bridge.Declarable;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.primitive.DistributedPrimitive;
+import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.session.Sessions;
 import io.github.atomixspring.sync.DistributedSemaphore;
 import io.github.atomixspring.sync.PermitHandle;
+import io.github.atomixspring.testing.LogWatch;
+import io.github.atomixspring.value.DistributedLong;
+import io.github.atomixspring.value.LongOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -52,8 +60,11 @@ class SharedPrimitiveTests {
 
 	private final ExecutorService worker = Executors.newSingleThreadExecutor();
 
+	private final LogWatch log = new LogWatch();
+
 	@AfterEach
 	void stop() {
+		this.log.close();
 		this.worker.shutdownNow();
 	}
 
@@ -191,10 +202,148 @@ class SharedPrimitiveTests {
 	@Test
 	void watchdogFreesEverything() throws Exception {
 		assertThat(inWorker(() -> acquireAll(this.node, "worker"))).containsOnly(true);
-		this.node.lock("a").close();
+		inWorker(() -> this.node.lock("a")).close();
 		this.node.semaphore("a", 1).close();
 		this.node.election("a").close();
 		assertThat(acquireAll(this.other, "other")).containsOnly(true);
+		assertThat(this.log.warnings()).hasSize(3);
+	}
+
+	@Test
+	void threadThatHasPassedTheLockToAWorkerFreesIt() throws Exception {
+		try (DistributedLock lock = this.node.lock("a")) {
+			assertThat(inWorker(() -> lock.tryLock())).isTrue();
+		}
+		assertThat(this.other.lock("a").isLocked()).isFalse();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false,false", "false,true", "true,false", "true,true" })
+	void blockThatReturnsBeforeItLocksTakesNothingAndWarns(boolean handle, boolean triedBefore) throws Exception {
+		if (triedBefore) {
+			this.node.lock("a").lock();
+			this.node.lock("a").unlock();
+		}
+		try (DistributedLock lock = this.node.lock("a")) {
+			inWorker(() -> handle ? this.node.lock("a").async().lock() : this.node.lock("a").tryLock());
+			assertThat(lock.isLocked()).isTrue();
+		}
+		assertThat(this.other.lock("a").isLocked()).isTrue();
+		assertThat(this.log.warnings()).singleElement().asString().contains("lock 'a'", "forceUnlock");
+	}
+
+	@Test
+	void closeThatGivesUpItsOwnPartDoesNotWarn() throws Exception {
+		this.node.lock("a").lock();
+		this.node.semaphore("a", 2).acquire();
+		this.node.election("a").campaign("main");
+		inWorker(() -> List.of(this.node.lock("a").async().lock(), this.node.semaphore("a", 2).tryAcquire(),
+				this.node.election("a").campaign("worker")));
+		this.node.lock("a").close();
+		this.node.semaphore("a", 2).close();
+		this.node.election("a").close();
+		assertThat(this.log.warnings()).isEmpty();
+	}
+
+	@Test
+	void closeThatLeavesACandidateToAnotherThreadWarns() throws Exception {
+		inWorker(() -> this.node.election("a").campaign("first"));
+		this.node.election("a").campaign("first");
+		this.node.election("a").close();
+		assertThat(this.log.warnings()).singleElement().asString().contains("election 'a'", "resign");
+	}
+
+	@Test
+	void electionThatIsClosedThroughTheReferenceOfItsCandidateDoesNotWarn() throws Exception {
+		DistributedLeaderElection election = inWorker(() -> this.node.election("a"));
+		inWorker(() -> election.campaign("first"));
+		election.close();
+		assertThat(this.other.election("a").leadership().candidates()).isEmpty();
+		assertThat(this.log.warnings()).isEmpty();
+	}
+
+	@Test
+	void onlyUserFreesItsHandleOnAnotherThread() throws Exception {
+		PermitHandle rivalPermit = this.other.semaphore("a", 1).async().acquire().join();
+		LockHandle rival = this.other.lock("a").async().lock().join();
+		try (DistributedLock lock = this.node.lock("a"); DistributedSemaphore semaphore = this.node.semaphore("a", 1)) {
+			assertThat(lock.async().tryLock().join()).isEmpty();
+			assertThat(semaphore.async().tryAcquire().join()).isEmpty();
+			rival.close();
+			rivalPermit.close();
+			inWorker(() -> List.of(lock.async().lock().join(), semaphore.async().acquire().join()));
+		}
+		assertThat(acquireAll(this.other, "other")).containsOnly(true);
+		assertThat(this.log.warnings()).isEmpty();
+	}
+
+	@Test
+	void closeThatMayHaveMeantTheHandleOfAnotherThreadWarnsIfTheLockHasOtherUsers() throws Exception {
+		this.node.lock("a").isLocked();
+		try (DistributedLock lock = this.node.lock("a")) {
+			lock.async().lock().join().close();
+			inWorker(() -> lock.async().lock().join());
+		}
+		assertThat(this.other.lock("a").isLocked()).isTrue();
+		assertThat(this.log.warnings()).singleElement().asString().contains("lock 'a'", "handle");
+	}
+
+	@Test
+	void closeOfAFieldSparesTheHandleThatHasWaitedBehindItsOwn() throws Exception {
+		CompletableFuture<LockHandle> next;
+		try (DistributedLock field = this.node.lock("a"); LockHandle handle = field.async().lock().join()) {
+			next = inWorker(() -> field.async().lock());
+		}
+		assertThat(next).succeedsWithin(TIMEOUT).matches(LockHandle::isHeld);
+		assertThat(this.log.warnings()).isEmpty();
+	}
+
+	@Test
+	void fieldStaysOpenWhenItsThreadsCloseTheirHandles() throws Exception {
+		DistributedLock field = this.node.lock("a");
+		inWorker(() -> {
+			try (field) {
+				return field.async().lock().join();
+			}
+		});
+		assertThat(field.tryLock()).isTrue();
+	}
+
+	@Test
+	void secondCloseSparesTheHandleOfAnotherThread() throws Exception {
+		DistributedLock lock = this.node.lock("a");
+		lock.lock();
+		CompletableFuture<LockHandle> next = inWorker(() -> this.node.lock("a").async().lock());
+		lock.close();
+		lock.close();
+		assertThat(next).succeedsWithin(TIMEOUT).matches(LockHandle::isHeld);
+	}
+
+	@Test
+	void objectsThatAreKeptOpenOnlyLoseThePartOfTheClosingThread() throws Exception {
+		List<DistributedPrimitive> kept = inWorker(
+				() -> List.of(this.node.lock("a"), this.node.semaphore("a", 1), this.node.election("a")));
+		kept.forEach((primitive) -> ((Declarable) primitive).keepOpen());
+		inWorker(() -> acquireAll(this.node, "worker"));
+		kept.forEach(DistributedPrimitive::close);
+		assertThat(acquireAll(this.other, "other")).containsOnly(false);
+		assertThat(this.log.warnings()).hasSize(3);
+		this.worker.submit(() -> kept.forEach(DistributedPrimitive::close)).get();
+		this.cluster.advance(Duration.ofSeconds(11));
+		assertThat(this.other.lock("a").isLocked()).isFalse();
+		assertThat(this.other.semaphore("a", 1).availablePermits()).isOne();
+		assertThat(this.other.election("a").leadership().candidates()).containsExactly("other");
+		assertThat(kept).containsExactly(this.node.lock("a"), this.node.semaphore("a", 1), this.node.election("a"));
+	}
+
+	@Test
+	void shutdownClosesWhatIsKeptOpen() {
+		DistributedLong counter = this.node.atomicLong("a", LongOptions.defaults());
+		((Declarable) counter).keepOpen();
+		counter.close();
+		assertThat(counter.incrementAndGet()).isOne();
+		this.node.close();
+		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(counter::get);
 	}
 
 	@Test

@@ -217,13 +217,16 @@ final class Candidacies {
 	/**
 	 * Takes out the candidates that a thread has entered, unless another running thread
 	 * has entered them too. Called in the mailbox.
+	 * @return whether any was taken out
 	 */
-	void resignAll(Thread thread) {
+	boolean resignAll(Thread thread) {
+		int before = this.candidacies.size();
 		for (Candidacy candidacy : List.copyOf(this.candidacies.values())) {
 			if (candidacy.removeThread(thread)) {
 				resign(candidacy.name());
 			}
 		}
+		return this.candidacies.size() < before;
 	}
 
 	private CompletableFuture<Result> leave(String candidate) {

@@ -37,9 +37,8 @@ import io.github.atomixspring.primitive.Registration;
  * <li>After {@code anoint}, the old leader goes to the end of the queue.
  * <li>Candidates enter again in each new session until they resign or are evicted, or the
  * election is destroyed.
- * <li>{@link #close()} removes the candidates that the calling thread has entered, or all
- * of this instance if that thread has never campaigned. It leaves the candidate of
- * {@code @LeaderOnly} alone. {@code destroy()} removes all candidates of all instances.
+ * <li>Do not {@linkplain #close() close} an election: call {@link #resign(String)}.
+ * {@code destroy()} removes all candidates of all instances.
  * </ul>
  * <p>
  * If the instance reconnects with the same session before another leader is elected, the

@@ -23,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.bridge.ManagedElection;
 import io.github.atomixspring.internal.bridge.TermAwareElection;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.Event;
@@ -48,8 +47,7 @@ import org.jspecify.annotations.Nullable;
  * no event came between question and answer: only then it is certain that the answer is
  * not older than an event.
  */
-final class ElectionProxy extends SharedPrimitive
-		implements DistributedLeaderElection, TermAwareElection, ManagedElection {
+final class ElectionProxy extends SharedPrimitive implements DistributedLeaderElection, TermAwareElection {
 
 	private static final Duration PAUSE = Duration.ofMillis(250);
 
@@ -80,8 +78,6 @@ final class ElectionProxy extends SharedPrimitive
 	private boolean stale;
 
 	private boolean reading;
-
-	private volatile boolean keptOpen;
 
 	/**
 	 * Creates an election.
@@ -375,22 +371,13 @@ final class ElectionProxy extends SharedPrimitive
 	}
 
 	@Override
-	public void keepOpen() {
-		this.keptOpen = true;
-	}
-
-	@Override
-	protected boolean isKeptOpen() {
-		return this.keptOpen;
-	}
-
-	@Override
-	protected void releaseOwn(ThreadUse use) {
+	protected boolean releaseOwn(ThreadUse use) {
 		Thread thread = Thread.currentThread();
-		mailbox().execute(() -> {
-			this.candidacies.resignAll(thread);
+		return mailbox().call(() -> {
+			boolean resigned = this.candidacies.resignAll(thread);
 			forgetUnlessWanted();
-		});
+			return resigned;
+		}).join();
 	}
 
 	@Override

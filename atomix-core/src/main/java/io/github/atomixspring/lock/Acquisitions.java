@@ -72,6 +72,8 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	private final Consumer<Grant> lossHandler;
 
+	private final Runnable onGrantEnded;
+
 	/**
 	 * The leases of the waiting requests, by request number.
 	 */
@@ -92,15 +94,17 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 * @param clock the clock of leases in nanoseconds
 	 * @param lossHandler is told of each lost grant once, in the mailbox or on an
 	 * internal thread
+	 * @param onGrantEnded called in the mailbox when a grant was released or lost
 	 */
 	Acquisitions(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, LongSupplier clock,
-			Consumer<Grant> lossHandler) {
+			Consumer<Grant> lossHandler, Runnable onGrantEnded) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
 		this.waits = new WaitList<>(session, id, mailbox, this);
 		this.clock = clock;
 		this.lossHandler = lossHandler;
+		this.onGrantEnded = onGrantEnded;
 	}
 
 	/**
@@ -262,6 +266,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	public void returned(long number, Grant grant) {
 		if (this.held.remove(number) != null) {
 			grant.end(Grant.State.RELEASED, "it was released");
+			this.onGrantEnded.run();
 		}
 	}
 
@@ -287,6 +292,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	private void lose(Grant grant, String reason) {
 		this.held.remove(grant.number());
 		grant.end(Grant.State.LOST, reason);
+		this.onGrantEnded.run();
 		this.lossHandler.accept(grant);
 	}
 

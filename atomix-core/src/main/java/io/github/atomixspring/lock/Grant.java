@@ -96,6 +96,8 @@ final class Grant {
 		this.reason = why;
 		this.state = newState;
 		Registration old = this.timer;
+		// The timer refers to the lock, which must not stay in memory with this grant.
+		this.timer = null;
 		if (old != null) {
 			old.close();
 		}

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.lock;
 
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -77,7 +78,8 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 		this.callerLocks = CallerContext.of(session).locks();
 		this.listeners = new ListenerSet<>(session, "lock '" + name + "'");
 		this.acquisitions = new Acquisitions(session, id(), mailbox(), clock,
-				(grant) -> this.listeners.forEach((listener) -> listener.onLost(name, grant.token())));
+				(grant) -> this.listeners.forEach((listener) -> listener.onLost(name, grant.token())),
+				this::retainIfUsed);
 		this.calls = new LockCalls(operations(), this);
 		this.async = new LockCalls(operations().forUsers(), this);
 	}
@@ -166,17 +168,16 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 	}
 
 	CompletableFuture<Void> release(Grant grant) {
-		CompletableFuture<Void> released = this.acquisitions.unlock(grant);
-		released.whenComplete((result, ex) -> mailbox().execute(this::retainIfUsed));
-		return released;
+		return this.acquisitions.unlock(grant);
 	}
 
 	/**
 	 * Keeps this instance in memory only while it is used. Applications create thousands
-	 * of locks, such as one for each order, so unused ones must be garbage collected.
+	 * of locks, such as one for each order, so unused ones must be garbage collected. A
+	 * lost hold does not count, because its thread may never unlock.
 	 */
 	private void retainIfUsed() {
-		retain(isUsed());
+		retain(isAcquired() || !this.listeners.isEmpty());
 	}
 
 	@Override
@@ -229,8 +230,13 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 
 	private void track(Grant grant) {
 		if (this.callerLocks.isTracked()) {
-			this.callerLocks.acquired(name(),
-					new CallerLocks.Hold(name(), grant.token(), () -> this.acquisitions.isHeld(grant), null));
+			// The record of a lost lock stays with its thread, and must not keep this
+			// object in memory.
+			WeakReference<Acquisitions> reference = new WeakReference<>(this.acquisitions);
+			this.callerLocks.acquired(name(), new CallerLocks.Hold(name(), grant.token(), () -> {
+				Acquisitions present = reference.get();
+				return present != null && present.isHeld(grant);
+			}, null));
 		}
 	}
 
@@ -240,7 +246,6 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 		ThreadHold hold = requireHold();
 		if (this.acquisitions.checkLost(hold.grant())) {
 			this.holds.remove(Thread.currentThread());
-			mailbox().execute(this::retainIfUsed);
 			throw this.acquisitions.lost(hold.grant());
 		}
 		if (hold.leave()) {
@@ -254,7 +259,7 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 	}
 
 	@Override
-	protected void releaseOwn(ThreadUse use) {
+	protected boolean releaseOwn(ThreadUse use) {
 		ThreadHold hold = this.holds.get(Thread.currentThread());
 		if (hold != null) {
 			// In atomix.lock(name).close(), the call does not end a try-with-resources
@@ -269,6 +274,7 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 				release(abandoned.grant());
 			}
 		});
+		return hold != null;
 	}
 
 	private void leave(ThreadHold hold, int entries) {
@@ -292,6 +298,11 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 	@Override
 	public void endProtection() {
 		Optional.ofNullable(this.holds.get(Thread.currentThread())).ifPresent(ThreadHold::endProtection);
+	}
+
+	@Override
+	public void protectHandleFromClose() {
+		disown();
 	}
 
 	@Override

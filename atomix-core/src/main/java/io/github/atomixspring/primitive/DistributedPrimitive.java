@@ -31,6 +31,11 @@ package io.github.atomixspring.primitive;
  * any other {@link AtomixException} means that the write had no effect. Reads are
  * linearizable, and so never stale, unless {@link ReadConsistency#SEQUENTIAL} is
  * requested. A read that gets no response throws {@link UnavailableException}.
+ * <li>The writes of one instance to one primitive take effect in the order of the calls,
+ * even if it does not wait for them. A method that reads before it writes, such as
+ * {@code merge}, can be overtaken by later calls. An asynchronous read may also see
+ * writes that were called after it, so wait for its result before you overwrite the
+ * value.
  * <li>A method waits for the cluster for at most the operation timeout of the node. A
  * method that also waits for other callers, such as {@code lock} and {@code take}, has
  * its own timeout or waits indefinitely. A blocking method that declares
@@ -130,19 +135,48 @@ public interface DistributedPrimitive extends AutoCloseable {
 	PrimitiveType type();
 
 	/**
-	 * Releases everything that this object holds in the cluster, such as locks, permits,
-	 * candidacies, memberships, consumers and listeners, and ends all waits on it. Does
-	 * not wait for the cluster, and does not delete the replicated data. Closing twice
-	 * has no effect; any other use of a closed object throws
-	 * {@link PrimitiveClosedException}. Getting the name again returns a new object.
+	 * Closes this object. <b>Do not close primitives:</b> all threads of an instance
+	 * share them, and the shutdown closes them. Call {@code unlock()} or
+	 * {@code release()} in a {@code finally} block. In asynchronous code, close the
+	 * handle. Close a primitive only when the instance is done with its name for good, to
+	 * free its memory. A lock does not even need that.
 	 * <p>
-	 * All threads of an instance share this object. A thread that has tried to acquire a
-	 * lock or a semaphore, or has campaigned in an election, therefore only gives up its
-	 * own holds, waits, candidates and listeners, and the object stays open if other
-	 * threads use it. Any other thread closes it for all, and a warning is logged if they
-	 * lose something.
+	 * Closing releases what this object holds, such as locks, permits, candidates,
+	 * memberships, consumers and listeners, and ends all waits on it. It does not wait
+	 * for the cluster, and deletes no data. Other methods then throw
+	 * {@link PrimitiveClosedException}, and getting the name again returns a new object.
+	 * There are two exceptions:
+	 * <ul>
+	 * <li><b>What Spring uses stays open until the shutdown,</b> even if you get it by
+	 * its name. That covers injected primitives, singleton beans, and the primitives of
+	 * annotated listeners and of the starter's own features. Closing such a lock,
+	 * semaphore or election only gives up the calling thread's own part: its holds,
+	 * waits, handles, candidates and listeners. Closing any other kind has no effect.
+	 * <li><b>A thread that has ever tried to acquire a lock or a semaphore, or has
+	 * campaigned in an election, only gives up its own part.</b> So does a thread that
+	 * has got a lock by its name, as other code has, and closes it without trying to
+	 * lock. That case logs a warning if the lock stays held. The object stays open if
+	 * other threads use it.
+	 * </ul>
 	 * <p>
-	 * You rarely need this method, because all primitives are closed at shutdown.
+	 * These risks remain:
+	 * <ul>
+	 * <li>Any other thread closes the object for all, and a warning is logged if they
+	 * lose a lock or permits. That suits a watchdog with the holder's reference. But it
+	 * also happens when a block returns early with a semaphore, an election, or a lock
+	 * from a field. On a pooled thread, the result depends on what that thread did
+	 * before.
+	 * <li>A second {@code close()} can free the next holder's lock, for example from a
+	 * timer that was not canceled. Use a lease instead.
+	 * <li>A nested block can end the hold of the block around it, and with it the fencing
+	 * of that hold.
+	 * <li>If one thread releases permits that another has acquired, closing the semaphore
+	 * can release the permits of other work.
+	 * <li>Reactor's {@code using} and Kotlin's {@code use} may close on another thread
+	 * than the one that requested a handle. That is only sure to release the handle if no
+	 * other code of the instance uses the name, and there is one request at a time.
+	 * Otherwise the handle can stay held, usually with a warning.
+	 * </ul>
 	 */
 	@Override
 	void close();

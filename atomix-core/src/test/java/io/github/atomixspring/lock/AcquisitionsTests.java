@@ -317,7 +317,8 @@ class AcquisitionsTests {
 			this.session = cluster.connect(name).withTimers(this::schedule);
 			this.mailbox = new Mailbox(this.session);
 			this.acquisitions = new Acquisitions(this.session, LOCK, this.mailbox,
-					() -> CLOCK_ORIGIN + cluster.nanoTime() + this.pause.toNanos(), this.losses::add);
+					() -> CLOCK_ORIGIN + cluster.nanoTime() + this.pause.toNanos(), this.losses::add, () -> {
+					});
 			this.session.subscribe(LOCK, this);
 			this.acquisitions.onStart(this.session.id());
 		}

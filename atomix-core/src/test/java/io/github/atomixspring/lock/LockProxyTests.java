@@ -109,6 +109,23 @@ class LockProxyTests {
 	}
 
 	@Test
+	void lockWhoseLeaseHasRunOutIsLeftToTheGarbageCollector() throws Exception {
+		List<DistributedLock> used = new ArrayList<>(
+				List.of(create(this.cluster.connect("thread")), create(this.cluster.connect("handle"))));
+		assertThat(used.get(0).tryLock(Duration.ZERO, Duration.ofSeconds(1))).isTrue();
+		this.cluster.advance(Duration.ofSeconds(2));
+		used.get(1).async().lock(Duration.ofSeconds(1)).join();
+		// The lease has only ended here, so no event of the cluster follows.
+		this.cluster.advance(Duration.ofMillis(960));
+		Map<DistributedLock, String> kept = new WeakHashMap<>(Map.of(used.get(0), "thread", used.get(1), "handle"));
+		used.clear();
+		await().pollInterval(Duration.ofMillis(100)).untilAsserted(() -> {
+			System.gc();
+			assertThat(List.copyOf(kept.values())).isEmpty();
+		});
+	}
+
+	@Test
 	void lockIsReentrantForItsThreadOnly() throws Exception {
 		this.lock.lock();
 		assertThat(this.lock.tryLock()).isTrue();

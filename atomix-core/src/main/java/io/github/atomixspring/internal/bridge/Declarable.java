@@ -16,11 +16,12 @@
 
 package io.github.atomixspring.internal.bridge;
 
+import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the Spring module tell a primitive that its options come from properties, which
- * its public options cannot say.
+ * Lets the Spring module tell a primitive what its public options cannot say: that they
+ * come from properties, and that a bean depends on it.
  */
 public interface Declarable {
 
@@ -36,5 +37,12 @@ public interface Declarable {
 	 * Returns what does not fit the cluster and what to do, or null if everything fits.
 	 */
 	@Nullable String problem();
+
+	/**
+	 * Keeps this object open until the result or the node is closed. Meanwhile,
+	 * {@code close()} only gives up the caller's part of a lock, a semaphore or an
+	 * election, and has no effect on other primitives.
+	 */
+	Registration keepOpen();
 
 }

@@ -17,7 +17,8 @@
 package io.github.atomixspring.internal.bridge;
 
 /**
- * A lock that {@code @Locked} shares with the code of the application.
+ * A lock that {@code @Locked} or the lock registry shares with the code of the
+ * application.
  */
 public interface ManagedLock {
 
@@ -31,6 +32,12 @@ public interface ManagedLock {
 	 * Undoes {@link #protectFromClose()}, just before the thread unlocks.
 	 */
 	void endProtection();
+
+	/**
+	 * Keeps {@code close()} from ending the request for a handle that the calling thread
+	 * has just made, unless it closes the lock for all.
+	 */
+	void protectHandleFromClose();
 
 	/**
 	 * Returns whether the calling thread holds the lock. Unlike the public method, this

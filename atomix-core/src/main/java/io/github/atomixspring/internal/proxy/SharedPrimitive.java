@@ -20,9 +20,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +36,9 @@ import org.slf4j.LoggerFactory;
  * All threads of a node get the same object, so the end of one thread's
  * try-with-resources block must not take anything from the others.
  * <p>
- * A thread that has tried to acquire the primitive only gives up its own part when it
- * closes it. Any other thread, such as a watchdog, closes it for all.
+ * The rules are in {@link io.github.atomixspring.primitive.DistributedPrimitive#close()}.
+ * Different programs make the same calls, so no rule suits all of them. Released programs
+ * depend on each of these rules.
  */
 public abstract class SharedPrimitive extends AbstractPrimitive {
 
@@ -57,7 +60,23 @@ public abstract class SharedPrimitive extends AbstractPrimitive {
 	/** Whether a thread has closed this object, and none has obtained it since. */
 	private boolean closePending;
 
+	private long obtains;
+
 	private long closes;
+
+	/**
+	 * The value of {@link #obtains} at the latest request for a handle by a thread that
+	 * has never obtained this object.
+	 */
+	private long passedOnAt;
+
+	/** The thread that has made the latest request for a handle. */
+	private @Nullable ThreadUse latestRequester;
+
+	private BooleanSupplier latestIsActive = () -> false;
+
+	/** Whether the present users have had several requests for handles at once. */
+	private boolean overlapping;
 
 	private boolean graceRunning;
 
@@ -74,7 +93,7 @@ public abstract class SharedPrimitive extends AbstractPrimitive {
 		synchronized (this.uses) {
 			if (!this.retired) {
 				this.closePending = false;
-				use().obtained();
+				use().obtained(++this.obtains);
 				return true;
 			}
 		}
@@ -101,39 +120,106 @@ public abstract class SharedPrimitive extends AbstractPrimitive {
 	 */
 	protected final <T> Wait<T> own(WaitList<T> waits, Wait<T> wait, Predicate<T> held) {
 		ThreadUse use = use();
-		use.attempt();
-		use.addRequest(() -> !wait.outcome().isDone() || (wait.isGranted() && held.test(wait.outcome().join().get())),
-				() -> {
-					mailbox().execute(() -> waits.withdraw(wait, closedException()));
-					// Gives the grant back if the wait has already ended with one.
-					waits.withdraw(wait);
-				});
+		use.attemptForHandle();
+		BooleanSupplier active = () -> !wait.outcome().isDone()
+				|| (wait.isGranted() && held.test(wait.outcome().join().get()));
+		use.addRequest(active, () -> {
+			mailbox().execute(() -> waits.withdraw(wait, closedException()));
+			// Gives the grant back if the wait has already ended with one.
+			waits.withdraw(wait);
+		});
+		synchronized (this.uses) {
+			this.overlapping |= this.latestIsActive.getAsBoolean();
+			this.latestIsActive = active;
+			this.latestRequester = use;
+			this.passedOnAt = (use.obtainedAs() == 0) ? this.obtains : this.passedOnAt;
+		}
 		mailbox().execute(use::arrived);
 		return wait;
+	}
+
+	/**
+	 * Undoes {@link #own} for the request that the calling thread has just made.
+	 */
+	protected final void disown() {
+		synchronized (this.uses) {
+			use().forgetLatestRequest();
+			this.latestRequester = null;
+		}
 	}
 
 	@Override
 	public final void close() {
 		ThreadUse use = use();
-		if (use.hasAttempted() || isKeptOpen()) {
-			use.close();
-			releaseOwn(use);
-			closeIf(this::retireIfUnused);
-			return;
+		boolean changedThreads;
+		boolean endsPipeline;
+		boolean onlyOwnPart;
+		synchronized (this.uses) {
+			boolean last = ++this.closes == this.obtains;
+			changedThreads = mayHaveChangedThreads(use);
+			endsPipeline = last && changedThreads && !isKeptOpen();
+			onlyOwnPart = use.hasAttempted() || isKeptOpen() || leavesBlockEarly(use);
+			this.retired |= endsPipeline || !onlyOwnPart;
+			this.overlapping &= !last;
 		}
-		if (!isClosed() && mailbox().call(this::isAcquired).join()) {
-			logger.warn("The thread '{}' has closed the {}, which other threads of this instance were using. They "
-					+ "have lost it, and are not stopped. All threads share this object, so remove the close() or "
-					+ "the try-with-resources unless that was intended", Thread.currentThread().getName(), this);
+		if (endsPipeline) {
+			closeForAll();
 		}
-		closeForAll();
+		else if (onlyOwnPart) {
+			closeOwnPart(use, changedThreads || use.hasJustObtained() || !use.hasAttempted());
+		}
+		else {
+			// Closing an election that was obtained earlier is a usual way to resign.
+			if ((type() != PrimitiveType.ELECTION || use.hasJustObtained()) && affectsOthers()) {
+				logger.warn("The thread '{}' has closed the {}, which other threads of this instance were using. They "
+						+ "have lost it, and are not stopped. All threads share this object, so remove the close() or "
+						+ "the try-with-resources unless that was intended", Thread.currentThread().getName(), this);
+			}
+			closeForAll();
+		}
+	}
+
+	/**
+	 * Returns whether the closing code may have requested the only handle on another
+	 * thread, as in Reactor's {@code using} and in a coroutine.
+	 */
+	private boolean mayHaveChangedThreads(ThreadUse use) {
+		return this.latestRequester != null && this.latestRequester != use && use.usesOnlyHandles() && !this.overlapping
+				&& this.latestIsActive.getAsBoolean();
+	}
+
+	/**
+	 * Returns whether the thread has obtained a lock that others obtain too, and has
+	 * neither tried to acquire it nor passed it on to a thread that requested a handle.
+	 */
+	private boolean leavesBlockEarly(ThreadUse use) {
+		return type() == PrimitiveType.LOCK && use.hasJustObtained() && this.obtains > 1
+				&& this.passedOnAt < use.obtainedAs();
+	}
+
+	private void closeOwnPart(ThreadUse use, boolean mayMeanOthers) {
+		boolean withdrawn = use.close();
+		boolean released = releaseOwn(use);
+		if (!closeIf(this::retireIfUnused) && mayMeanOthers && !withdrawn && !released && affectsOthers()) {
+			logger.warn(
+					"The thread '{}' has closed the {}, which stays with the other threads or handles that use it. "
+							+ "Remove the close() or the try-with-resources. To {}",
+					Thread.currentThread().getName(), this, switch (type()) {
+						case LOCK -> "free the lock, call unlock() on it or on its handle, or forceUnlock(token)";
+						case SEMAPHORE -> "free permits, call release() on the semaphore or on their handle";
+						default -> "take a candidate out, call resign(candidate)";
+					});
+		}
+	}
+
+	private boolean affectsOthers() {
+		return !isClosed() && !CallerContext.of(session()).isShuttingDown() && mailbox().call(this::isAcquired).join();
 	}
 
 	private boolean retireIfUnused() {
 		synchronized (this.uses) {
 			this.retired |= !isUsed() && !isKeptOpen() && !expectsOtherThreads();
 			this.closePending = true;
-			this.closes++;
 			if (!this.retired && !this.graceRunning && type() != PrimitiveType.LOCK) {
 				beginGracePeriod();
 			}
@@ -182,17 +268,11 @@ public abstract class SharedPrimitive extends AbstractPrimitive {
 	}
 
 	/**
-	 * Returns whether only the shutdown of the node closes this object.
-	 */
-	protected boolean isKeptOpen() {
-		return false;
-	}
-
-	/**
 	 * Gives back what the calling thread holds, without waiting for the cluster. This
 	 * object may already be closed.
+	 * @return whether there was anything to give back
 	 */
-	protected abstract void releaseOwn(ThreadUse use);
+	protected abstract boolean releaseOwn(ThreadUse use);
 
 	/**
 	 * Returns, in the mailbox, whether any thread holds this primitive or waits for it.

@@ -43,14 +43,25 @@ public final class ThreadUse {
 
 	private boolean justObtained;
 
+	/** The number of the thread's latest call that obtained the object, or zero. */
+	private long obtainedAs;
+
+	/** Whether the thread has ever tried to acquire without a handle. */
+	private boolean blocks;
+
 	/**
 	 * Whether the thread has obtained the object, and its first call is still to come.
 	 */
 	private volatile boolean expected;
 
-	void obtained() {
+	void obtained(long number) {
+		this.obtainedAs = number;
 		this.justObtained = true;
 		this.expected = true;
+	}
+
+	long obtainedAs() {
+		return this.obtainedAs;
 	}
 
 	/**
@@ -65,9 +76,14 @@ public final class ThreadUse {
 	}
 
 	/**
-	 * Notes that the thread tries to acquire the primitive.
+	 * Notes that the thread tries to acquire the primitive without a handle.
 	 */
 	public void attempt() {
+		this.blocks = true;
+		attemptForHandle();
+	}
+
+	void attemptForHandle() {
 		if (this.justObtained) {
 			// A pooled thread may have made the earlier requests for other work.
 			disownRequests();
@@ -78,6 +94,10 @@ public final class ThreadUse {
 
 	boolean hasAttempted() {
 		return this.attempted;
+	}
+
+	boolean usesOnlyHandles() {
+		return !this.blocks;
 	}
 
 	/**
@@ -104,6 +124,10 @@ public final class ThreadUse {
 		this.requests.add(new Request(this.block, active, withdrawal));
 	}
 
+	void forgetLatestRequest() {
+		this.requests.remove(this.requests.size() - 1);
+	}
+
 	/**
 	 * Removes a listener when the thread closes the primitive.
 	 * @return the registration for the application
@@ -116,7 +140,12 @@ public final class ThreadUse {
 		};
 	}
 
-	void close() {
+	/**
+	 * Removes the thread's listeners, and ends the requests of its block.
+	 * @return whether any request was still waiting or held
+	 */
+	boolean close() {
+		boolean withdrawn = false;
 		this.expected = false;
 		this.listeners.forEach(Registration::close);
 		this.listeners.clear();
@@ -128,8 +157,10 @@ public final class ThreadUse {
 			Request request = this.requests.remove(this.requests.size() - 1);
 			if (request.active().getAsBoolean()) {
 				request.withdrawal().run();
+				withdrawn = true;
 			}
 		}
+		return withdrawn;
 	}
 
 	private record Request(long block, BooleanSupplier active, Runnable withdrawal) {

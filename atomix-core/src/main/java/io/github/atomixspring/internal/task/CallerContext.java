@@ -45,6 +45,8 @@ public final class CallerContext {
 
 	private final CallerLocks locks = new CallerLocks();
 
+	private volatile boolean shuttingDown;
+
 	/**
 	 * Returns the context of the node that a session belongs to, or a new one for a mock.
 	 */
@@ -81,6 +83,18 @@ public final class CallerContext {
 
 	public CallerLocks locks() {
 		return this.locks;
+	}
+
+	/**
+	 * Notes that the application has begun to shut down, so that its beans are expected
+	 * to close their primitives.
+	 */
+	public void beginShutdown() {
+		this.shuttingDown = true;
+	}
+
+	public boolean isShuttingDown() {
+		return this.shuttingDown;
 	}
 
 	/**

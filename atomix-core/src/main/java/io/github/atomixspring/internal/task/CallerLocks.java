@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -96,11 +97,13 @@ public final class CallerLocks {
 	}
 
 	/**
-	 * Returns the locks of the calling thread, in the order of their acquisition.
+	 * Returns the locks of the calling thread, in the order of their acquisition. A lost
+	 * grant is included even if nested code has acquired the lock anew, because that code
+	 * may write what was read under the lost grant.
 	 */
 	public List<Hold> current() {
 		Map<Object, Hold> own = this.holds.get();
-		return (own != null) ? List.copyOf(own.values()) : List.of();
+		return (own != null) ? own.values().stream().flatMap(Hold::withLost).toList() : List.of();
 	}
 
 	/**
@@ -154,6 +157,10 @@ public final class CallerLocks {
 			if (this.afterFencing != null) {
 				this.afterFencing.run();
 			}
+		}
+
+		private Stream<Hold> withLost() {
+			return (this.lost != null) ? Stream.of(this.lost, this) : Stream.of(this);
 		}
 
 		private Hold followedBy(Hold next) {

@@ -25,9 +25,9 @@ import java.util.concurrent.ThreadFactory;
 
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.election.LeadershipEvent;
-import io.github.atomixspring.internal.bridge.ManagedElection;
 import io.github.atomixspring.internal.bridge.TermAwareElection;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
@@ -80,10 +80,7 @@ class Candidacy {
 
 	Candidacy(Scheduler scheduler, DistributedLeaderElection election, String candidate, TermListener listener) {
 		this.scheduler = scheduler;
-		this.election = election;
-		if (election instanceof ManagedElection managed) {
-			managed.keepOpen();
-		}
+		this.election = Declarations.keepOpen(election);
 		this.candidate = candidate;
 		this.listener = listener;
 	}

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +104,8 @@ public class AtomixMetadataStore implements ListenableMetadataStore {
 		Assert.notNull(atomix, "'atomix' must not be null");
 		MapOptions<String, String> options = MapOptions.of(CODEC, CODEC);
 		this.atomix = atomix;
-		this.map = atomix.map(map, (timeToLive != null) ? options.withTimeToLive(timeToLive) : options);
+		this.map = Declarations
+			.keepOpen(atomix.map(map, (timeToLive != null) ? options.withTimeToLive(timeToLive) : options));
 	}
 
 	@Override

@@ -37,6 +37,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.BackgroundWork;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.KeepAliveThread;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -110,7 +111,7 @@ final class JobScheduler extends AbstractLoop {
 		this.missing = new MissingJobs(store, this.clock, role, this.offered, runners(), this::isLoaded);
 		this.queue = new JobQueue(this.clock, threads, maxThreads, this.offered::size, this::wake);
 		this.listener = RetryingRegistration.ofListener(Schedulers.of(atomix), "The listener for changes of jobs",
-				() -> store.states().async().addListener(this::changed));
+				() -> Declarations.keepOpen(store.states()).async().addListener(this::changed));
 		this.listener.registered().thenRun(() -> request(this.mustLoad));
 		this.listener.open();
 		start(threads, this.clock, "atomix-jobs-clock");

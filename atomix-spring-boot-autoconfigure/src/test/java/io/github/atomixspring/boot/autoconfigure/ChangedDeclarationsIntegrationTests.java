@@ -28,6 +28,7 @@ import io.github.atomixspring.boot.autoconfigure.integration.AtomixIntegrationAu
 import io.github.atomixspring.collection.DistributedMultimap;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.group.DistributedGroup;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.primitive.DistributedPrimitive;
@@ -134,9 +135,11 @@ class ChangedDeclarationsIntegrationTests {
 			runner = runner.withPropertyValues(prefix + option + "=" + value);
 		}
 		runner.run((context) -> {
-			try (DistributedPrimitive primitive = context.getBean(this.name, DistributedPrimitive.class)) {
-				action.accept(primitive);
-			}
+			AbstractPrimitive primitive = context.getBean(this.name, AbstractPrimitive.class);
+			action.accept(primitive);
+			// The node outlives this deployment, and would keep a declared primitive
+			// open.
+			primitive.closeForAll();
 		});
 	}
 

@@ -223,9 +223,34 @@ class LockContractTests {
 
 	@ParameterizedTest
 	@EnumSource
+	void blockThatReturnsBeforeItLocksTakesNothing(Way holder, CapturedOutput output) {
+		locked(first, holder, () -> {
+			assertThat(this.threads.submit(() -> first.atomix.lock(this.name).close())).succeedsWithin(TIMEOUT);
+			assertThat(isLocked()).isTrue();
+		});
+		assertThat(output).contains("has closed the lock '" + this.name, "forceUnlock");
+	}
+
+	@Test
+	void closeKeepsTheHandlesThatItsThreadHasRequestedThroughSpring() {
+		locked(first, Way.REGISTRY, () -> {
+			first.atomix.lock(this.name).close();
+			assertThat(isLocked()).isTrue();
+		});
+		CompletableFuture<Void> work = new CompletableFuture<>();
+		CompletableFuture<Void> call = first.methods.until(this.name, work);
+		await().until(this::isLocked);
+		first.atomix.lock(this.name).close();
+		assertThat(isLocked()).isTrue();
+		work.complete(null);
+		assertThat(call).succeedsWithin(TIMEOUT);
+	}
+
+	@ParameterizedTest
+	@EnumSource
 	void watchdogFreesTheLockWithAWarning(Way way, CapturedOutput output) {
 		Throwable failure = catchThrowable(() -> locked(first, way, () -> {
-			assertThat(this.threads.submit(() -> first.atomix.lock(this.name).close())).succeedsWithin(TIMEOUT);
+			assertThat(this.threads.submit(first.atomix.lock(this.name)::close)).succeedsWithin(TIMEOUT);
 			locked(second, way, () -> deposit(100));
 			first.inTransaction(() -> deposit(1));
 		}));
@@ -240,6 +265,10 @@ class LockContractTests {
 		List<DistributedLock> kept = new ArrayList<>(List.of(first.atomix.lock(this.name)));
 		assertThat(this.threads.submit(() -> locked(first, way, this::balance))).succeedsWithin(TIMEOUT);
 		await().until(() -> !kept.get(0).isLocked());
+		awaitCollection(kept);
+	}
+
+	private static void awaitCollection(List<DistributedLock> kept) {
 		WeakReference<DistributedLock> unused = new WeakReference<>(kept.remove(0));
 		await().pollInterval(Duration.ofMillis(100)).until(() -> {
 			System.gc();
@@ -333,14 +362,37 @@ class LockContractTests {
 		assertThat(balance()).isOne();
 	}
 
-	@Test
-	void nestedMethodThatAcquiresALostLockAnewDoesNotHideTheLoss() {
-		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> locked(first, Way.INJECTED, () -> {
+	@ParameterizedTest
+	@MethodSource("pairs")
+	void lostLockRejectsTheTransactionsOfNestedCodeUntilTheOuterHoldHasEnded(Way outer, Way inner) {
+		Runnable overwrite = () -> first.inTransaction(() -> this.jdbc.update("UPDATE account SET balance = 1"));
+		// The registry refuses to reenter a lost lock.
+		Class<?> refusal = (outer == Way.REGISTRY && inner == Way.REGISTRY) ? ConcurrentModificationException.class
+				: StaleTokenException.class;
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> locked(first, outer, () -> {
 			lose(first);
-			locked(first, Way.ANNOTATION, () -> first.inTransaction(() -> deposit(100)));
-			first.inTransaction(() -> deposit(1));
+			locked(second, Way.INJECTED, () -> deposit(100));
+			assertThat(catchThrowable(() -> locked(first, inner, overwrite))).isInstanceOf(refusal);
+			overwrite.run();
 		}));
 		assertThat(balance()).isEqualTo(100);
+		locked(first, inner, () -> first.inTransaction(() -> deposit(1)));
+		assertThat(balance()).isEqualTo(101);
+	}
+
+	@Test
+	void leaseThatHasRunOutRejectsTransactionsEvenAfterItsLockWasCollected() throws Exception {
+		List<DistributedLock> kept = new ArrayList<>(List.of(first.atomix.lock(this.name)));
+		assertThat(kept.get(0).tryLock(Duration.ZERO, Duration.ofMillis(100))).isTrue();
+		try {
+			awaitCollection(kept);
+			assertThatExceptionOfType(StaleTokenException.class)
+				.isThrownBy(() -> first.inTransaction(() -> deposit(1)));
+		}
+		finally {
+			assertThatExceptionOfType(IllegalMonitorStateException.class)
+				.isThrownBy(first.atomix.lock(this.name)::unlock);
+		}
 	}
 
 	@ParameterizedTest
@@ -436,6 +488,11 @@ class LockContractTests {
 		boolean waiting(String name, Runnable work) {
 			work.run();
 			return true;
+		}
+
+		@Locked("#{#name}")
+		CompletableFuture<Void> until(String name, CompletableFuture<Void> work) {
+			return work;
 		}
 
 		@Locked(lock = "#{#name}", maxWait = "0")

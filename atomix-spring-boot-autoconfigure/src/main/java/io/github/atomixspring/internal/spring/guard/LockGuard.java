@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public record LockGuard(LockedMethod method, String name, Acquisition acquisition) implements Guard {
 
 	public LockGuard(LockedMethod method, String name) {
-		this(method, name, (caller, lock) -> caller.acquire(lock.async()));
+		this(method, name, LockedMethod::acquire);
 	}
 
 	@Override

@@ -26,7 +26,6 @@ import io.github.atomixspring.internal.bridge.ManagedLock;
 import io.github.atomixspring.internal.bridge.StrictWaits;
 import io.github.atomixspring.internal.spring.guard.LockQueue.Waiter;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
-import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
@@ -222,9 +221,14 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 * Asks for the lock without waiting.
 	 * @return the handle, or empty if the time ran out
 	 */
-	CompletableFuture<Optional<LockHandle>> acquire(AsyncDistributedLock lock) {
+	CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock) {
 		try (Registration waiting = this.entities.beforeWait(); Registration strict = strictUnlessSkipping()) {
-			return (this.lease != null) ? lock.tryLock(this.maxWait, this.lease) : lock.tryLock(this.maxWait);
+			CompletableFuture<Optional<LockHandle>> request = (this.lease != null)
+					? lock.async().tryLock(this.maxWait, this.lease) : lock.async().tryLock(this.maxWait);
+			if (lock instanceof ManagedLock managed) {
+				managed.protectHandleFromClose();
+			}
+			return request;
 		}
 	}
 

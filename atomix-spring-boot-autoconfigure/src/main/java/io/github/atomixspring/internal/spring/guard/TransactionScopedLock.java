@@ -93,7 +93,7 @@ final class TransactionScopedLock {
 			give(turn, taken);
 			return;
 		}
-		CompletableFuture<Optional<LockHandle>> acquisition = caller.acquire(this.lock.async());
+		CompletableFuture<Optional<LockHandle>> acquisition = caller.acquire(this.lock);
 		acquisition.whenComplete((granted, ex) -> {
 			if (ex != null) {
 				turn.complete(null);

@@ -66,6 +66,7 @@ public final class PrimitiveInjection implements ObjectFactory<Object> {
 				beanFactory.getAutowireCandidateResolver(), primitives, injection));
 		beanFactory.registerResolvableDependency(DistributedPrimitive.class, injection);
 		beanFactory.addBeanPostProcessor(new PrimitiveFieldCheck(beanFactory, injection));
+		beanFactory.addBeanPostProcessor(new PrimitiveBeanKeeper(beanFactory));
 	}
 
 	/**

@@ -17,7 +17,9 @@
 package io.github.atomixspring.internal.spring.node;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.task.CallerContext;
 
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -25,8 +27,9 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 
 /**
- * Tells the replicas of a context that it is being closed, before jobs, listeners and
+ * Tells the nodes of a context that it is being closed, before jobs, listeners and
  * requests are awaited. Those would otherwise wait for a database that has stopped first.
+ * From then on, closing a primitive causes no warning.
  */
 public final class ShutdownNotice implements ApplicationListener<ContextClosedEvent>, Ordered {
 
@@ -42,7 +45,11 @@ public final class ShutdownNotice implements ApplicationListener<ContextClosedEv
 			return;
 		}
 		for (String name : this.context.getBeanNamesForType(Atomix.class, false, false)) {
-			if (this.context.getBeanFactory().getSingleton(name) instanceof AtomixReplica replica) {
+			Object node = this.context.getBeanFactory().getSingleton(name);
+			if (node instanceof AtomixReplica || node instanceof AtomixClient) {
+				CallerContext.of(((Atomix) node).session()).beginShutdown();
+			}
+			if (node instanceof AtomixReplica replica) {
 				replica.prepareToStop();
 			}
 		}
