@@ -183,7 +183,7 @@ class OpenPrimitivesTests {
 				assertThat(used.stream()
 					.filter((primitive) -> !((AbstractPrimitive) primitive).isClosed())
 					.map(DistributedPrimitive::name)).contains("atomix:{jobs}:states", "atomix:{jobs}:clocks",
-							"atomix:concurrency:reports:1", "evictions");
+							"atomix:concurrency:reports:1", "evictions", "atomix.application-events");
 			});
 	}
 
