@@ -215,7 +215,7 @@ final class PrimitiveRegistry {
 			else if (!(primitive instanceof SharedPrimitive shared && shared.finishClose())) {
 				throw new IllegalArgumentException(
 						type + " '" + name + "' is in use on this instance with " + instance.options
-								+ " and cannot be obtained with " + options + ": use the same options " + "everywhere");
+								+ " and cannot be obtained with " + options + ": use the same options everywhere");
 			}
 		}
 	}

@@ -57,7 +57,8 @@ final class HeapAdmission {
 
 	/**
 	 * An import may exceed the budget by this share of the limit. The budget varies with
-	 * the other objects, so the export of a full cluster would not fit into the same heap.
+	 * the other objects, so the export of a full cluster would not fit into the same
+	 * heap.
 	 */
 	private static final int IMPORT_MARGINS_PER_LIMIT = 16;
 

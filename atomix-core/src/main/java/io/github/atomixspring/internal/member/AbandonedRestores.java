@@ -26,8 +26,8 @@ import io.github.atomixspring.internal.statemachine.ReplicatedState;
 
 /**
  * Discards the pieces of a restore whose member has died, which would otherwise stay in
- * all heaps. A restore outlives a change of the leader, so only its lack of progress shows
- * that it was abandoned.
+ * all heaps. A restore outlives a change of the leader, so only its lack of progress
+ * shows that it was abandoned.
  */
 final class AbandonedRestores {
 
@@ -73,8 +73,8 @@ final class AbandonedRestores {
 	}
 
 	/**
-	 * Returns the partitions that have pieces. Blocks if this member has any, since it may
-	 * not have applied the end of their restore yet.
+	 * Returns the partitions that have pieces. Blocks if this member has any, since it
+	 * may not have applied the end of their restore yet.
 	 */
 	List<Integer> find() {
 		return IntStream.range(0, this.engines.size())

@@ -34,7 +34,8 @@ interface BackupSource {
 
 	/**
 	 * Returns whether the member takes part in its cluster, and has caught up with a
-	 * leader of each partition since its start, and is not receiving a restore. Those leaders may be gone by now.
+	 * leader of each partition since its start, and is not receiving a restore. Those
+	 * leaders may be gone by now.
 	 */
 	boolean isCaughtUp();
 

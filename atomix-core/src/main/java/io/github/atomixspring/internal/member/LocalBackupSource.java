@@ -94,7 +94,10 @@ final class LocalBackupSource implements BackupSource {
 
 	@Override
 	public Duration runningTime() {
-		return await(this.context.engines().get(0).backups().read(this.required[0], (state, index) -> Duration.ofMillis(state.stamp())));
+		return await(this.context.engines()
+			.get(0)
+			.backups()
+			.read(this.required[0], (state, index) -> Duration.ofMillis(state.stamp())));
 	}
 
 	@Override

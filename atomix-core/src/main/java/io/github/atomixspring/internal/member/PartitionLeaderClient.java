@@ -47,8 +47,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the requests of a backup or a restore to the leaders of the partitions, and
- * answers such requests of other members. This member must lead the first partition at the
- * beginning. Leaders may change meanwhile, so requests to them are retried for a while.
+ * answers such requests of other members. This member must lead the first partition at
+ * the beginning. Leaders may change meanwhile, so requests to them are retried for a
+ * while.
  */
 final class PartitionLeaderClient implements PartitionLeaders {
 

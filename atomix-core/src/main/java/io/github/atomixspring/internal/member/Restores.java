@@ -152,8 +152,8 @@ public final class Restores {
 	 * leads. Does not block. Used by one thread.
 	 */
 	void advance() {
-		if (this.abandoned.observe() && this.abandoned.isOverdue() && this.running.get() == null && this.engines.get(0).isLeading()
-				&& this.cleanupTimer.isDue()) {
+		if (this.abandoned.observe() && this.abandoned.isOverdue() && this.running.get() == null
+				&& this.engines.get(0).isLeading() && this.cleanupTimer.isDue()) {
 			this.executor.execute(this::cleanUp);
 		}
 	}

@@ -169,7 +169,8 @@ final class SpaceMonitor {
 		}
 		this.allHaveRoom = withRoom.size() == others.size();
 		boolean selfHasRoom = this.headroom.shortage() == null;
-		// A restore fills the heaps of all members alike, so a transfer would only delay it.
+		// A restore fills the heaps of all members alike, so a transfer would only delay
+		// it.
 		boolean mustLead = this.restoring.getAsBoolean() && this.headroom.storage().hasRoom();
 		if (!selfHasRoom && !mustLead && withRoom.size() >= majority && this.transferTimer.isDue()) {
 			led.forEach((partition) -> transferLeadership(server, partition, withRoom));

@@ -79,7 +79,7 @@ class ScheduledBackupsTests {
 				"scheduled-shop-n1-aaaaaaaa-000000005002-20300101T030000Z.backup");
 		assertThat(backups.status().age()).isZero();
 		assertThat(BackupFile.read(backups.status().newestFile(), 1, () -> {
-}).get(0).primitiveCount()).isOne();
+		}).get(0).primitiveCount()).isOne();
 	}
 
 	@Test
@@ -236,7 +236,7 @@ class ScheduledBackupsTests {
 		for (int length = 0; length < bytes.length; length++) {
 			Path partial = Files.write(elsewhere.resolve("partial"), Arrays.copyOf(bytes, length));
 			assertThatIOException().isThrownBy(() -> BackupFile.read(partial, 2, () -> {
-}));
+			}));
 		}
 		Files.createFile(this.directory.resolve(older.replace("0100", "0101") + ".part"));
 		Files.createFile(this.directory.resolve(older.replace("aaaaaaaa", "bbbbbbbb") + ".part"));
