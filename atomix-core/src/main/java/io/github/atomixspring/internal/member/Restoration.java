@@ -125,7 +125,7 @@ final class Restoration {
 					? "The cluster has " + progress.primitives() + " primitives" + in(partition)
 							+ ", which the backup would replace: restore with force if that is intended"
 					: "The backup " + this.source + " was not restored" + in(partition)
-							+ ": another restore ran at the same time, or this version cannot read its " + "content",
+							+ ": another restore ran at the same time, or this version cannot read its content",
 					null);
 		}
 	}

@@ -20,7 +20,6 @@ import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.internal.protocol.LogEntry;
@@ -76,7 +75,7 @@ final class PendingRestore {
 	/**
 	 * Captures the pieces that have arrived. A snapshot may still be reading them when
 	 * the restore completes, so it holds them only while the heap has room for both.
-	 * @return an iterator that throws a {@link CancellationException} if they are gone
+	 * @return an iterator that throws an {@link OutdatedCaptureException} if they are gone
 	 */
 	Iterator<SnapshotPart> capture() {
 		String id = this.backup;
@@ -84,7 +83,7 @@ final class PendingRestore {
 		return IntStream.range(0, pieces.size()).<SnapshotPart>mapToObj((number) -> {
 			List<byte[]> content = pieces.get(number).get();
 			if (content == null) {
-				throw new CancellationException("a restore has replaced the captured state");
+				throw new OutdatedCaptureException();
 			}
 			return new SnapshotPart.Restoring(id, number, content);
 		}).iterator();

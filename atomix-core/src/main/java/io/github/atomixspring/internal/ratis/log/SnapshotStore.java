@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.internal.runtime.DaemonThreads;
+import io.github.atomixspring.internal.statemachine.OutdatedCaptureException;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.internal.storage.DurableFiles;
@@ -320,8 +321,8 @@ public class SnapshotStore {
 		catch (IOException | RuntimeException | Error ex) {
 			this.retryAt = System.nanoTime() + RETRY_DELAY_NANOS;
 			failure = "The snapshot at " + termIndex + " could not be written: " + ex;
-			// A canceled snapshot is of a state that is no longer needed.
-			if (!this.throttle.isCanceled() && !(ex instanceof CancellationException)) {
+			// A snapshot that is no longer needed has not failed.
+			if (!this.throttle.isCanceled() && !(ex instanceof OutdatedCaptureException)) {
 				this.problem = failure;
 				this.counts.failed();
 				logger.error("Snapshot at {} could not be written; the log is kept", termIndex, ex);
@@ -490,7 +491,7 @@ public class SnapshotStore {
 			try {
 				this.digest = new StateDigest(index, SnapshotFile.digest(throttled));
 			}
-			catch (CancellationException ex) {
+			catch (CancellationException | OutdatedCaptureException ex) {
 				logger.trace("The digest at {} is no longer needed", index, ex);
 			}
 		});
