@@ -110,7 +110,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	MapCalls(OperationChannel operations, EventFeed<KeyedListener<MapListener<K, V>>> feed, Encoding<K> keys,
 			Encoding<V> values, @Nullable CacheLoader<K> loader, MapOptions<K, V> options) {
 		this.operations = operations;
-		this.updates = new UpdateQueues<>(operations.session());
+		this.updates = new UpdateQueues<>(operations.session(), operations.id());
 		this.feed = feed;
 		this.keys = keys;
 		this.values = values;

@@ -117,7 +117,7 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	 * @throws io.github.atomixspring.primitive.LimitExceededException if the limit is
 	 * reached
 	 */
-	default Registration reserve(long bytes) {
+	default Registration reserve(PrimitiveId primitive, long bytes) {
 		return () -> {
 		};
 	}

@@ -55,7 +55,7 @@ final class LongCalls implements AsyncDistributedLong {
 	 */
 	LongCalls(OperationChannel operations, EventFeed<LongListener> feed, LongOptions options) {
 		this.operations = operations;
-		this.updates = new UpdateQueues<>(operations.session());
+		this.updates = new UpdateQueues<>(operations.session(), operations.id());
 		this.feed = feed;
 		this.consistency = options.readConsistency();
 	}

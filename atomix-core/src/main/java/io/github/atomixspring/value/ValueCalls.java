@@ -66,7 +66,7 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 	ValueCalls(OperationChannel operations, EventFeed<ValueListener<V>> feed, Encoding<V> encoding,
 			ValueOptions<V> options) {
 		this.operations = operations;
-		this.updates = new UpdateQueues<>(operations.session());
+		this.updates = new UpdateQueues<>(operations.session(), operations.id());
 		this.feed = feed;
 		this.encoding = encoding;
 		this.consistency = options.readConsistency();

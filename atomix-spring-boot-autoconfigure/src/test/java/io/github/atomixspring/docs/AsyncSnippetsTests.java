@@ -24,16 +24,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
-import io.github.atomixspring.Atomix;
-import io.github.atomixspring.lock.DistributedLock;
-import io.github.atomixspring.lock.LockHandle;
-import io.github.atomixspring.map.AsyncDistributedMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.github.atomixspring.Atomix;
+import io.github.atomixspring.collection.DistributedQueue;
+import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.map.AsyncDistributedMap;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -106,6 +107,22 @@ class AsyncSnippetsTests {
 		assertThat(counts).isNotEmpty().doesNotHaveDuplicates();
 		DistributedLock lock = this.atomix.lock("visits");
 		await().until(() -> !lock.isLocked() && lock.queueLength() == 0);
+	}
+
+	@Test
+	void elementIsProcessedOrStaysInTheQueue() {
+		DistributedQueue<String> orders = this.atomix.queue("async-orders", String.class);
+		// tag::take[]
+		Mono<String> receipt = Mono.fromFuture(() -> orders.async().take().thenApply(this::process))
+			.timeout(Duration.ofSeconds(5));
+		// end::take[]
+		receipt.subscribe().dispose();
+		orders.add("tea");
+		assertThat(receipt.block()).isEqualTo("tea is processed");
+	}
+
+	private String process(String order) {
+		return order + " is processed";
 	}
 
 	@Test

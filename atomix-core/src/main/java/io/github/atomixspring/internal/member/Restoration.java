@@ -121,11 +121,12 @@ final class Restoration {
 	private void await(int partition, LogEntry.Restore piece, int expected) {
 		RestoreProgress progress = append(partition, piece);
 		if (progress.restored() != expected) {
-			throw new BackupException((progress.primitives() > 0 && !this.forced)
-					? "The cluster has " + progress.primitives() + " primitives" + in(partition)
-							+ ", which the backup would replace: restore with force if that is intended"
-					: "The backup " + this.source + " was not restored" + in(partition)
-							+ ": another restore ran at the same time, or this version cannot read its content",
+			throw new BackupException(
+					(progress.primitives() > 0 && !this.forced)
+							? "The cluster has " + progress.primitives() + " primitives" + in(partition)
+									+ ", which the backup would replace: restore with force if that is intended"
+							: "The backup " + this.source + " was not restored" + in(partition)
+									+ ": another restore ran at the same time, or this version cannot read its content",
 					null);
 		}
 	}

@@ -269,8 +269,6 @@ public final class Restores {
 
 		private final Instant began = now();
 
-		private final RestoreGuard guard = Restores.this.headroom.guardRestore(Restores.this::clusterHasData);
-
 		private final Interval logTimer = new Interval(LOG_INTERVAL, Restores.this.config.scheduler()::nanoTime);
 
 		private int percent;
@@ -287,7 +285,13 @@ public final class Restores {
 			try {
 				report("The backup " + this.source + " is being read");
 				discardLeftovers();
-				sendAndSwitch();
+				RestoreGuard guard = Restores.this.headroom.guardRestore(Restores.this::clusterHasData);
+				try {
+					sendAndSwitch(guard);
+				}
+				finally {
+					guard.collectIfRefused();
+				}
 				awaitEndOfSessions();
 				String message = "The state of cluster '" + Restores.this.config.cluster()
 						+ "' was restored from the backup " + this.source;
@@ -298,7 +302,6 @@ public final class Restores {
 				end(RestoreStatus.State.DONE, message);
 			}
 			catch (RuntimeException | Error ex) {
-				this.guard.collectIfRefused();
 				// The caller may have stopped waiting.
 				boolean unknown = AtomixException.unwrap(ex) instanceof UnknownOutcomeException;
 				String reason = FeatureLevelUpgrader.message(ex);
@@ -312,15 +315,15 @@ public final class Restores {
 			}
 		}
 
-		private void sendAndSwitch() {
+		private void sendAndSwitch(RestoreGuard guard) {
 			Restoration restoration = new Restoration(Restores.this.config.scheduler().randomUuid().toString(),
 					this.source, this.options.contains(RestoreOption.FORCE), Restores.this.leaders,
 					Restores.this.engines.size());
 			try (RestoreSpool spool = new RestoreSpool(Restores.this.config.directory())) {
-				spool.write(readAndPrepare(), Restores.this.headroom);
+				spool.write(readAndPrepare(guard), Restores.this.headroom);
 				Restores.this.hasOwnLeftovers = true;
 				restoration.send(spool, () -> {
-					this.guard.checkSent();
+					guard.checkSent();
 					this.percent = spool.percent();
 					report("The members have received " + this.percent + "% of the backup " + this.source);
 				});
@@ -334,8 +337,8 @@ public final class Restores {
 			Restores.this.hasOwnLeftovers = false;
 		}
 
-		private List<ReplicatedState> readAndPrepare() {
-			List<ReplicatedState> states = read(this.source, this.guard);
+		private List<ReplicatedState> readAndPrepare(RestoreGuard guard) {
+			List<ReplicatedState> states = read(this.source, guard);
 			states.forEach(ReplicatedState::endSessions);
 			boolean clearCaches = this.options.contains(RestoreOption.CLEAR_CACHES);
 			if (clearCaches) {
@@ -343,7 +346,7 @@ public final class Restores {
 				// same.
 				states.forEach(ReplicatedState::clearCaches);
 			}
-			this.guard.checkRead();
+			guard.checkRead();
 			if (states.stream().anyMatch(ReplicatedState::hasCacheEntries)) {
 				this.whyCachesAreStale = "was restored without the option 'clearCaches'";
 			}

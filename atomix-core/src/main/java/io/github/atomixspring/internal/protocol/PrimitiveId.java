@@ -33,6 +33,11 @@ public record PrimitiveId(int type, String name) implements Comparable<Primitive
 	public static final int MAX_NAME_LENGTH = 256;
 
 	/**
+	 * The beginning of the names that Atomix's own features use.
+	 */
+	public static final String RESERVED_PREFIX = "atomix:";
+
+	/**
 	 * The most bytes that an encoded id has beside its name.
 	 */
 	private static final int OVERHEAD = 6;
@@ -51,6 +56,10 @@ public record PrimitiveId(int type, String name) implements Comparable<Primitive
 	 */
 	public static PrimitiveId of(PrimitiveType type, String name) {
 		return new PrimitiveId(type.code(), name);
+	}
+
+	public boolean isReserved() {
+		return this.name.startsWith(RESERVED_PREFIX);
 	}
 
 	/**

@@ -109,8 +109,6 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 		 */
 		public static final int MAX_LIMIT = 100;
 
-		private static final String RESERVED_PREFIX = "atomix:";
-
 		public Inspect {
 			RequiredFields.check(filter);
 		}
@@ -131,7 +129,8 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 		 * Returns whether the primitive with this name is compared with the filter.
 		 */
 		public boolean covers(String name) {
-			return !this.overview || !name.startsWith(RESERVED_PREFIX) || this.filter.startsWith(RESERVED_PREFIX);
+			return !this.overview || !name.startsWith(PrimitiveId.RESERVED_PREFIX)
+					|| this.filter.startsWith(PrimitiveId.RESERVED_PREFIX);
 		}
 
 		/**

@@ -30,6 +30,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -58,6 +59,11 @@ public final class UpdateQueues<S> {
 	private static final long MAX_REVIEW_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
 	/**
+	 * A function that takes this long without writing lets more functions run at once.
+	 */
+	private static final long SLOW_FUNCTION = TimeUnit.MILLISECONDS.toNanos(100);
+
+	/**
 	 * The number of turns doubles with each review, so this many reviews get past
 	 * thousands of blocked functions.
 	 */
@@ -65,10 +71,13 @@ public final class UpdateQueues<S> {
 
 	private final PrimitiveSession session;
 
+	private final PrimitiveId primitive;
+
 	private final Map<Object, KeyQueue> queues = new ConcurrentHashMap<>();
 
-	public UpdateQueues(PrimitiveSession session) {
+	public UpdateQueues(PrimitiveSession session, PrimitiveId primitive) {
 		this.session = session;
+		this.primitive = primitive;
 	}
 
 	/**
@@ -84,7 +93,8 @@ public final class UpdateQueues<S> {
 			Supplier<CompletableFuture<S>> read, Function<S, CompletableFuture<Outcome<S, R>>> attempt) {
 		Update<R> update = new Update<>(read, attempt);
 		try {
-			update.room = (this.queues.containsKey(key)) ? this.session.reserve(size.getAsLong()) : null;
+			update.room = (this.queues.containsKey(key)) ? this.session.reserve(this.primitive, size.getAsLong())
+					: null;
 		}
 		catch (LimitExceededException ex) {
 			return CompletableFuture.failedFuture(ex);
@@ -179,7 +189,7 @@ public final class UpdateQueues<S> {
 		private boolean wroteSinceReview;
 
 		/**
-		 * How often functions were overtaken since the last write.
+		 * How often functions have held up the queue since the last write.
 		 */
 		private int stalls;
 
@@ -244,12 +254,17 @@ public final class UpdateQueues<S> {
 
 		private <R extends @Nullable Object> void attempt(Update<R> update) {
 			long last = this.lastNumber;
+			long began = UpdateQueues.this.session.scheduler().nanoTime();
 			update.writing = false;
 			this.running.add(update);
 			CompletableFuture.completedFuture(Objects.requireNonNull(this.stored))
 				.thenComposeAsync(update::apply, UpdateQueues.this.session.callbackExecutor())
 				.whenComplete((outcome, failure) -> execute(() -> {
 					this.running.remove(update);
+					boolean wrote = (failure == null) ? outcome.stored() != null : update.writing;
+					if (!wrote && UpdateQueues.this.session.scheduler().nanoTime() - began >= SLOW_FUNCTION) {
+						widen();
+					}
 					if (failure == null) {
 						attempted(update, outcome, last);
 					}
@@ -290,10 +305,14 @@ public final class UpdateQueues<S> {
 		private void review() {
 			if (!this.wroteSinceReview && this.running.stream().anyMatch((update) -> !update.writing)) {
 				this.running.clear();
-				this.stalls = Math.min(this.stalls + 1, REVIEWS_PER_TIMEOUT);
+				widen();
 			}
 			this.wroteSinceReview = false;
 			this.review = null;
+		}
+
+		private void widen() {
+			this.stalls = Math.min(this.stalls + 1, REVIEWS_PER_TIMEOUT);
 		}
 
 		/**

@@ -96,6 +96,7 @@ final class WaitChain<R> {
 		link.stage = stage;
 		synchronized (this) {
 			if (!this.decided) {
+				parent.dependents.removeIf(parent::forgets);
 				parent.dependents.add(link);
 			}
 		}
@@ -151,24 +152,17 @@ final class WaitChain<R> {
 		Deque<Link> waiting = new ArrayDeque<>(List.of(this.root));
 		while (!waiting.isEmpty()) {
 			Link link = waiting.pop();
-			boolean last = true;
-			int known = 0;
+			link.dependents.removeIf(link::forgets);
+			boolean last = !link.hadRaces;
 			for (Link dependent : link.dependents) {
 				last &= dependent.timer;
 				dependent.endedFirst = dependent.stage.isDone();
-				if (dependent.endedFirst && !dependent.endedFromOutside) {
-					// The other stage of an "either" came first. Unless that has failed,
-					// the caller may turn to this one next.
-					awaited |= !dependent.stage.isCompletedExceptionally();
-					continue;
-				}
-				known++;
 				if (!dependent.endedFirst && !dependent.timer) {
 					waiting.push(dependent);
 				}
 			}
 			// The JDK also counts blocked threads, and futures such as that of allOf.
-			awaited |= last || link.stage.getNumberOfDependents() > known;
+			awaited |= last || link.lostRace || link.stage.getNumberOfDependents() > link.dependents.size();
 		}
 		return awaited;
 	}
@@ -194,6 +188,25 @@ final class WaitChain<R> {
 		 * Whether the stage only stops the timer of a timeout, and so waits for nothing.
 		 */
 		volatile boolean timer;
+
+		private boolean hadRaces;
+
+		/**
+		 * Whether the other stage of an "either" has succeeded first, after which the
+		 * caller may turn to this one.
+		 */
+		private boolean lostRace;
+
+		/**
+		 * Returns whether a dependent is an "either" that has ended, and notes its
+		 * outcome. A loop can make any number of those.
+		 */
+		private boolean forgets(Link dependent) {
+			boolean raced = dependent.stage.isDone() && !dependent.endedFromOutside;
+			this.hadRaces |= raced;
+			this.lostRace |= raced && !dependent.stage.isCompletedExceptionally();
+			return raced;
+		}
 
 	}
 

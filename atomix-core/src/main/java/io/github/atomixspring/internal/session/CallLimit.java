@@ -16,11 +16,13 @@
 
 package io.github.atomixspring.internal.session;
 
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +43,8 @@ public final class CallLimit {
 	private static final int HEAP_PER_CALL = 6 << 10;
 
 	/**
-	 * The unanswered commands, and likewise the queries, that a partition accepts even
-	 * beyond that limit, so that one busy key or partition does not stop all other calls.
+	 * The calls that each type of primitive and each partition may have even beyond that
+	 * limit, so that a burst of writes to maps does not stop locks or jobs.
 	 */
 	static final int MIN_CALLS = 256;
 
@@ -50,8 +52,7 @@ public final class CallLimit {
 
 	private final AtomicLong reservedBytes = new AtomicLong();
 
-	private final BiConsumer<@Nullable Object, @Nullable Throwable> ended = (result, failure) -> this.calls
-		.decrementAndGet();
+	private final Map<Kind, AtomicLong> callsByKind = new ConcurrentHashMap<>();
 
 	private final long heap;
 
@@ -64,11 +65,15 @@ public final class CallLimit {
 	}
 
 	/**
-	 * Fails if no further call may wait.
+	 * Fails if no further call may wait in a session.
 	 */
-	void requireRoom(String node) {
+	void requireRoom(String node, @Nullable PrimitiveId target) {
+		requireRoom(node, counter(target, false));
+	}
+
+	private void requireRoom(String node, AtomicLong ofKind) {
 		long limit = this.heap / HEAP_PER_CALL;
-		if (this.calls.get() >= limit) {
+		if (this.calls.get() >= limit && ofKind.get() >= MIN_CALLS) {
 			throw new LimitExceededException("Instance '" + node + "' has " + limit
 					+ " waiting calls, which is the limit for a heap of " + (this.heap >> 20)
 					+ " MiB. Start fewer asynchronous calls at a time, or raise the maximum heap (-Xmx)");
@@ -78,9 +83,10 @@ public final class CallLimit {
 	/**
 	 * Counts a call until it has ended.
 	 */
-	void add(CompletableFuture<?> call) {
-		this.calls.incrementAndGet();
-		call.whenComplete(this.ended);
+	void add(@Nullable PrimitiveId target, CompletableFuture<?> call) {
+		AtomicLong ofKind = counter(target, false);
+		count(ofKind, 1);
+		call.whenComplete((result, failure) -> count(ofKind, -1));
 	}
 
 	/**
@@ -88,21 +94,41 @@ public final class CallLimit {
 	 * @param maxBytes the limit on the size of all such calls
 	 * @return ends the count, and may be closed more than once
 	 */
-	Registration reserve(String node, long bytes, long maxBytes) {
-		requireRoom(node);
+	Registration reserve(String node, PrimitiveId target, long bytes, long maxBytes) {
+		AtomicLong ofKind = counter(target, true);
+		requireRoom(node, ofKind);
 		if (this.reservedBytes.get() + bytes > maxBytes) {
 			throw new LimitExceededException("The calls that wait for their turn in instance '" + node
 					+ "' exceed the limit of " + maxBytes + " bytes. Start fewer asynchronous calls at a time");
 		}
-		this.calls.incrementAndGet();
+		count(ofKind, 1);
 		this.reservedBytes.addAndGet(bytes);
 		AtomicBoolean closed = new AtomicBoolean();
 		return () -> {
 			if (closed.compareAndSet(false, true)) {
-				this.calls.decrementAndGet();
+				count(ofKind, -1);
 				this.reservedBytes.addAndGet(-bytes);
 			}
 		};
+	}
+
+	private void count(AtomicLong ofKind, int change) {
+		this.calls.addAndGet(change);
+		ofKind.addAndGet(change);
+	}
+
+	private AtomicLong counter(@Nullable PrimitiveId target, boolean inPrimitive) {
+		Kind kind = (target != null) ? new Kind(target.type(), target.isReserved(), inPrimitive)
+				: new Kind(0, true, inPrimitive);
+		AtomicLong counter = this.callsByKind.get(kind);
+		return (counter != null) ? counter : this.callsByKind.computeIfAbsent(kind, (absent) -> new AtomicLong());
+	}
+
+	/**
+	 * Calls that share {@link #MIN_CALLS}. Many blocking calls, and those of Atomix's own
+	 * features, look like asynchronous ones to the session.
+	 */
+	private record Kind(int type, boolean reservedName, boolean inPrimitive) {
 	}
 
 }

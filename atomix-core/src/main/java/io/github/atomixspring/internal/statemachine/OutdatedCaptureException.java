@@ -17,8 +17,8 @@
 package io.github.atomixspring.internal.statemachine;
 
 /**
- * Thrown to the reader of a captured state that a restore has replaced, if the heap had no
- * room for both.
+ * Thrown to the reader of a captured state that a restore has replaced, if the heap had
+ * no room for both.
  */
 @SuppressWarnings("serial")
 public final class OutdatedCaptureException extends IllegalStateException {

@@ -75,7 +75,8 @@ final class PendingRestore {
 	/**
 	 * Captures the pieces that have arrived. A snapshot may still be reading them when
 	 * the restore completes, so it holds them only while the heap has room for both.
-	 * @return an iterator that throws an {@link OutdatedCaptureException} if they are gone
+	 * @return an iterator that throws an {@link OutdatedCaptureException} if they are
+	 * gone
 	 */
 	Iterator<SnapshotPart> capture() {
 		String id = this.backup;

@@ -112,7 +112,7 @@ public final class Headroom implements FreeSpace {
 	 * @param clusterHasData asked at most once, and only if the heap is short
 	 */
 	public RestoreGuard guardRestore(BooleanSupplier clusterHasData) {
-		return new RestoreGuard(this.probe, ownBudget(), budget(), clusterHasData);
+		return new RestoreGuard(this.probe, ownBudget(), this.budgetOfOthers, taskFootprint(), clusterHasData);
 	}
 
 	public void budgetOfOthers(HeapBudget budget) {

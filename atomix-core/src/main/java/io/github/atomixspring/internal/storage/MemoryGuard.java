@@ -233,8 +233,8 @@ class MemoryGuard {
 	private String describe(HeapUse use) {
 		return "Instance '" + this.node + "' uses " + use.live() + " bytes (" + StorageGuard.megabytes(use.live())
 				+ ") of the " + StorageGuard.megabytes(use.max()) + " that its heap has for long-lived objects, "
-				+ "which is more than the " + this.percent + " % of atomix.memory.max-heap-use: remove data, or "
-				+ "give it a larger heap (-Xmx)";
+				+ ((use.live() > limit(use)) ? "which is more than the " : "which is still too close to the ")
+				+ this.percent + " % of atomix.memory.max-heap-use: remove data, or " + "give it a larger heap (-Xmx)";
 	}
 
 	Admission admission() {

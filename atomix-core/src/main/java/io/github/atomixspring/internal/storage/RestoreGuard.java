@@ -38,11 +38,21 @@ public final class RestoreGuard {
 	 */
 	private static final double MAX_FILL = 0.92;
 
+	/**
+	 * By which share of its limit an empty member with a smaller heap may exceed that.
+	 */
+	private static final double MAX_EXCESS = 0.15;
+
 	private final HeapProbe probe;
 
-	private final long ownLimit;
+	private final long limit;
 
-	private final long smallestLimit;
+	private final HeapBudget others;
+
+	/**
+	 * The use of this heap at which a member with a smaller one reaches its limit.
+	 */
+	private final long limitOfOthers;
 
 	private final BooleanSupplier clusterHasData;
 
@@ -50,11 +60,27 @@ public final class RestoreGuard {
 
 	private @Nullable InsufficientMemoryException refusal;
 
-	RestoreGuard(HeapProbe probe, HeapBudget own, HeapBudget all, BooleanSupplier clusterHasData) {
+	/**
+	 * Creates a guard before the backup is read.
+	 * @param tasks the heap that tasks take
+	 */
+	RestoreGuard(HeapProbe probe, HeapBudget own, HeapBudget others, long tasks, BooleanSupplier clusterHasData) {
 		this.probe = probe;
-		this.ownLimit = own.limit();
-		this.smallestLimit = all.limit();
+		this.limit = own.limit();
+		this.others = others;
 		this.clusterHasData = clusterHasData;
+		if (isWatched() && others.limit() < own.limit()) {
+			// The members have different objects of their own, so only the growth counts.
+			probe.collect();
+			this.limitOfOthers = probe.use().live() + others.tasks() - tasks;
+		}
+		else {
+			this.limitOfOthers = Long.MAX_VALUE;
+		}
+	}
+
+	private boolean isWatched() {
+		return this.limit != HeapBudget.UNLIMITED.limit();
 	}
 
 	/**
@@ -62,7 +88,7 @@ public final class RestoreGuard {
 	 * @throws InsufficientMemoryException if it is too full, and at each later call
 	 */
 	public void checkRead() {
-		check(() -> isFull() || hasData());
+		check(this::hasData);
 	}
 
 	/**
@@ -71,7 +97,7 @@ public final class RestoreGuard {
 	 * @throws InsufficientMemoryException if it is too full, and at each later call
 	 */
 	public void checkSent() {
-		check(this::isFull);
+		check(() -> false);
 	}
 
 	/**
@@ -85,11 +111,12 @@ public final class RestoreGuard {
 	}
 
 	private void check(BooleanSupplier mustStayBelowLimit) {
-		if (this.refusal == null && this.ownLimit != HeapBudget.UNLIMITED.limit()
-				&& this.probe.use().used() > this.smallestLimit && mustStayBelowLimit.getAsBoolean()) {
+		if (this.refusal == null && isWatched() && isTooMuch(this.probe.use().used(), mustStayBelowLimit)) {
 			this.probe.collect();
-			if (this.probe.use().live() > this.smallestLimit && mustStayBelowLimit.getAsBoolean()) {
-				this.refusal = new InsufficientMemoryException(describe());
+			long live = this.probe.use().live();
+			if (isTooMuch(live, mustStayBelowLimit)) {
+				this.refusal = new InsufficientMemoryException(
+						describe((live > this.limitOfOthers) ? this.others.limit() : this.limit));
 			}
 		}
 		if (this.refusal != null) {
@@ -97,9 +124,12 @@ public final class RestoreGuard {
 		}
 	}
 
-	private boolean isFull() {
-		// A member with a smaller heap is full earlier.
-		return this.probe.fill() > MAX_FILL * this.smallestLimit / this.ownLimit;
+	private boolean isTooMuch(long used, BooleanSupplier mustStayBelowLimit) {
+		if (used <= Math.min(this.limit, this.limitOfOthers)) {
+			return false;
+		}
+		return (used > this.limit && this.probe.fill() > MAX_FILL)
+				|| used - this.limitOfOthers > this.others.limit() * MAX_EXCESS || mustStayBelowLimit.getAsBoolean();
 	}
 
 	private boolean hasData() {
@@ -109,14 +139,14 @@ public final class RestoreGuard {
 		return this.hasData;
 	}
 
-	private String describe() {
+	private String describe(long allowed) {
 		return hasData()
 				? "The backup was not restored, because it does not fit beside the data that the cluster has. Both "
-						+ "must fit into the " + StorageGuard.megabytes(this.smallestLimit) + " of heap that "
+						+ "must fit into the " + StorageGuard.megabytes(allowed) + " of heap that "
 						+ "atomix.memory.max-heap-use allows. Restore it into an empty cluster, or give all members "
 						+ "twice the heap (-Xmx)"
 				: "The backup was not restored, because it does not fit into the heap, where "
-						+ "atomix.memory.max-heap-use allows " + StorageGuard.megabytes(this.smallestLimit)
+						+ "atomix.memory.max-heap-use allows " + StorageGuard.megabytes(allowed)
 						+ ". Give all members at least the heap (-Xmx) of the cluster that wrote it";
 	}
 

@@ -33,11 +33,13 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
+import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.testing.VirtualTime;
@@ -146,6 +148,20 @@ class UpdateQueuesTests {
 		increment(Kind.MAP.open(this.session), 1000);
 		this.time.runFor(this.session.operationTimeout());
 		assertThat(this.callbacks).hasSize(1000);
+	}
+
+	@Test
+	void slowFunctionsThatWriteNothingSoonRunAtOnce() {
+		AsyncDistributedMap<String, Long> map = map(this.session).async();
+		List<CompletableFuture<Long>> calls = repeat(100, () -> map.computeIfAbsent("k", (key) -> null));
+		for (int round = 0; round < 4; round++) {
+			this.time.runFor(Duration.ofMillis(200));
+			for (int running = this.callbacks.size(); running > 0; running--) {
+				this.callbacks.remove().run();
+			}
+		}
+		this.time.runFor(Duration.ofMillis(100));
+		assertThat(this.callbacks.size() + calls.stream().filter(CompletableFuture::isDone).count()).isGreaterThan(50);
 	}
 
 	@Test
@@ -278,7 +294,7 @@ class UpdateQueuesTests {
 
 	@Test
 	void nothingIsLeftOfAKeyOrItsTimer() {
-		UpdateQueues<Long> queues = new UpdateQueues<>(this.session);
+		UpdateQueues<Long> queues = new UpdateQueues<>(this.session, PrimitiveId.of(PrimitiveType.LONG, "n"));
 		repeat(3, () -> queues.run("k", () -> 0, () -> CompletableFuture.completedFuture(1L),
 				UpdateQueues.Outcome::withoutWrite));
 		runCallbacks();

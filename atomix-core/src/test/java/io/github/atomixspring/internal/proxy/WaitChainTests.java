@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.proxy;
 
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -191,6 +192,25 @@ class WaitChainTests {
 		race.cancel(false);
 		this.other.unlock();
 		assertThat(this.request.join().isHeld()).isTrue();
+	}
+
+	@Test
+	void finishedRacesAreNotKept() {
+		WeakReference<?> first = new WeakReference<>(race());
+		race();
+		await().pollInterval(Duration.ofMillis(100)).until(() -> {
+			System.gc();
+			return first.get() == null;
+		});
+		this.other.unlock();
+		assertThat(this.request.join().isHeld()).isTrue();
+	}
+
+	private CompletableFuture<?> race() {
+		CompletableFuture<LockHandle> winner = new CompletableFuture<>();
+		CompletableFuture<?> race = this.request.applyToEither(winner, Function.identity());
+		winner.complete(null);
+		return race;
 	}
 
 	@Test

@@ -116,6 +116,17 @@ class CallLimitTests {
 	}
 
 	@Test
+	void burstLeavesRoomForOtherTypesAndForAtomixItself() {
+		SessionClient session = connect(this.config);
+		fill(() -> session.submit(INCREMENT));
+		for (PrimitiveId other : List.of(PrimitiveId.of(PrimitiveType.LOCK, "x"),
+				PrimitiveId.of(PrimitiveType.LONG, "atomix:x"))) {
+			assertThat(fill(() -> session.submit(new Command.Destroy(other)))).hasSize(CallLimit.MIN_CALLS);
+			session.reserve(other, 1).close();
+		}
+	}
+
+	@Test
 	void releasesPassAtTheLimitInBytes() {
 		SessionClient session = connect(SessionConfigs.withByteLimits(this.config, 2000, 1000));
 		assertThat(fill(() -> session.submit(INCREMENT))).hasSizeLessThan(LIMIT);

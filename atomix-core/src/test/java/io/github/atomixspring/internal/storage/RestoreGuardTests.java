@@ -58,7 +58,7 @@ class RestoreGuardTests {
 	@Test
 	void restoreWithRoomCostsNothing() {
 		this.live = 800;
-		RestoreGuard guard = new RestoreGuard(this.heap, OWN, OWN, () -> fail("The data was measured"));
+		RestoreGuard guard = new RestoreGuard(this.heap, OWN, OWN, 0, () -> fail("The data was measured"));
 		guard.checkRead();
 		guard.collectIfRefused();
 		assertThat(this.collections).isZero();
@@ -66,7 +66,7 @@ class RestoreGuardTests {
 
 	@Test
 	void clusterWithDataMustStayBelowTheLimit() {
-		RestoreGuard guard = new RestoreGuard(this.heap, OWN, OWN, () -> true);
+		RestoreGuard guard = new RestoreGuard(this.heap, OWN, OWN, 0, () -> true);
 		this.live = 700;
 		this.garbage = 290;
 		guard.checkRead();
@@ -83,7 +83,7 @@ class RestoreGuardTests {
 
 	@Test
 	void emptyClusterMayExceedTheLimitButNotFillTheHeap() {
-		RestoreGuard guard = new RestoreGuard(this.heap, OWN, OWN, () -> false);
+		RestoreGuard guard = new RestoreGuard(this.heap, OWN, OWN, 0, () -> false);
 		this.live = 900;
 		guard.checkRead();
 		this.live = 930;
@@ -94,18 +94,20 @@ class RestoreGuardTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void smallestHeapOfAllMembersCounts(boolean hasData) {
-		RestoreGuard guard = new RestoreGuard(this.heap, OWN, new HeapBudget("n2", 0, 400), () -> hasData);
-		this.live = 400;
+	void growthMustFitIntoTheRoomOfASmallerHeap(boolean hasData) {
+		// The application of the leader alone exceeds the limit of the other member.
+		this.live = 500;
+		RestoreGuard guard = new RestoreGuard(this.heap, OWN, new HeapBudget("n2", 150, 400), 50, () -> hasData);
+		this.live = (hasData) ? 600 : 660;
 		guard.checkRead();
-		this.live = 470;
+		this.live++;
 		assertThatExceptionOfType(InsufficientMemoryException.class).isThrownBy(guard::checkRead);
 	}
 
 	@Test
 	void heapThatIsNotWatchedRefusesNothing() {
 		this.live = 990;
-		new RestoreGuard(this.heap, HeapBudget.UNLIMITED, OWN, () -> true).checkRead();
+		new RestoreGuard(this.heap, HeapBudget.UNLIMITED, OWN, 0, () -> true).checkRead();
 		assertThat(this.collections).isZero();
 	}
 
