@@ -196,7 +196,10 @@ class ClusterEventsTests {
 	@Test
 	void listenersAreToldOfAGap() {
 		run(Recorder.class, Recorder.class, (one, two) -> {
-			cluster.replica().topic("atomix.application-events", String.class).destroy();
+			// Another test obtains this topic from the same node with another type.
+			try (DistributedTopic<String> topic = cluster.replica().topic("atomix.application-events", String.class)) {
+				topic.destroy();
+			}
 			await().until(() -> log(one).contains("resync") && log(two).contains("resync"));
 			publish(one, "a");
 			await().until(() -> log(two).contains("a"));
