@@ -81,7 +81,8 @@ public final class CallLimit {
 	}
 
 	/**
-	 * Counts a call until it has ended.
+	 * Counts a call until it has ended. A session leaves out its first
+	 * {@link #MIN_CALLS}, so that ordinary use pays nothing.
 	 */
 	void add(@Nullable PrimitiveId target, CompletableFuture<?> call) {
 		AtomicLong ofKind = counter(target, false);

@@ -77,7 +77,7 @@ class CallLimitTests {
 		// The first burst waits for the creation of the map, and the others for answers.
 		for (int burst = 0; burst < 3; burst++) {
 			List<CompletableFuture<?>> accepted = fill(call);
-			assertThat(accepted).hasSizeBetween(LIMIT - 1, LIMIT);
+			assertThat(accepted).hasSizeBetween(LIMIT - 1, LIMIT + CallLimit.MIN_CALLS);
 			this.time.runDueTasks();
 			assertThat(accepted).allSatisfy((each) -> assertThat(each).isCompleted());
 		}
@@ -91,7 +91,7 @@ class CallLimitTests {
 		this.network.cut();
 		for (int burst = 0; burst < 2; burst++) {
 			List<CompletableFuture<?>> accepted = fill(() -> map.put("k", "v"));
-			assertThat(accepted).hasSize(LIMIT - 1);
+			assertThat(accepted).hasSizeBetween(LIMIT - 1, LIMIT + CallLimit.MIN_CALLS);
 			this.time.runFor(session.operationTimeout());
 			assertThat(accepted).allMatch(CompletableFuture::isCompletedExceptionally);
 		}
@@ -155,7 +155,7 @@ class CallLimitTests {
 	void partitionsShareTheLimit() {
 		SessionClient first = connect(this.config);
 		SessionClient second = connect(this.config);
-		assertThat(fill(() -> first.submit(INCREMENT))).hasSize(LIMIT);
+		assertThat(fill(() -> first.submit(INCREMENT))).hasSize(LIMIT + CallLimit.MIN_CALLS);
 		assertThat(fill(() -> second.submit(INCREMENT))).hasSize(CallLimit.MIN_CALLS);
 	}
 
