@@ -45,7 +45,7 @@ import static org.awaitility.Awaitility.await;
  * A member in a process with a small heap, for {@link LargeStateIntegrationTests}. Each
  * scenario fails with an exception, or by running out of memory.
  */
-final class LargeStateMember {
+public final class LargeStateMember {
 
 	private static final String VALUE = "x".repeat(3000);
 

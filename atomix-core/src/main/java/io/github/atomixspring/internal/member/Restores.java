@@ -136,7 +136,7 @@ public final class Restores {
 		Run run = new Run(source, options);
 		if (!this.running.compareAndSet(null, run)) {
 			return CompletableFuture.failedFuture(new BackupException(
-					"The backup " + source + " was not restored, " + "because another restore is running on instance '"
+					"The backup " + source + " was not restored, because another restore is running on instance '"
 							+ this.config.self().id() + "'. Wait for its outcome, which the log and the endpoint show",
 					null));
 		}

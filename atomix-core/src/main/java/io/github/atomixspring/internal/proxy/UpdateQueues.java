@@ -261,7 +261,7 @@ public final class UpdateQueues<S> {
 				.thenComposeAsync(update::apply, UpdateQueues.this.session.callbackExecutor())
 				.whenComplete((outcome, failure) -> execute(() -> {
 					this.running.remove(update);
-					boolean wrote = (failure == null) ? outcome.stored() != null : update.writing;
+					boolean wrote = (failure != null) ? update.writing : outcome.stored() != null;
 					if (!wrote && UpdateQueues.this.session.scheduler().nanoTime() - began >= SLOW_FUNCTION) {
 						widen();
 					}
