@@ -24,17 +24,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
+import io.github.atomixspring.Atomix;
+import io.github.atomixspring.collection.DistributedQueue;
+import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.map.AsyncDistributedMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-import io.github.atomixspring.Atomix;
-import io.github.atomixspring.collection.DistributedQueue;
-import io.github.atomixspring.lock.DistributedLock;
-import io.github.atomixspring.lock.LockHandle;
-import io.github.atomixspring.map.AsyncDistributedMap;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
