@@ -26,6 +26,7 @@ import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.cluster.StorageLockedException;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.protocol.ProtocolException;
+import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.storage.StorageFailures;
 import io.github.atomixspring.primitive.AtomixException;
 import org.apache.ratis.protocol.exceptions.ChecksumException;
@@ -47,7 +48,7 @@ public final class StartFailures {
 	 */
 	public static AtomixException translate(Throwable failure, MemberConfig config, @Nullable String reported) {
 		Path directory = config.directory().toAbsolutePath();
-		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+		for (Throwable cause : Causes.of(failure).toList()) {
 			String text = String.valueOf(cause.getMessage());
 			if (cause instanceof AtomixException known && !(cause instanceof ProtocolException)) {
 				return known;
@@ -91,11 +92,7 @@ public final class StartFailures {
 	 * Describes the root cause of a failure.
 	 */
 	static String root(Throwable failure) {
-		Throwable cause = failure;
-		while (cause.getCause() != null) {
-			cause = cause.getCause();
-		}
-		return cause.toString();
+		return Causes.of(failure).reduce(failure, (outer, cause) -> cause).toString();
 	}
 
 }

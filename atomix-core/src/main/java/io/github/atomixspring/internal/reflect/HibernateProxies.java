@@ -21,6 +21,7 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.runtime.Causes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,8 +112,8 @@ public final class HibernateProxies {
 	 * @return whether that is the reason
 	 */
 	public static boolean isNotLoaded(@Nullable Throwable failure) {
-		return failure != null && (failure.getClass().getName().equals("org.hibernate.LazyInitializationException")
-				|| isNotLoaded(failure.getCause()));
+		return Causes.of(failure)
+			.anyMatch((cause) -> cause.getClass().getName().equals("org.hibernate.LazyInitializationException"));
 	}
 
 	private static Object call(Method initializer, Object proxy, String name) {

@@ -20,7 +20,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+
+import io.github.atomixspring.internal.runtime.Causes;
 
 /**
  * Prints stack traces of a limited length, for the cluster to keep with a job or a task.
@@ -41,8 +42,7 @@ public final class StackTraceText {
 	 */
 	public static String of(Throwable failure, int maxLength) {
 		// Causes can form a cycle.
-		List<Throwable> causes = new ArrayList<>(
-				Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(100).distinct().toList());
+		List<Throwable> causes = new ArrayList<>(Causes.of(failure).distinct().toList());
 		causes.subList(1, Math.max(1, causes.size() - MAX_CAUSES + 1)).clear();
 		int share = maxLength / causes.size();
 		StringBuilder text = new StringBuilder();

@@ -31,6 +31,7 @@ import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslOptions;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -178,7 +179,7 @@ final class NodeTls {
 			throw invalid(String.valueOf(ex.getMessage()), "Correct the bundle under spring.ssl.bundle", ex);
 		}
 		catch (IllegalStateException | IllegalArgumentException ex) {
-			throw invalid("it cannot be loaded: " + rootMessage(ex),
+			throw invalid("it cannot be loaded: " + NestedExceptionUtils.getMostSpecificCause(ex).getMessage(),
 					"Correct the location, the password or the content of its key store and its trust store", ex);
 		}
 	}
@@ -199,14 +200,6 @@ final class NodeTls {
 		InvalidConfigurationException failure = new InvalidConfigurationException(BUNDLE, name(), reason, action);
 		failure.initCause(cause);
 		return failure;
-	}
-
-	private static String rootMessage(Throwable failure) {
-		Throwable cause = failure;
-		while (cause.getCause() != null) {
-			cause = cause.getCause();
-		}
-		return String.valueOf(cause.getMessage());
 	}
 
 }

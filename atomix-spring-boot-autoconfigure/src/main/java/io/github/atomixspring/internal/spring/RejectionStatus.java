@@ -18,8 +18,9 @@ package io.github.atomixspring.internal.spring;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
-import java.util.Objects;
 import java.util.stream.Stream;
+
+import io.github.atomixspring.internal.runtime.Causes;
 
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -34,8 +35,6 @@ import org.springframework.web.bind.annotation.ResponseStatus;
  */
 public final class RejectionStatus {
 
-	private static final int MAX_CAUSES = 20;
-
 	private RejectionStatus() {
 	}
 
@@ -44,8 +43,7 @@ public final class RejectionStatus {
 	 * given a status.
 	 */
 	public static Stream<Throwable> undecidedCauses(Throwable failure) {
-		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-			.limit(MAX_CAUSES)
+		return Causes.of(failure)
 			.takeWhile((cause) -> !(cause instanceof ErrorResponse) && (isOn(cause) || !find(cause).isPresent()));
 	}
 

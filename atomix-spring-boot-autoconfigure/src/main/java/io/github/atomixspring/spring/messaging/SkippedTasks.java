@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.jdbc.SqlFailures;
+import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +75,7 @@ final class SkippedTasks implements ProblemRegister.Source {
 			return "the cluster has not answered in time for a lock, a limit or another advice of the listener. "
 					+ "If that lasts, check the health and the load of the cluster";
 		}
-		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+		for (Throwable cause : Causes.of(failure).toList()) {
 			// An advice that filters out duplicates may violate a constraint on purpose.
 			if (cause instanceof SQLException sql && !String.valueOf(sql.getSQLState()).startsWith("23")) {
 				return "the database has failed before the listener's method (" + SqlFailures.describe(sql)

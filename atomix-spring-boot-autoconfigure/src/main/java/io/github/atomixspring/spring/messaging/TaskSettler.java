@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Housekeeping;
@@ -69,8 +70,6 @@ final class TaskSettler<T> {
 	 * Even reading a task can crash an instance, so these crashes have a limit too.
 	 */
 	private static final int MAX_UNANNOUNCED_CRASHES = 5;
-
-	private static final int MAX_CAUSES = 20;
 
 	private static final String OUTAGE = "outage";
 
@@ -216,8 +215,7 @@ final class TaskSettler<T> {
 	}
 
 	private static boolean mayBeOutage(Throwable failure) {
-		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-			.limit(MAX_CAUSES)
+		return Causes.of(failure)
 			.anyMatch((cause) -> cause instanceof UnavailableException || cause instanceof UnknownOutcomeException);
 	}
 

@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 
 import javax.net.ssl.SSLException;
 
+import io.github.atomixspring.internal.runtime.Causes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,11 +59,6 @@ public final class PeerProblem {
 	 */
 	public static final String TLS_MISSING = ". Check whether this instance lacks atomix.security.secret or atomix.ssl.bundle";
 
-	/**
-	 * How many causes of a failure are examined, since they may form a cycle.
-	 */
-	public static final int MAX_DEPTH = 20;
-
 	private PeerProblem() {
 	}
 
@@ -74,9 +70,8 @@ public final class PeerProblem {
 	 */
 	public static @Nullable String describe(@Nullable Throwable failure, TlsMode tls) {
 		String problem = null;
-		int depth = 0;
-		// The causes know best.
-		for (Throwable cause = failure; cause != null && depth < MAX_DEPTH; cause = cause.getCause(), depth++) {
+		// The deepest cause that is recognized gives the most precise description.
+		for (Throwable cause : Causes.of(failure).toList()) {
 			String found = describeOne(cause, tls);
 			problem = (found != null) ? found : problem;
 		}
@@ -89,8 +84,7 @@ public final class PeerProblem {
 	 * misses the key reports it.
 	 */
 	public static boolean isExpected(Throwable failure, TlsMode tls) {
-		int depth = 0;
-		for (Throwable cause = failure; cause != null && depth < MAX_DEPTH; cause = cause.getCause(), depth++) {
+		for (Throwable cause : Causes.of(failure).toList()) {
 			if (cause instanceof UntrustedKeyException untrusted) {
 				return untrusted.isExpected();
 			}

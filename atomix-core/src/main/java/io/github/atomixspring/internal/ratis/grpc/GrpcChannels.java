@@ -16,18 +16,16 @@
 
 package io.github.atomixspring.internal.ratis.grpc;
 
-import java.util.Objects;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
-import io.github.atomixspring.internal.net.tls.PeerProblem;
 import io.github.atomixspring.internal.net.tls.TlsMismatchException;
 import io.github.atomixspring.internal.net.tls.TlsMode;
+import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.runtime.DaemonThreads;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
@@ -119,8 +117,7 @@ final class GrpcChannels {
 	 * @return a {@link TlsMismatchException}, or the failure if it is of another kind
 	 */
 	static Throwable explain(Throwable failure, TlsMode tls) {
-		boolean mismatch = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-			.limit(PeerProblem.MAX_DEPTH)
+		boolean mismatch = Causes.of(failure)
 			.anyMatch((cause) -> (tls != TlsMode.NONE) ? cause instanceof NotSslRecordException
 					: cause instanceof Http2Exception || String.valueOf(cause.getMessage()).contains(HUNG_UP));
 		return (mismatch) ? new TlsMismatchException(failure) : failure;

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.boot.autoconfigure.diagnostics;
 
+import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.spring.node.MissingCluster;
 import io.github.atomixspring.internal.spring.node.StartupWaitException;
 import io.github.atomixspring.primitive.AtomixException;
@@ -77,7 +78,7 @@ class MissingClusterFailureAnalyzer extends AbstractFailureAnalyzer<AtomixExcept
 	// The analysis replaces the stack trace, which would have named the bean.
 	private static String caller(Throwable failure) {
 		String caller = "The application";
-		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+		for (Throwable cause : Causes.of(failure).toList()) {
 			if (cause instanceof BeanCreationException creation && creation.getBeanName() != null) {
 				caller = "The bean '" + creation.getBeanName() + "'";
 			}

@@ -20,8 +20,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
-import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.spring.Schedulers;
 import org.hibernate.JDBCException;
 import org.hibernate.exception.SQLGrammarException;
@@ -64,15 +64,11 @@ final class UnreadableTypes {
 	}
 
 	private static boolean isRefused(RuntimeException failure) {
-		return causes(failure).anyMatch(SQLGrammarException.class::isInstance);
+		return Causes.of(failure).anyMatch(SQLGrammarException.class::isInstance);
 	}
 
 	static boolean isDatabaseFailure(RuntimeException failure) {
-		return causes(failure).anyMatch(JDBCException.class::isInstance);
-	}
-
-	private static Stream<Throwable> causes(Throwable failure) {
-		return Stream.iterate(failure, (cause) -> cause != null, Throwable::getCause).limit(10);
+		return Causes.of(failure).anyMatch(JDBCException.class::isInstance);
 	}
 
 	private static Map<EntityPersister, Long> failures(boolean inTransaction) {

@@ -20,6 +20,7 @@ import java.sql.SQLException;
 
 import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.jdbc.SqlFailures;
+import io.github.atomixspring.internal.runtime.Causes;
 
 import org.springframework.dao.DataAccessResourceFailureException;
 
@@ -41,7 +42,7 @@ record OutboxProblem(Kind kind, String reason) {
 	}
 
 	static Kind kindOf(Exception failure) {
-		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+		for (Throwable cause : Causes.of(failure).toList()) {
 			if (failure instanceof SQLException || cause instanceof DataAccessResourceFailureException) {
 				return Kind.TRANSIENT;
 			}
