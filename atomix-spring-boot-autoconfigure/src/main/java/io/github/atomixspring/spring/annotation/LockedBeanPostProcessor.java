@@ -22,11 +22,11 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.Libraries;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.guard.EntityRefresher;
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.GuardedMethods;
 import io.github.atomixspring.internal.spring.guard.LockGuard;
-import io.github.atomixspring.internal.spring.guard.LockInstances;
 import io.github.atomixspring.internal.spring.guard.LockQueue;
 import io.github.atomixspring.internal.spring.guard.LockedMethod;
 import io.github.atomixspring.internal.spring.guard.LockedTransaction;
@@ -57,7 +57,7 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 
 	private final Supplier<Duration> defaultMaxWait;
 
-	private final LockInstances instances;
+	private final Supplier<Atomix> atomix;
 
 	private final LockQueue queue;
 
@@ -70,8 +70,8 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 	public LockedBeanPostProcessor(Supplier<Atomix> atomix, Supplier<Duration> defaultMaxWait) {
 		super(new GuardedMethods<>(Locked.class, Locked::otherwise, HeldLock.class), ORDER);
 		this.defaultMaxWait = defaultMaxWait;
-		this.instances = new LockInstances(atomix);
-		this.queue = new LockQueue(this.instances::scheduler);
+		this.atomix = atomix;
+		this.queue = new LockQueue(() -> Schedulers.of(atomix.get()));
 	}
 
 	@Override
@@ -97,7 +97,7 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 				(invocation) -> Libraries.TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()),
 				beanFactory());
 		entities.entities().prepare(beanFactory());
-		return new LockedMethod(method, name, maxWait, lease, this::joinTransactions, entities, this.instances,
+		return new LockedMethod(method, name, maxWait, lease, this::joinTransactions, entities, this.atomix,
 				this.queue);
 	}
 
@@ -112,13 +112,13 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 					: new LockGuard(method, name).invoke(invocation);
 		}
 		if (Libraries.TRANSACTIONS) {
-			LockedTransaction transaction = LockedTransaction.find(invocation, guard(), this.instances);
+			LockedTransaction transaction = LockedTransaction.find(invocation, guard(), this.atomix);
 			if (transaction != null) {
 				return transaction.invoke(invocation, method, name);
 			}
 		}
 		return (guarded.resultKind() == ResultKind.FUTURE) ? new LockGuard(method, name).invoke(invocation)
-				: method.invoke(invocation, this.instances.get(name));
+				: method.invoke(invocation, this.atomix.get().lock(name));
 	}
 
 }

@@ -25,8 +25,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.internal.spring.LeadershipListenerFailedEvent;
 import io.github.atomixspring.internal.spring.NonTransactionalEvents;
+import io.github.atomixspring.internal.spring.election.listener.LeadershipListenerFailedEvent;
 import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import io.github.atomixspring.spring.event.LeadershipRevokedEvent;

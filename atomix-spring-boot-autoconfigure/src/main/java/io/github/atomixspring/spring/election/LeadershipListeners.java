@@ -29,10 +29,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.spring.BeanCallback;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.election.listener.BeanCallback;
 import io.github.atomixspring.primitive.Registration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

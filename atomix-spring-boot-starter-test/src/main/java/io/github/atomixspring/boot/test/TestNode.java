@@ -19,9 +19,9 @@ package io.github.atomixspring.boot.test;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-import io.github.atomixspring.internal.spring.ReservedPort;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.internal.spring.TemporaryDirectory;
+import io.github.atomixspring.internal.spring.node.ReservedPort;
+import io.github.atomixspring.internal.spring.node.TemporaryDirectory;
 
 import org.springframework.beans.factory.DisposableBean;
 

@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.internal.spring.election;
 
-import io.github.atomixspring.internal.spring.LeadershipListenerFailedEvent;
+import io.github.atomixspring.internal.spring.election.listener.LeadershipListenerFailedEvent;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
 import io.github.atomixspring.spring.event.LeadershipRevokedEvent;

@@ -47,7 +47,7 @@ public record LockGuard(LockedMethod method, String name, Acquisition acquisitio
 
 	@Override
 	public Request request(MethodInvocation invocation) {
-		CompletableFuture<Optional<LockHandle>> wait = acquire(this.method.instances().get(this.name));
+		CompletableFuture<Optional<LockHandle>> wait = acquire(this.method.atomix().get().lock(this.name));
 		return new Request(wait.thenApply(this::decide), () -> end(wait));
 	}
 

@@ -21,7 +21,9 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.ManagedLock;
 import io.github.atomixspring.internal.bridge.StrictWaits;
 import io.github.atomixspring.internal.spring.guard.LockQueue.Waiter;
@@ -51,11 +53,12 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  * @param lease the longest time it is held, or null
  * @param joinTransactions fences the transactions of the caller
  * @param entities keeps the JPA entities of the caller current
- * @param instances has the locks
+ * @param atomix supplies the node. Its locks are never closed, because the application
+ * may use the same objects, and a free lock is garbage collected
  * @param queue the calls of all locked methods
  */
 public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Duration maxWait, @Nullable Duration lease,
-		Consumer<MethodInvocation> joinTransactions, EntityRefresher entities, LockInstances instances,
+		Consumer<MethodInvocation> joinTransactions, EntityRefresher entities, Supplier<Atomix> atomix,
 		LockQueue queue) {
 
 	private static final Log logger = LogFactory.getLog(LockedMethod.class);
@@ -72,7 +75,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 			return this;
 		}
 		return new LockedMethod(this.guarded, this.name, maxLockWait, this.lease, this.joinTransactions, this.entities,
-				this.instances, this.queue);
+				this.atomix, this.queue);
 	}
 
 	/**

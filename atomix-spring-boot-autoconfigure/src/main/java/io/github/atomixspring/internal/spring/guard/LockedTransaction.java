@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.guard.LockQueue.Waiter;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.lock.DistributedLock;
@@ -54,7 +56,7 @@ public final class LockedTransaction implements TransactionSynchronization {
 
 	private static final Log logger = LogFactory.getLog(LockedTransaction.class);
 
-	private final LockInstances instances;
+	private final Supplier<Atomix> atomix;
 
 	private final Thread thread = Thread.currentThread();
 
@@ -66,8 +68,8 @@ public final class LockedTransaction implements TransactionSynchronization {
 
 	private volatile boolean ended;
 
-	private LockedTransaction(LockInstances instances) {
-		this.instances = instances;
+	private LockedTransaction(Supplier<Atomix> atomix) {
+		this.atomix = atomix;
 	}
 
 	/**
@@ -77,17 +79,17 @@ public final class LockedTransaction implements TransactionSynchronization {
 	 * @return the transaction, or null if there is none
 	 */
 	public static @Nullable LockedTransaction find(MethodInvocation invocation, Advisor advisor,
-			LockInstances instances) {
+			Supplier<Atomix> atomix) {
 		if (!TransactionSynchronizationManager.isActualTransactionActive()
 				|| !TransactionSynchronizationManager.isSynchronizationActive() || isSeparate(invocation, advisor)) {
 			return null;
 		}
 		for (TransactionSynchronization present : TransactionSynchronizationManager.getSynchronizations()) {
-			if (present instanceof LockedTransaction transaction && transaction.instances == instances) {
+			if (present instanceof LockedTransaction transaction && transaction.atomix == atomix) {
 				return (transaction.ended) ? null : transaction;
 			}
 		}
-		LockedTransaction transaction = new LockedTransaction(instances);
+		LockedTransaction transaction = new LockedTransaction(atomix);
 		TransactionSynchronizationManager.registerSynchronization(transaction);
 		return transaction;
 	}
@@ -163,7 +165,7 @@ public final class LockedTransaction implements TransactionSynchronization {
 			throws InterruptedException {
 		ThreadLock acquired = null;
 		try {
-			DistributedLock lock = this.instances.get(name);
+			DistributedLock lock = this.atomix.get().lock(name);
 			if (method.acquire(lock, waiter)) {
 				acquired = hold(method, lock, waiter);
 			}
@@ -197,8 +199,7 @@ public final class LockedTransaction implements TransactionSynchronization {
 		if (this.locks.containsKey(name)) {
 			return CompletableFuture.failedFuture(method.notShared(name));
 		}
-		return this.turns.computeIfAbsent(name, (key) -> new TransactionScopedLock(method, key, this.instances))
-			.take(method);
+		return this.turns.computeIfAbsent(name, (key) -> new TransactionScopedLock(method, key)).take(method);
 	}
 
 	@Override

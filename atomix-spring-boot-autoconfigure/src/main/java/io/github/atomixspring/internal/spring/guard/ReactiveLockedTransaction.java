@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import org.aopalliance.intercept.MethodInvocation;
@@ -38,13 +40,13 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
  */
 public final class ReactiveLockedTransaction implements TransactionSynchronization {
 
-	private final LockInstances instances;
+	private final Supplier<Atomix> atomix;
 
 	/** What is held, by name. */
 	private final Map<String, TransactionScopedLock> turns = new ConcurrentHashMap<>();
 
-	private ReactiveLockedTransaction(LockInstances instances) {
-		this.instances = instances;
+	private ReactiveLockedTransaction(Supplier<Atomix> atomix) {
+		this.atomix = atomix;
 	}
 
 	/**
@@ -53,7 +55,7 @@ public final class ReactiveLockedTransaction implements TransactionSynchronizati
 	 * @param name the name of the lock
 	 */
 	public static Object invoke(MethodInvocation invocation, LockedMethod method, String name) {
-		Mono<Guard> guard = find(method.instances())
+		Mono<Guard> guard = find(method.atomix())
 			.<Guard>map((transaction) -> new LockGuard(method, name, transaction::acquire))
 			.defaultIfEmpty(new LockGuard(method, name));
 		return ReactiveRunner.run(method.guarded(), guard, invocation);
@@ -63,16 +65,16 @@ public final class ReactiveLockedTransaction implements TransactionSynchronizati
 	 * Finds the transaction of a subscriber.
 	 * @return the transaction, or nothing if there is none
 	 */
-	private static Mono<ReactiveLockedTransaction> find(LockInstances instances) {
+	private static Mono<ReactiveLockedTransaction> find(Supplier<Atomix> atomix) {
 		return TransactionSynchronizationManager.forCurrentTransaction()
 			.onErrorResume(NoTransactionException.class, (ex) -> Mono.empty())
 			.filter((manager) -> manager.isActualTransactionActive() && manager.isSynchronizationActive())
-			.map((manager) -> find(manager, instances));
+			.map((manager) -> find(manager, atomix));
 	}
 
-	private static ReactiveLockedTransaction find(TransactionSynchronizationManager manager, LockInstances instances) {
-		// Registered only if there is none that is equal.
-		ReactiveLockedTransaction transaction = new ReactiveLockedTransaction(instances);
+	private static ReactiveLockedTransaction find(TransactionSynchronizationManager manager, Supplier<Atomix> atomix) {
+		// The manager keeps a set, so this has no effect if an equal one is registered.
+		ReactiveLockedTransaction transaction = new ReactiveLockedTransaction(atomix);
 		manager.registerSynchronization(transaction);
 		return manager.getSynchronizations()
 			.stream()
@@ -88,8 +90,7 @@ public final class ReactiveLockedTransaction implements TransactionSynchronizati
 	 * @return the handle, or empty if the time ran out
 	 */
 	private CompletableFuture<Optional<LockHandle>> acquire(LockedMethod method, DistributedLock lock) {
-		return this.turns.computeIfAbsent(lock.name(), (key) -> new TransactionScopedLock(method, key, this.instances))
-			.take(method);
+		return this.turns.computeIfAbsent(lock.name(), (key) -> new TransactionScopedLock(method, key)).take(method);
 	}
 
 	@Override
@@ -104,16 +105,16 @@ public final class ReactiveLockedTransaction implements TransactionSynchronizati
 	}
 
 	/**
-	 * One transaction has one for the same locks.
+	 * Makes a transaction register only one such synchronization for each node.
 	 */
 	@Override
 	public boolean equals(@Nullable Object other) {
-		return other instanceof ReactiveLockedTransaction transaction && transaction.instances == this.instances;
+		return other instanceof ReactiveLockedTransaction transaction && transaction.atomix == this.atomix;
 	}
 
 	@Override
 	public int hashCode() {
-		return System.identityHashCode(this.instances);
+		return System.identityHashCode(this.atomix);
 	}
 
 }

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
@@ -42,8 +43,6 @@ final class TransactionScopedLock {
 
 	private final String name;
 
-	private final LockInstances instances;
-
 	private final DistributedLock lock;
 
 	private final AtomicReference<CompletableFuture<Void>> last = new AtomicReference<>(
@@ -56,11 +55,10 @@ final class TransactionScopedLock {
 	 * @param method the first method that needs it
 	 * @param name the name of the lock
 	 */
-	TransactionScopedLock(LockedMethod method, String name, LockInstances instances) {
+	TransactionScopedLock(LockedMethod method, String name) {
 		this.method = method;
 		this.name = name;
-		this.instances = instances;
-		this.lock = instances.get(name);
+		this.lock = method.atomix().get().lock(name);
 	}
 
 	/**
@@ -74,7 +72,7 @@ final class TransactionScopedLock {
 		CompletableFuture<Void> previous = this.last.getAndSet(turn);
 		CompletableFuture<Optional<LockHandle>> taken = new CompletableFuture<>();
 		CompletableFuture<Boolean> free = previous.thenApply((ended) -> true);
-		DelayedTasks.completeOnTimeout(this.instances.scheduler(), free, false, caller.maxWait());
+		DelayedTasks.completeOnTimeout(Schedulers.of(this.method.atomix().get()), free, false, caller.maxWait());
 		free.thenAccept((isFree) -> {
 			if (isFree) {
 				begin(caller, turn, taken);

@@ -22,8 +22,6 @@ import java.util.Deque;
 import java.util.List;
 
 import io.github.atomixspring.internal.runtime.DaemonThreads;
-import io.github.atomixspring.internal.spring.ReservedPort;
-import io.github.atomixspring.internal.spring.TemporaryDirectory;
 
 /**
  * The port and the directories of a replica in a test that has not configured them. The

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring;
+package io.github.atomixspring.internal.spring.node;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,7 +27,7 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * A directory that is deleted in the end.
+ * A directory that is deleted when it is closed.
  *
  * @param path where it is
  */
@@ -57,7 +57,7 @@ public record TemporaryDirectory(Path path) implements AutoCloseable {
 			FileSystemUtils.deleteRecursively(this.path);
 		}
 		catch (IOException ex) {
-			// A test that has passed must not fail for it.
+			// A test that has passed must not fail because of its cleanup.
 			logger.warn("The test directory " + this.path + " could not be deleted: " + ex);
 		}
 	}

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring;
+package io.github.atomixspring.internal.spring.node;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,12 +27,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
+import io.github.atomixspring.internal.spring.Schedulers;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A free port of the loopback interface for a server that must know its port before it
- * starts. Until it is given back no other test of this user gets it, in no process: a
- * locked file stands for it.
+ * starts. A locked file marks the port as reserved, so that no other test of the same
+ * user gets it, even in another process.
  */
 public final class ReservedPort implements AutoCloseable {
 
@@ -88,7 +89,7 @@ public final class ReservedPort implements AutoCloseable {
 		}
 		Path file = directory.resolve(port + ".lock");
 		FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-		// Somebody may have opened the port between the first look and the lock.
+		// Somebody may have opened the port between the first check and the lock.
 		if (lock(channel) && isFree(port)) {
 			return new ReservedPort(port, file, channel);
 		}

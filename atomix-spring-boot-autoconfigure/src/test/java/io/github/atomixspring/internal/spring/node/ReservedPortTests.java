@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring;
+package io.github.atomixspring.internal.spring.node;
 
 import java.io.IOException;
 import java.net.InetAddress;

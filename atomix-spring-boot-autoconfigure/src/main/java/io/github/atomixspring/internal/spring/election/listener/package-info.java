@@ -14,26 +14,12 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring;
-
-import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
-
-import org.springframework.context.ApplicationEvent;
-
 /**
- * Says that a listener of a leadership event has thrown an exception, after which Spring
- * does not call the remaining listeners.
+ * What the public package for elections needs to know about the internal leadership
+ * listeners. These types cannot be in the parent package, which depends on the public
+ * one.
  */
-@SuppressWarnings("serial")
-public final class LeadershipListenerFailedEvent extends ApplicationEvent {
+@NullMarked
+package io.github.atomixspring.internal.spring.election.listener;
 
-	public LeadershipListenerFailedEvent(AbstractLeadershipEvent event) {
-		super(event);
-	}
-
-	@Override
-	public AbstractLeadershipEvent getSource() {
-		return (AbstractLeadershipEvent) super.getSource();
-	}
-
-}
+import org.jspecify.annotations.NullMarked;

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring;
+package io.github.atomixspring.internal.spring.election.listener;
 
 /**
  * A leadership listener that stands for one annotated method of a bean.
