@@ -42,8 +42,6 @@ public final class DurabilityRules {
 		.map(PrimitiveType::code)
 		.collect(Collectors.toUnmodifiableSet());
 
-	private static final String RESERVED = "atomix:";
-
 	/**
 	 * The primitives of the Spring module that only describe running instances.
 	 */
@@ -73,7 +71,7 @@ public final class DurabilityRules {
 
 	public Durability of(PrimitiveId primitive) {
 		String name = primitive.name();
-		boolean reserved = name.startsWith(RESERVED);
+		boolean reserved = name.startsWith(PrimitiveId.RESERVED_PREFIX);
 		if (TRANSIENT_TYPES.contains(primitive.type()) || (reserved && TRANSIENT_NAMES.matcher(name).matches())) {
 			return Durability.TRANSIENT;
 		}

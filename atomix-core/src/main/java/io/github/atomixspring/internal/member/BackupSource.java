@@ -33,11 +33,11 @@ interface BackupSource {
 	@Nullable String clusterId();
 
 	/**
-	 * Returns whether the member takes part in its cluster, and has caught up with a
-	 * leader of each partition since its start, and is not receiving a restore. Those
-	 * leaders may be gone by now.
+	 * Returns whether the member takes part in its cluster, is not receiving a restore,
+	 * and has caught up with a leader of each partition since its start. Those leaders
+	 * may be gone by now.
 	 */
-	boolean isCaughtUp();
+	boolean isReady();
 
 	/**
 	 * Returns for how long the cluster has had a leader since it was formed.

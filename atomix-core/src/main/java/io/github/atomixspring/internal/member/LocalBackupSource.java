@@ -59,7 +59,7 @@ final class LocalBackupSource implements BackupSource {
 	}
 
 	@Override
-	public boolean isCaughtUp() {
+	public boolean isReady() {
 		Consensus server = this.context.view().server();
 		if (server == null || this.context.view().status().state() != NodeState.RUNNING) {
 			return false;

@@ -135,12 +135,12 @@ final class ScheduledBackups implements AutoCloseable {
 		if (clusterId == null) {
 			return MIN_PAUSE;
 		}
-		boolean caughtUp = this.source.isCaughtUp();
+		boolean ready = this.source.isReady();
 		List<Entry> all = this.files.list();
 		List<Entry> own = all.stream().filter((entry) -> entry.belongsTo(clusterId)).toList();
 		Entry last = (own.isEmpty()) ? null : own.get(0);
 		this.newest = last;
-		if (!caughtUp) {
+		if (!ready) {
 			return MIN_PAUSE;
 		}
 		checkEarlierClusters(all, clusterId);

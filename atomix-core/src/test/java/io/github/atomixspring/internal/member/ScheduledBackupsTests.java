@@ -332,7 +332,7 @@ class ScheduledBackupsTests {
 		}
 
 		@Override
-		public boolean isCaughtUp() {
+		public boolean isReady() {
 			return this.caughtUp;
 		}
 

@@ -261,7 +261,8 @@ class ArchiveWaitsTests {
 	void heldWritesAreLimitedByTheHeapAndLeaveRoomForLocks() {
 		connect(SessionConfigs.withHeap(this.config, 6 << 20));
 		beginOutage();
-		assertThat(make(1024, () -> this.session.submit(INCREMENT))).noneMatch(CompletableFuture::isDone);
+		assertThat(make(1024 + CallLimit.MIN_CALLS, () -> this.session.submit(INCREMENT)))
+			.noneMatch(CompletableFuture::isDone);
 		assertThat(make(1, () -> this.session.submit(INCREMENT)).get(0)).failsWithin(Duration.ZERO)
 			.withThrowableThat()
 			.withCauseInstanceOf(LimitExceededException.class);
