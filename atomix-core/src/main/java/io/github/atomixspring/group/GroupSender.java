@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
+import io.github.atomixspring.primitive.UnknownDeliveryException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
 
@@ -150,7 +151,7 @@ final class GroupSender implements WaitList.Protocol<Sent> {
 	 * @param reason why
 	 */
 	UnknownOutcomeException unknown(String reason) {
-		return new UnknownOutcomeException(Long.toString(this.session.id()),
+		return new UnknownDeliveryException(Long.toString(this.session.id()),
 				"A message was sent to the group '" + this.id.name() + "', but its outcome is not known: " + reason,
 				null);
 	}

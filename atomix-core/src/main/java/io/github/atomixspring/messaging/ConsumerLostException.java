@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.messaging;
 
-import io.github.atomixspring.primitive.UnknownOutcomeException;
+import io.github.atomixspring.primitive.UnknownDeliveryException;
 
 /**
  * Thrown when a message will get no reply, because its consumer was closed, the session
@@ -25,7 +25,7 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
  *
  * @since 0.1.0
  */
-public class ConsumerLostException extends UnknownOutcomeException {
+public class ConsumerLostException extends UnknownDeliveryException {
 
 	/**
 	 * Creates an exception.

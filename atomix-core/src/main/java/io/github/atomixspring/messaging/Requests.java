@@ -34,6 +34,7 @@ import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
+import io.github.atomixspring.primitive.UnknownDeliveryException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +95,7 @@ final class Requests<E> {
 	 * @param cause the cause, or null
 	 */
 	UnknownOutcomeException unknown(String reason, @Nullable Throwable cause) {
-		return new UnknownOutcomeException(this.session.id() + "/?",
+		return new UnknownDeliveryException(this.session.id() + "/?",
 				"The outcome of a request to '" + this.id.name() + "' is unknown: " + reason, cause);
 	}
 

@@ -16,12 +16,9 @@
 
 package io.github.atomixspring.spring.messaging;
 
-import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-
-import io.github.atomixspring.messaging.ConsumerLostException;
+import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.primitive.UnknownDeliveryException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 
 /**
@@ -32,33 +29,21 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
  */
 public final class ClusterOutage {
 
-	private static final int MAX_CAUSES = 100;
-
-	/**
-	 * The operation of a wait for a consumer, which names a session, but no command.
-	 */
-	private static final Pattern WAIT_FOR_CONSUMER = Pattern.compile("\\d+(/\\?)?");
-
 	private ClusterOutage() {
 	}
 
 	/**
 	 * Returns whether a failure or one of its causes is an {@link UnavailableException}
-	 * or an {@link UnknownOutcomeException}. A task or message that its consumer has not
-	 * completed does not count, because that can happen each time in a healthy cluster.
+	 * or an {@link UnknownOutcomeException}. An {@link UnknownDeliveryException} does not
+	 * count, because a consumer can fail to answer each time in a healthy cluster.
 	 */
 	public static boolean isCauseOf(Throwable failure) {
-		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-			.limit(MAX_CAUSES)
-			.anyMatch(ClusterOutage::isOutage);
+		return Causes.of(failure).anyMatch(ClusterOutage::isOutage);
 	}
 
 	private static boolean isOutage(Throwable cause) {
-		if (cause instanceof UnknownOutcomeException unknown) {
-			return !(unknown instanceof ConsumerLostException)
-					&& !WAIT_FOR_CONSUMER.matcher(unknown.operation()).matches();
-		}
-		return cause instanceof UnavailableException;
+		return cause instanceof UnavailableException
+				|| (cause instanceof UnknownOutcomeException && !(cause instanceof UnknownDeliveryException));
 	}
 
 }

@@ -26,10 +26,12 @@ import io.github.atomixspring.group.DistributedGroup;
 import io.github.atomixspring.group.Execution;
 import io.github.atomixspring.group.GroupChannel;
 import io.github.atomixspring.group.ProducerOptions;
+import io.github.atomixspring.messaging.ConsumerLostException;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.primitive.UnknownDeliveryException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.TestMember;
@@ -55,6 +57,16 @@ class ClusterOutageTests {
 	}
 
 	@Test
+	void typeDecidesAndNotTheTextOfTheOperation() {
+		assertThat(new UnknownOutcomeException("7", "no response", null)).matches(ClusterOutage::isCauseOf);
+		assertThat(
+				List.of(new UnknownDeliveryException("7/12", "deleted", null), new ConsumerLostException("7/12", "a")))
+			.noneMatch(ClusterOutage::isCauseOf);
+		assertThat(new UnknownDeliveryException("7", "not sent", new UnknownOutcomeException("7/12", "lost", null)))
+			.matches(ClusterOutage::isCauseOf);
+	}
+
+	@Test
 	@Tag("full-length")
 	void consumerThatFailsInAHealthyClusterIsNoOutage() throws IOException {
 		try (TestMember member = TestMember.create()) {
@@ -62,7 +74,7 @@ class ClusterOutageTests {
 			Atomix atomix = member.replica();
 			await().atMost(Duration.ofMinutes(1)).until(() -> atomix.session().state() == SessionState.CONNECTED);
 			assertThat(List.of(unansweredMessage(atomix), deletedTask(atomix)))
-				.hasOnlyElementsOfType(UnknownOutcomeException.class)
+				.hasOnlyElementsOfType(UnknownDeliveryException.class)
 				.noneMatch(ClusterOutage::isCauseOf);
 		}
 	}
