@@ -58,7 +58,7 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 			ConfigurationPropertyName.of("atomix.config"), ConfigurationPropertyName.of("atomix.registry"),
 			ConfigurationPropertyName.of("atomix.console"), ConfigurationPropertyName.of("atomix.jobs"),
 			ConfigurationPropertyName.of("atomix.outbox"), ConfigurationPropertyName.of("atomix.limits"),
-			ConfigurationPropertyName.of("atomix.kafka"));
+			ConfigurationPropertyName.of("atomix.kafka"), ConfigurationPropertyName.of("atomix.rabbitmq"));
 
 	/**
 	 * Creates a handler.

@@ -57,7 +57,7 @@ public final class BuildTimeSwitches implements BeanFactoryInitializationAotProc
 			"atomix.cluster-events.enabled", "atomix.config.refresh.enabled", "atomix.discovery.enabled",
 			"atomix.discovery.register", "atomix.integration.enabled", "atomix.integration.leader-events.enabled",
 			"atomix.integration.locks.enabled", "atomix.integration.metadata-store.enabled", "atomix.kafka.enabled",
-			"atomix.metrics.enabled", "atomix.shedlock.enabled");
+			"atomix.metrics.enabled", "atomix.rabbitmq.enabled", "atomix.shedlock.enabled");
 
 	@Override
 	public @Nullable BeanFactoryInitializationAotContribution processAheadOfTime(

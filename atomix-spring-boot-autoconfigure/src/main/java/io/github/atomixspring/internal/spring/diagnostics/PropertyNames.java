@@ -65,7 +65,7 @@ public final class PropertyNames {
 			group("discovery", "discovery.AtomixDiscoveryProperties"),
 			group("fencing", "fencing.AtomixFencingProperties"), group("jobs", "schedule.AtomixJobsProperties"),
 			group("kafka", "kafka.AtomixKafkaProperties"), group("outbox", "jdbc.AtomixOutboxProperties"),
-			group("shedlock", "shedlock.AtomixShedLockProperties"));
+			group("rabbitmq", "rabbit.AtomixRabbitProperties"), group("shedlock", "shedlock.AtomixShedLockProperties"));
 
 	private final Map<ConfigurationPropertyName, Class<?>> types = new LinkedHashMap<>();
 

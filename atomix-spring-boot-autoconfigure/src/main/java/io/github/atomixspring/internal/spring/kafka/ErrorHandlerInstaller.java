@@ -17,9 +17,9 @@
 package io.github.atomixspring.internal.spring.kafka;
 
 import java.lang.reflect.Field;
-import java.util.Collection;
 
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.broker.ContainerInstaller;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,6 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.CommonErrorHandler;
@@ -41,13 +40,12 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Gives an {@link OutageErrorHandler} to each listener container that would otherwise
- * create Spring Kafka's default handler. It does so after the application has configured
- * the containers, and before they start.
+ * create Spring Kafka's default handler.
  * <p>
  * The handler is not a bean, because a bean would miss the application's own container
  * factories, and would compete with its own handlers for injection.
  */
-public final class ErrorHandlerInstaller implements SmartLifecycle {
+public final class ErrorHandlerInstaller extends ContainerInstaller {
 
 	private static final Log logger = LogFactory.getLog(ErrorHandlerInstaller.class);
 
@@ -58,34 +56,25 @@ public final class ErrorHandlerInstaller implements SmartLifecycle {
 
 	private final CommonErrorHandler handler = new OutageErrorHandler(Schedulers.fallback()::nanoTime);
 
-	private final ListableBeanFactory beans;
-
-	private volatile boolean running;
-
 	public ErrorHandlerInstaller(ListableBeanFactory beans) {
-		this.beans = beans;
+		super(beans);
 	}
 
 	@Override
-	public void start() {
+	protected void install() {
 		singletons(ListenerContainerRegistry.class)
 			.forEach((registry) -> registry.getListenerContainers().forEach(this::install));
 		singletons(MessageListenerContainer.class).forEach(this::install);
 		// A container could get the transaction manager after its factory has made it.
-		if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, KafkaAwareTransactionManager.class, true,
+		if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans(), KafkaAwareTransactionManager.class, true,
 				false).length == 0) {
 			singletons(AbstractKafkaListenerContainerFactory.class).forEach(this::installForLaterContainers);
 		}
-		this.running = true;
-	}
-
-	private <T> Collection<T> singletons(Class<T> type) {
-		return this.beans.getBeansOfType(type, false, false).values();
 	}
 
 	private void install(MessageListenerContainer candidate) {
 		if (candidate instanceof AbstractMessageListenerContainer<?, ?> container
-				&& container.getCommonErrorHandler() == null && !isTransactional(container.getContainerProperties())) {
+				&& container.getCommonErrorHandler() == null && acceptsHandler(container.getContainerProperties())) {
 			container.setCommonErrorHandler(this.handler);
 		}
 	}
@@ -98,31 +87,20 @@ public final class ErrorHandlerInstaller implements SmartLifecycle {
 					"The error handler of " + factory + " cannot be read. Kafka listeners that it creates from now on "
 							+ "need their own error handler to wait for an unavailable cluster");
 		}
-		else if (ReflectionUtils.getField(field, factory) == null
-				&& !isTransactional(factory.getContainerProperties())) {
+		else if (ReflectionUtils.getField(field, factory) == null && acceptsHandler(factory.getContainerProperties())) {
 			factory.setCommonErrorHandler(this.handler);
 		}
+	}
+
+	// A mock has no properties.
+	private static boolean acceptsHandler(@Nullable ContainerProperties properties) {
+		return properties != null && !isTransactional(properties);
 	}
 
 	// In a transaction, an error handler would take the place of the rollback.
 	@SuppressWarnings("removal")
 	static boolean isTransactional(ContainerProperties properties) {
 		return properties.getKafkaAwareTransactionManager() != null || properties.getTransactionManager() != null;
-	}
-
-	@Override
-	public void stop() {
-		this.running = false;
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.running;
-	}
-
-	@Override
-	public int getPhase() {
-		return Integer.MIN_VALUE;
 	}
 
 	/**

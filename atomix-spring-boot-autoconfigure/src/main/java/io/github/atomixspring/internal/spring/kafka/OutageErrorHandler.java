@@ -17,16 +17,13 @@
 package io.github.atomixspring.internal.spring.kafka;
 
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.WeakHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.runtime.Causes;
+import io.github.atomixspring.internal.spring.broker.ListenerOutages;
 import io.github.atomixspring.spring.messaging.ClusterOutage;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -57,27 +54,15 @@ final class OutageErrorHandler implements CommonErrorHandler {
 
 	private static final Log logger = LogFactory.getLog(OutageErrorHandler.class);
 
-	private static final long PAUSE_MILLIS = 2000;
-
-	/**
-	 * A handler is not told of successes, so a failure after this long counts as a new
-	 * outage.
-	 */
-	private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-	private static final int MAX_CAUSES = 100;
-
 	private final DefaultErrorHandler standard = new DefaultErrorHandler();
 
 	private final DefaultErrorHandler waiting = new DefaultErrorHandler(
-			new FixedBackOff(PAUSE_MILLIS, FixedBackOff.UNLIMITED_ATTEMPTS));
+			new FixedBackOff(ListenerOutages.PAUSE.toMillis(), FixedBackOff.UNLIMITED_ATTEMPTS));
 
-	private final Map<MessageListenerContainer, Long> lastWaits = Collections.synchronizedMap(new WeakHashMap<>());
-
-	private final LongSupplier nanoClock;
+	private final ListenerOutages outages;
 
 	OutageErrorHandler(LongSupplier nanoClock) {
-		this.nanoClock = nanoClock;
+		this.outages = new ListenerOutages(nanoClock);
 		// An outage is not fatal, whichever exception wraps it.
 		this.waiting.setClassifications(Map.of(), true);
 	}
@@ -99,7 +84,7 @@ final class OutageErrorHandler implements CommonErrorHandler {
 		if (outage == null) {
 			return;
 		}
-		if (causes(outage).anyMatch(BatchListenerFailedException.class::isInstance)) {
+		if (Causes.of(outage).anyMatch(BatchListenerFailedException.class::isInstance)) {
 			// This seeks to the record that the listener has named, and throws. It only
 			// returns if that record is not in the batch.
 			this.waiting.handleBatch(outage, records, consumer, container, () -> {
@@ -149,17 +134,11 @@ final class OutageErrorHandler implements CommonErrorHandler {
 		if (!ClusterOutage.isCauseOf(failure)) {
 			return false;
 		}
-		long now = this.nanoClock.getAsLong();
-		Long last = this.lastWaits.put(container, now);
-		if (last == null || now - last > QUIET_NANOS) {
+		if (this.outages.add(container)) {
 			logger.warn("The Kafka listener '" + container.getListenerId() + "' waits for the cluster, and gets its "
 					+ "failed records again until the cluster is back", failure);
 		}
 		return true;
-	}
-
-	private static Stream<Throwable> causes(Throwable failure) {
-		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
 	}
 
 	@Override
