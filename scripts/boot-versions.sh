@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034
 # Sourced by the scripts that check the compiled classes under other versions of Spring Boot, in the
 # root of the project. Sets 'versions' to their arguments, or else to the oldest and the newest one.
 

@@ -8,7 +8,8 @@
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 repository=$root/target/repository
-version=$(ls "$repository/io/github/atomixspring/atomix-spring-boot-bom" | grep -v maven-metadata) \
+version=$(basename "$repository"/io/github/atomixspring/atomix-spring-boot-bom/*/)
+[ "$version" != '*' ] \
 	|| { echo "There is nothing in $repository: run 'mvn -Prelease -Dmaven.install.skip deploy' first" >&2; exit 1; }
 
 property() {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# As root on Debian or Ubuntu, installs a browser, databases, PgBouncer, curl and promtool for the tests, and
-# iproute2 for the network namespaces of the fault suite. Elsewhere it only says what is missing.
+# As root on Debian or Ubuntu, installs a browser, databases, PgBouncer, curl and promtool for the tests,
+# iproute2 for the network namespaces of the fault suite, and ShellCheck. Elsewhere it only says what is missing.
 # Usage: scripts/install-test-packages.sh
 set -euo pipefail
 
@@ -24,6 +24,7 @@ compgen -G '/usr/lib/postgresql/*/bin/postgres' > /dev/null || missing+=(postgre
 [ -x /usr/sbin/pgbouncer ] || missing+=(pgbouncer)
 command -v ip > /dev/null || missing+=(iproute2)
 command -v curl > /dev/null || missing+=(curl)
+command -v shellcheck > /dev/null || missing+=(shellcheck)
 packages=("${missing[@]}")
 command -v promtool > /dev/null || missing+=(promtool)
 [ ${#missing[@]} -gt 0 ] || exit 0

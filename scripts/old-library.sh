@@ -1,4 +1,5 @@
-# Sourced by the scripts beside it. Sets 'library' to the library of another release: the
+# shellcheck shell=bash disable=SC2034,SC2154
+# Sourced by the scripts beside it, which set 'root'. Sets 'library' to the library of another release: the
 # jar that is named by the first argument, or that of a commit, which is built with the
 # further arguments as options of Maven. If 'module' is set, that module is built too.
 work=$(mktemp -d)
@@ -10,5 +11,5 @@ if [[ $release == *.jar ]]; then
 else
 	git -C "$root" worktree add --detach "$work/old" "$release"
 	(cd "$work/old" && mvn -q -B -Dmaven.test.skip=true "$@" -pl "${module:-atomix-core}" -am package)
-	library=$(ls "$work"/old/atomix-core/target/atomix-core-*.jar | grep -v -e sources -e tests)
+	library=$(find "$work/old/atomix-core/target" -maxdepth 1 -name 'atomix-core-*.jar' ! -name '*-sources.jar' ! -name '*-tests.jar')
 fi

@@ -12,7 +12,7 @@ missing() {
 
 while read -r pom; do
 	for element in name description url licenses scm developers; do
-		grep -q "^  <$element[ >]" "$pom" || missing "$pom" "<$element>"
+		grep -q "^  <${element}[ >]" "$pom" || missing "$pom" "<$element>"
 	done
 	grep -q '^  <packaging>pom<' "$pom" && continue
 	for kind in '' -sources -javadoc; do

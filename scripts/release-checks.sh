@@ -41,7 +41,8 @@ list_checks() {
 	echo mutants seeds mysql
 	java -jar "$suite" --list | sed 's,^,faults/,' || return
 	echo faults/red-gate
-	for release in $(ls atomix-core/src/test/resources/released); do
+	for release in atomix-core/src/test/resources/released/*; do
+		release=${release##*/}
 		echo "upgrades/$release/members"
 		# The first release has neither a registry nor jobs.
 		[ "$release" = a19dabf ] || echo "upgrades/$release/registry upgrades/$release/jobs"
@@ -72,7 +73,7 @@ build_release() (
 	trap 'rm -rf "$work"' EXIT
 	git archive "$1" | tar -x -C "$work" && cd "$work" \
 		&& mvn -B -q -DskipChecks -Dmaven.test.skip -pl atomix-spring-sample -am package && mkdir jars \
-		&& cp "$(ls atomix-core/target/*.jar | grep -v -e sources -e tests)" jars \
+		&& rm -f atomix-core/target/*-{sources,tests}.jar && cp atomix-core/target/*.jar jars \
 		&& cp atomix-spring-sample/target/atomix-spring-sample.jar jars && mv jars "$2"
 )
 
@@ -163,7 +164,8 @@ if [[ $minutes != 0 || ! -f $suite ]]; then
 	echo "Building $commit" >&2
 	mvn -B -q -Pquick -DskipTests -pl atomix-spring-sample,verification/atomix-faults -am package >&2
 fi
-checks=($(list_checks))
+listed=$(list_checks)
+mapfile -t checks <<< "${listed// /$'\n'}"
 chosen=()
 for name in "${names[@]}"; do
 	before=${#chosen[@]}

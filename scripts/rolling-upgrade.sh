@@ -16,6 +16,7 @@ cd "$root"
 tests=(mvn -q -B -Pquick -pl atomix-core -Dtest=RollingUpgradeTests -Dupgrade.from="$library" -DtrimStackTrace=false
 	-Dmaven.test.redirectTestOutputToFile=false "$@" test)
 if command -v pg_virtualenv > /dev/null; then
+	# shellcheck disable=SC2016 # The variables are those that pg_virtualenv sets for the inner shell.
 	pg_virtualenv -t bash -c '"$@" "-Dupgrade.postgresql=jdbc:postgresql://localhost:$PGPORT/postgres?user=$PGUSER&password=$PGPASSWORD"' \
 		bash "${tests[@]}"
 else

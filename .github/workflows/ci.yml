@@ -37,7 +37,7 @@ jobs:
       - run: sudo scripts/install-test-packages.sh
         if: matrix.step != 'release' && matrix.step != 'style' && matrix.step != 'mysql'
       - uses: mamba-org/setup-micromamba@v2
-        if: matrix.step == 'mysql'
+        if: matrix.step == 'mysql' || matrix.step == 'slow_modules'
       - run: .ci/run ${{ matrix.step }}
         env:
           REQUIRE_TEST_DATABASES: true
