@@ -11,8 +11,6 @@
 	<name>Atomix Migrations</name>
 	<description>The code of the migration pages, before and after</description>
 	<properties>
-		<!-- Its only test is a slow one. -->
-		<surefire.failIfNoTests>false</surefire.failIfNoTests>
 		<jar.skipIfEmpty>true</jar.skipIfEmpty>
 	</properties>
 	<dependencies>

@@ -50,7 +50,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Runs what the migration pages show as their result.
  */
-@Tag("slow")
+@Tag("full-length")
 @SpringBootTest
 @AutoConfigureAtomix
 class MigratedApplicationTests {
@@ -72,6 +72,7 @@ class MigratedApplicationTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void counterGoesOnFromItsLastValue(@Autowired AtomixInvoices invoices) throws InterruptedException {
 		this.atomix.atomicLong("invoices").compareAndSet(0, 41);
 		invoices.print(this.billing);

@@ -97,6 +97,7 @@ class ChangedDeclarationsIntegrationTests {
 	}
 
 	@Test
+	@Tag("smoke")
 	void metadataStoreGainsATimeToLive() {
 		try (var old = this.node.map(this.name, String.class, String.class)) {
 			old.put("old", "seen");
