@@ -19,9 +19,9 @@ package io.github.atomixspring.internal.session;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How far the events of a session were handed out, and how far reads in this process have
- * looked ahead of them. Over a link all events come before an answer that they belong to;
- * the state of a member in this process may be ahead of them.
+ * Tracks whether a local read has seen changes whose events the session has yet to
+ * deliver. That cannot happen over a link, where events arrive before any answer that
+ * reflects them. But a read from a member in this process bypasses the link.
  */
 final class EventProgress {
 
@@ -44,14 +44,14 @@ final class EventProgress {
 	}
 
 	/**
-	 * Takes note that all events up to a number were handed out.
+	 * Records that all events up to the given number have been delivered.
 	 */
 	void delivered(long number) {
 		this.delivered = Math.max(this.delivered, number);
 	}
 
 	/**
-	 * Takes note that a read could show what an event tells.
+	 * Records that a local read may have seen the changes that some events describe.
 	 * @param number the number of the last such event
 	 */
 	void revealed(long number) {
@@ -61,8 +61,8 @@ final class EventProgress {
 	}
 
 	/**
-	 * Returns whether no read was ahead of the events handed out.
-	 * @return whether all were handed out that reads could show
+	 * Returns whether the events of all changes that local reads may have seen have been
+	 * delivered.
 	 */
 	boolean isCaughtUp() {
 		return this.revealed.get() <= this.delivered;

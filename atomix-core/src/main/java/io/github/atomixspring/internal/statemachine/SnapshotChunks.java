@@ -26,8 +26,8 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * The parts of a snapshot of a service with many entries: a head, and then the entries in
- * portions.
+ * The parts of a snapshot of a service with many entries: a first part, followed by the
+ * entries in chunks.
  *
  * @param <T> the type of the entries
  */
@@ -40,8 +40,9 @@ final class SnapshotChunks<T> implements Iterator<SnapshotPart> {
 	private final SnapshotPart head;
 
 	/**
-	 * The entries that are not written yet. A queue that is refilled as it drains has no
-	 * room for a second backlog, which the written ones would amount to.
+	 * The entries that are not written yet. Each is removed once it is written, so that
+	 * it can be garbage collected. Otherwise a busy task queue would keep its finished
+	 * tasks in the heap, next to its new ones, until the snapshot ends.
 	 */
 	private final Queue<T> entries;
 
@@ -56,7 +57,7 @@ final class SnapshotChunks<T> implements Iterator<SnapshotPart> {
 	 * @param head the first part
 	 * @param entries the entries, which must not change
 	 * @param size returns about how many bytes an entry has
-	 * @param portion makes a part of entries
+	 * @param portion creates the part for a chunk of entries
 	 */
 	SnapshotChunks(SnapshotPart head, List<T> entries, ToIntFunction<T> size, Function<List<T>, SnapshotPart> portion) {
 		this.head = head;

@@ -68,10 +68,16 @@ class RegistryProofTests {
 	}
 
 	@Test
-	void onlyWhoHasReadTheLastWriteOfACutOffLeaderRenewsItsLeaseAndThatProvesNothing() {
+	void nodeWithoutProofMayRenewLeaseOnlyIfItHasReadTheLastWriteOfACutOffLeader() {
 		read(this.record, 5_000);
 		assertThat(this.proof.mayRenew(leader(true, 5_000))).isFalse();
 		assertThat(this.proof.mayRenew(leader(false, 7_000))).isFalse();
+		assertThat(this.proof.mayRenew(leader(false, 5_000))).isTrue();
+	}
+
+	@Test
+	void renewalByANodeWithoutProofIsNoProof() {
+		read(this.record, 5_000);
 		assertThat(this.proof.mayRenew(leader(false, 5_000))).isTrue();
 		String renewed = new RecordText(RecordText.FORMAT, 6_000, LEASE, this.record, true, null, null).content();
 		this.reading = new RegistryView(RecordText.parse(renewed, "cluster"), "renewed", this.now, this.now);

@@ -94,8 +94,9 @@ final class WaitingFrames {
 	}
 
 	/**
-	 * Drops the events for which a later resync stands. A resync takes the place of the
-	 * first, so that no result comes before the news of the events that it could reveal.
+	 * Drops all waiting events, because a resync is about to replace them. The first
+	 * dropped event becomes a resync too. The session thus learns that it has missed
+	 * events before it gets any result that reflects them.
 	 */
 	private void dropEvents() {
 		boolean dropping = false;

@@ -119,7 +119,7 @@ final class DirectoryLeftovers implements Leftovers {
 			if (!Files.exists(log)) {
 				throw new IOException("it has no log of the present epoch");
 			}
-			// The verification changes files.
+			// The time is read first, because the verification modifies files.
 			Instant written = lastModified(log);
 			LogVerification.Result verified = LogVerification.verify(log);
 			long required = Math.max(minIndex, this.content.answered());
@@ -127,15 +127,17 @@ final class DirectoryLeftovers implements Leftovers {
 				throw new IOException(
 						"its log ends at " + verified.lastIndex() + ", although entry " + required + " was committed");
 			}
-			// The registry may have lost a write.
+			// The registry says that the dead process was the only voter, but it may have
+			// lost the write that added others. So the log has to confirm that.
 			if (verified.voters().size() != 1 || !peers.containsAll(verified.voters())) {
 				throw new IOException("its log has the voters " + verified.voters());
 			}
-			// The note goes first, so that a kill leaves the log beside a note that names
-			// the voter.
+			// The note is written before the log is moved. If this process is killed, the
+			// log is then never in a directory whose note lacks the voter.
 			DirectoryLeftovers.this.file.adopt(peers, verified.lastIndex());
 			Path moved = Files.move(log, DirectoryLeftovers.this.own.resolve(ADOPTED), StandardCopyOption.ATOMIC_MOVE);
-			// The move has stamped the directory, by the clock that has stamped the log.
+			// The move has just set the modification time of the directory. That gives
+			// the current time by the file system's clock, which also dated the log.
 			Instant now = Files.getLastModifiedTime(DirectoryLeftovers.this.own).toInstant();
 			long age = Math.max(0, Duration.between(written, now).minus(FILE_TIME_PRECISION).toNanos());
 			return new AdoptedLog(DirectoryLeftovers.this.logs.apply(moved), verified.lastIndex(),

@@ -43,14 +43,19 @@ import reactor.util.context.Context;
  * subscriber. Reactor's own propagation would need another library, and would also change
  * all other thread-local values of the application.
  * <p>
- * The number of wrappers in a chain is bounded. A synchronous operator that a loop
- * appends gets none, and runs in the scope that the wrappers of its inputs have bound.
+ * Wrapping each operator of a chain that a loop has built could overflow the stack. So a
+ * synchronous operator that {@link OperatorChains} attributes to a loop is not wrapped.
+ * It runs in the scope that the wrappers of its inputs have bound.
  */
 final class ScopedOperators {
 
 	private ScopedOperators() {
 	}
 
+	/**
+	 * Returns the wrapper for an operator, or the operator itself if it must stay as it
+	 * is. Reactor calls this for each operator that is assembled in the JVM.
+	 */
 	static Publisher<Object> wrap(Publisher<Object> operator) {
 		if (operator instanceof Fuseable.ScalarCallable || operator instanceof ScopedMono
 				|| operator instanceof ScopedFlux || operator instanceof ConnectableFlux) {
@@ -62,8 +67,12 @@ final class ScopedOperators {
 				&& parts.scanUnsafe(Attr.RUN_STYLE) == Attr.RunStyle.SYNC) {
 			return operator;
 		}
-		// Reactor lets publishOn move a Callable or an Iterable to its scheduler only if
-		// it can see them. Applications rely on that to keep the event loop free.
+		// Reactor runs a Callable or an Iterable that is directly followed by publishOn
+		// on the given scheduler, and applications rely on that to keep the event loop
+		// free. A wrapper in between would prevent it. So a Callable is moved with
+		// subscribeOn here, and a synchronous source of a Flux is not wrapped. The class
+		// of the publishOn operator is not public, and can only be recognized by its
+		// name.
 		if (operator instanceof Mono<Object> mono) {
 			if (mono.getClass().getName().equals("reactor.core.publisher.MonoPublishOn")
 					&& parts.scanUnsafe(Attr.PARENT) instanceof ScopedMono parent && parent.isCallable()
@@ -83,8 +92,9 @@ final class ScopedOperators {
 	}
 
 	/**
-	 * Returns whether Reactor asks if an operator is its own. With automatic context
-	 * propagation, it wraps any other one once more.
+	 * Returns whether a key is the internal attribute by which Reactor recognizes its own
+	 * operators. A wrapper passes that question on to its source. Otherwise Reactor's
+	 * automatic context propagation would wrap the wrapper again.
 	 */
 	private static boolean isInternal(Attr<?> key) {
 		return key.getClass() != Attr.class;
@@ -136,7 +146,8 @@ final class ScopedOperators {
 		}
 
 		/**
-		 * A Callable may be blocked on in any thread.
+		 * Delegates to a Callable source, because Reactor allows blocking on one even in
+		 * a non-blocking thread.
 		 */
 		@Override
 		public @Nullable Object block() {
