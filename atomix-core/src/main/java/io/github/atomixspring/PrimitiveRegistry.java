@@ -93,7 +93,7 @@ final class PrimitiveRegistry {
 	private final Map<PrimitiveId, Instance> instances = new ConcurrentHashMap<>();
 
 	/**
-	 * Free locks that the garbage collector has taken.
+	 * The references to free locks that have been garbage collected.
 	 */
 	private final ReferenceQueue<DistributedPrimitive> collected = new ReferenceQueue<>();
 
@@ -293,9 +293,9 @@ final class PrimitiveRegistry {
 	}
 
 	/**
-	 * A lock that stays in memory only while somebody uses it. Nothing of a free one is
-	 * on the cluster, so applications have as many names as they like, such as one for
-	 * each order.
+	 * A lock that stays in memory only while somebody uses it. A free lock has no state
+	 * on the cluster, so applications can use any number of names, such as one for each
+	 * order.
 	 */
 	private static final class CollectableLock extends WeakReference<DistributedPrimitive> {
 

@@ -190,8 +190,8 @@ public record Member(String id, String host, int port, boolean listener) {
 	}
 
 	/**
-	 * Makes characters visible that look like a space, or like nothing.
-	 * @return the text with their codes
+	 * Reveals characters that are invisible or look like a space.
+	 * @return the text with those characters replaced by their codes
 	 */
 	private static String visible(String text) {
 		StringBuilder visible = new StringBuilder();

@@ -63,7 +63,8 @@ final class MultimapProxy<K, V> extends AbstractPrimitive implements Distributed
 		super(session, PrimitiveType.MULTIMAP, name,
 				(options.valueOrder() == ValueOrder.NATURAL) ? List.of(Setting.NATURAL_ORDER) : List.of(), onClose);
 		this.keys = new Encoding<>(options.keyCodec(), "a key of the multimap '" + name + "'", session);
-		// Each is there once: they are found like the elements of a set.
+		// A key has each value only once, so values are looked up like the elements of a
+		// set.
 		this.values = new Encoding<>(options.valueCodec(), "a value of the multimap '" + name + "'", session);
 		this.calls = new MultimapCalls<>(operations().blocking(), this.feed, this.keys, this.values, options);
 		this.async = new MultimapCalls<>(operations().forUsers(), this.feed, this.keys, this.values, options);

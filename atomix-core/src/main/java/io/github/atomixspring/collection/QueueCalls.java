@@ -41,8 +41,8 @@ import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of a queue: its async API, and what the blocking one waits for. That has
- * its own way of waiting for an element or for room, which an interruption ends.
+ * The asynchronous operations of a queue. The blocking API waits for these operations
+ * too, but has its own interruptible waits for an element or for room.
  *
  * @param <E> the type of the elements
  */
@@ -143,9 +143,9 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	}
 
 	/**
-	 * Adds an element by a wait, or by an offer if this node has configured no capacity.
-	 * Since another node may have configured one, a refused offer is followed by the
-	 * wait.
+	 * Adds an element, and waits for room if necessary. A node that has configured no
+	 * capacity tries a plain offer first. It still waits if that is refused, since
+	 * another node may have configured one.
 	 */
 	private <R> CompletableFuture<R> addOrWait(byte[] element, @Nullable R added, Supplier<CompletableFuture<R>> wait) {
 		return isBounded() ? wait.get() : this.operations.expose(offer(List.of(element))
@@ -207,10 +207,10 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	}
 
 	/**
-	 * Returns whether a failure only ends a drain: it says that nothing happened, but
-	 * elements were removed before.
+	 * Returns whether a drain should return its elements instead of failing. That is so
+	 * if the failed step had no effect, and earlier steps have removed elements.
 	 * @param drained what was removed before
-	 * @return whether to be content with that
+	 * @return whether to return those elements
 	 */
 	private static boolean isOver(Throwable failure, List<?> drained) {
 		return AtomixException.unwrap(failure) instanceof UnavailableException && !drained.isEmpty();

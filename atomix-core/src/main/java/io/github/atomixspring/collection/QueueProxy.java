@@ -191,7 +191,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 					target.add(this.encoding.decode(element));
 				}
 				catch (CodecException ex) {
-					// Those behind it must not be lost.
+					// The elements after an unreadable one must not be lost.
 					unreadable.add(element);
 					reason = ex;
 				}
@@ -262,7 +262,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 
 	@Override
 	public Spliterator<E> spliterator() {
-		// Not of a known size: others may change the queue meanwhile.
+		// The size is unknown, because others may change the queue meanwhile.
 		return Spliterators.spliteratorUnknownSize(iterator(),
 				Spliterator.ORDERED | Spliterator.NONNULL | Spliterator.CONCURRENT);
 	}

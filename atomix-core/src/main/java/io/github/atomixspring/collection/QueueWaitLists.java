@@ -40,9 +40,9 @@ import io.github.atomixspring.session.SessionState;
 /**
  * The operations of one node that wait for an element of a queue, or for room in it.
  * <p>
- * What the cluster grants it keeps under the number of the request until the owner says
- * that it has it. So an element whose taker is gone by then can go back, and a question
- * that is repeated after lost events gets the same element again.
+ * The cluster keeps each grant under the number of its request until this node confirms
+ * it. So an element can return to the queue if its taker has gone, and a request that is
+ * repeated after lost events gets the same element again.
  */
 final class QueueWaitLists {
 
@@ -61,7 +61,8 @@ final class QueueWaitLists {
 	private final WaitList<Boolean> puts;
 
 	/**
-	 * The session as announced in order with the events. Only in the mailbox.
+	 * The id of the session to which the events in the mailbox belong. Only used in the
+	 * mailbox.
 	 */
 	private long sessionId;
 

@@ -70,7 +70,7 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 	}
 
 	/**
-	 * Returns the elements of this set for transactions: cells that only are there.
+	 * Returns the elements of this set for transactions, as cells without a value.
 	 */
 	TransactionalCells<E, Boolean> cells() {
 		return new TransactionalCells<>(participant(), this.encoding,
@@ -139,7 +139,7 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 
 	@Override
 	public Spliterator<E> spliterator() {
-		// Not of a known size: others may change the set meanwhile.
+		// The size is unknown, because others may change the set meanwhile.
 		return Spliterators.spliteratorUnknownSize(iterator(),
 				Spliterator.DISTINCT | Spliterator.NONNULL | Spliterator.CONCURRENT);
 	}
@@ -197,7 +197,7 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 	}
 
 	/**
-	 * The content of an element: none.
+	 * The codec for the empty value of an element's cell.
 	 */
 	private enum Being implements Codec<Boolean> {
 

@@ -89,8 +89,9 @@ final class Candidacies {
 	}
 
 	/**
-	 * Returns whether a candidate leads if the last event has said so. It does not while
-	 * its resignation may have made another one the leader, unknown to this node.
+	 * Returns whether an event that names a candidate as the leader can be trusted. It
+	 * cannot while a resignation of that candidate is unconfirmed, since another
+	 * candidate may lead by now.
 	 */
 	boolean mayLead(String candidate) {
 		Candidacy candidacy = this.candidacies.get(candidate);
@@ -200,7 +201,8 @@ final class Candidacies {
 
 	private void dropUnlessWanted(Candidacy candidacy) {
 		if (!candidacy.isEntered() && !candidacy.hasCallers() && this.candidacies.remove(candidacy.name(), candidacy)) {
-			// It may have been entered all the same, or may still be.
+			// Despite the failure, the cluster may have entered the candidate, or may
+			// still do so.
 			leave(candidacy.name());
 		}
 	}
@@ -238,9 +240,9 @@ final class Candidacies {
 	}
 
 	/**
-	 * Forgets a candidate, here and in the cluster. Also one that the cluster has
-	 * removed: a campaign that is under way may enter it again, and would make a leader
-	 * of which nobody knows.
+	 * Removes a candidate locally and in the cluster. That is needed even if the cluster
+	 * has already removed it, because a pending campaign could enter it again, and make
+	 * it a leader unknown to this node.
 	 * @param candidate the name
 	 * @return completes when the cluster does not have it
 	 */
@@ -270,8 +272,8 @@ final class Candidacies {
 	}
 
 	/**
-	 * Called in the mailbox when the leadership was read after events may have been
-	 * missed, that of an eviction among them.
+	 * Called in the mailbox when the leadership was read after a gap in the events, which
+	 * may have hidden an eviction.
 	 * @param leadership the leadership, which is not older than any event
 	 */
 	void leadershipRead(ElectionMessages.Leadership leadership) {
@@ -284,9 +286,10 @@ final class Candidacies {
 	}
 
 	/**
-	 * Removes a candidate that the cluster does not have, unless it went with the
-	 * session: then it comes back in the next one. A read can tell of that before this
-	 * node hears, while commands are only answered in a session that lives.
+	 * Removes a candidate that the cluster no longer has, unless it was lost with the
+	 * session, in which case it returns in the next one. A read cannot tell these cases
+	 * apart, since it can succeed before this node learns that its session has ended. A
+	 * command can, since it is only answered in a live session.
 	 * @param candidacy the candidate
 	 */
 	private void removeIfEvicted(Candidacy candidacy) {

@@ -43,16 +43,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * A {@link DistributedLeaderElection} over the session of its node.
  * <p>
- * What is known of the leadership follows the events. After a gap it is read again, until
- * no event came between question and answer: only then it is certain that the answer is
- * not older than an event.
+ * Events keep the known leadership up to date. After a gap, it is read from the cluster.
+ * The read is repeated if an event arrives before the answer, because the answer might
+ * then be older than that event.
  */
 final class ElectionProxy extends SharedPrimitive implements DistributedLeaderElection, TermAwareElection {
 
 	private static final Duration PAUSE = Duration.ofMillis(250);
 
 	/**
-	 * About what a candidate takes in an event that waits for an observer.
+	 * The estimated size of one candidate in an event that is queued for an observer.
 	 */
 	private static final int CANDIDATE_BYTES = 64;
 
@@ -141,8 +141,9 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 	public long termLedBy(String candidate) {
 		check(candidate);
 		checkOpen();
-		// Asked first, since the leadership is up to date once that is true. Looked up
-		// again afterwards, in case the candidate was elected after it had resigned.
+		// mayLead is read first, because the known leadership is only up to date once it
+		// is true. The candidacy is checked again afterward, in case the candidate was
+		// elected after it had resigned.
 		boolean mayLead = this.candidacies.mayLead(candidate);
 		ElectionMessages.Leadership leadership = this.known;
 		return (mayLead && leadership != null && candidate.equals(leadership.leader())
@@ -259,7 +260,8 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 	}
 
 	/**
-	 * Ends this node's own leadership in its own eyes.
+	 * Marks the known leadership as outdated, so that this node no longer considers
+	 * itself the leader.
 	 */
 	private void markStale() {
 		this.stale = true;
@@ -288,7 +290,7 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 
 	private void forgetUnlessWanted() {
 		if (this.candidacies.isEmpty() && this.feed.listeners().isEmpty()) {
-			// Without either the cluster sends no events.
+			// Without candidates or observers, no events keep the leadership up to date.
 			this.known = null;
 			this.stale = false;
 		}
@@ -345,8 +347,9 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 	}
 
 	/**
-	 * Returns what observers see. A leadership that a candidate of this node won in an
-	 * earlier session is nobody's: this node gave it up, and the cluster will.
+	 * Returns the leadership as observers see it. One that a candidate of this node won
+	 * in an earlier session is shown without a leader. This node has given it up, and the
+	 * cluster will end it with that session.
 	 */
 	private Leadership present(ElectionMessages.Leadership leadership) {
 		boolean past = this.candidacies.contains(leadership.leader()) && !isOwn(leadership);

@@ -48,7 +48,7 @@ final class Grant {
 	}
 
 	/**
-	 * Takes note of whom it was granted to, before anybody else sees it.
+	 * Records the request and the session of this grant, before other threads can see it.
 	 * @param newNumber the number of the acquisition
 	 * @param newSession the session that holds it
 	 */
@@ -58,7 +58,7 @@ final class Grant {
 	}
 
 	/**
-	 * Limits it to a lease, before anybody else sees it.
+	 * Limits this grant to a lease, before other threads can see it.
 	 * @param end the moment of the monotonic clock at which the lease ends here
 	 * @param newTimer the timer of the end
 	 */

@@ -29,8 +29,9 @@ import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.primitive.ReadConsistency;
 
 /**
- * The operations of a lock: its async API, and what the blocking one waits for. That
- * acquires for its thread, which can lock again and unlock without a handle.
+ * The asynchronous operations of a lock. The blocking API waits for these operations too,
+ * but acquires the lock itself, for the calling thread, which can reenter it and unlock
+ * it without a handle.
  */
 final class LockCalls implements AsyncDistributedLock {
 

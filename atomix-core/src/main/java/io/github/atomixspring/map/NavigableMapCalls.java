@@ -109,8 +109,8 @@ final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistr
 	 */
 	CompletableFuture<Map.@Nullable Entry<K, V>> near(Range range, K key, boolean inclusive, boolean downwards) {
 		byte[] bound = encodeKey(key).bytes();
-		// The key only narrows the range. A bound that is left out also narrows it where
-		// the range has the same one.
+		// The key replaces the bound of the range only if that narrows the range. An
+		// exclusive key does so even if it equals the bound.
 		if (downwards) {
 			return edge(isBeforeEnd(range, bound, !inclusive) ? range.endingAt(bound, inclusive) : range, true);
 		}

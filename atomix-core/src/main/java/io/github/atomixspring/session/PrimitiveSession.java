@@ -65,9 +65,9 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	CompletableFuture<Result> submit(Command command);
 
 	/**
-	 * Submits a command that is another one from
-	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION} on.
-	 * Which of them takes effect is decided where it does.
+	 * Submits a command that has a different form from
+	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION} on. The
+	 * state machine chooses the form when it applies the command.
 	 * @param command the command below that level
 	 * @param migrated the command from there on, or null if it is the same
 	 * @return the result, as for {@link #submit(Command)}
@@ -130,8 +130,8 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	}
 
 	/**
-	 * Returns since when the cluster takes keys and values as the present codecs write
-	 * them. This node may hear of it a moment later.
+	 * Returns the version from which the cluster stores keys and values in their current
+	 * encoding. This node may hear of it a moment later.
 	 * @return the first version that was given at
 	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION}, or 0
 	 * below that level
@@ -174,15 +174,15 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	boolean isLive();
 
 	/**
-	 * Returns whether all events were handed out that belong to what this node has read
-	 * or written so far: then a copy kept by events is not behind anything this node has
-	 * seen.
+	 * Returns whether the events of all changes that this node has read or written so far
+	 * have been delivered. If so, a copy that is updated by events is not older than
+	 * anything that this node has seen.
 	 * @return whether no event is under way that a read has overtaken
 	 */
 	boolean isCaughtUp();
 
 	/**
-	 * Waits for a result on behalf of a blocking face.
+	 * Waits for a result on behalf of a blocking API.
 	 * @param <T> the type of the result
 	 * @param future the future of an operation
 	 * @return the result
@@ -192,7 +192,7 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	<T> T await(CompletableFuture<T> future);
 
 	/**
-	 * Waits for a result on behalf of an interruptible blocking face.
+	 * Waits for a result on behalf of a blocking API that can be interrupted.
 	 * @param <T> the type of the result
 	 * @param future the future of an operation
 	 * @return the result

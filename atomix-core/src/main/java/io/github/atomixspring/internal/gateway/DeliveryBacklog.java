@@ -51,7 +51,7 @@ final class DeliveryBacklog {
 	};
 
 	/**
-	 * Sets who is told when the backlog is no longer full.
+	 * Sets the listener that is called when the backlog is no longer full.
 	 */
 	void onRoom(Runnable listener) {
 		this.roomListener = listener;
@@ -100,9 +100,9 @@ final class DeliveryBacklog {
 	}
 
 	/**
-	 * Returns whether the answer to a keep-alive should leave ahead of the backlog,
-	 * because that is long, and has nothing that could end a lock or a leadership of the
-	 * session.
+	 * Returns whether the answer to a keep-alive should be sent ahead of the backlog.
+	 * That is so if the backlog is long, and has no event that could end a lock or a
+	 * leadership of the session.
 	 */
 	boolean shouldBeOvertaken(long session) {
 		return this.cost.get() > FrameDispatcher.BUDGET && !this.ordered.containsKey(session);

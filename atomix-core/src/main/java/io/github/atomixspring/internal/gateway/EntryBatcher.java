@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * entry when a deadline of the state has come, and none while the {@link DeliveryBacklog}
  * is full.
  * <p>
- * A connection's thread appends what it has brought itself, see {@link DeferredTasks}.
+ * The thread of a connection appends its own submissions, see {@link DeferredTasks}.
  * Everything else is appended by the event loop, since application threads must never
  * append: Ratis closes its log if such a thread is interrupted.
  */
@@ -176,8 +176,8 @@ final class EntryBatcher {
 	}
 
 	/**
-	 * Has a link asked for its dropped commands when an entry has made room. The link's
-	 * own keep-alives make sure that there are further entries.
+	 * Arranges for a link to request its dropped commands again once an entry has made
+	 * room. The link's own keep-alives make sure that there are further entries.
 	 * @return whether this member serves
 	 */
 	boolean defer(CommandFlowControl link) {
@@ -241,7 +241,7 @@ final class EntryBatcher {
 		stepIf(stepNow);
 	}
 
-	// Called without the lock, which the loop would otherwise wait for as it wakes up.
+	// Called without the lock, so that the loop does not wake up only to wait for it.
 	private void stepIf(boolean stepNow) {
 		if (stepNow) {
 			this.loop.execute(this.step);
@@ -281,7 +281,8 @@ final class EntryBatcher {
 		this.lock.lock();
 		try {
 			if (this.timer != null) {
-				// It may be one that has replaced this timer at the last moment.
+				// The field may already hold a newer timer than the one that has fired,
+				// so that is canceled.
 				this.timer.close();
 				this.timer = null;
 			}

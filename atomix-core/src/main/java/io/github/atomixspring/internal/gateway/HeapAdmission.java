@@ -98,7 +98,7 @@ final class HeapAdmission {
 		return null;
 	}
 
-	// The commands that wait for the log may all be tasks.
+	// Queued commands count in full, because all of them may be tasks.
 	private static long tasks(Gateway gateway) {
 		return gateway.info().taskFootprint() + gateway.batcher().queuedBytes();
 	}
@@ -161,8 +161,8 @@ final class HeapAdmission {
 	}
 
 	/**
-	 * Notes that the batch was applied or dropped, so that the state shows all that it
-	 * has added.
+	 * Notes that the batch was applied or dropped, so whatever it has added is now
+	 * counted in the state.
 	 */
 	void finish() {
 		for (Runnable taken = this.inFlight.poll(); taken != null; taken = this.inFlight.poll()) {

@@ -166,7 +166,8 @@ final class ClusterFormation {
 		List<NodeDescription> formed = new ArrayList<>();
 		for (NodeDescription answer : valid) {
 			if (NodeState.FAILED.name().equals(answer.state())) {
-				// It may have yielded to another cluster, and its own may be given up.
+				// A failed member may have yielded to another cluster, so its own cluster
+				// must not be joined.
 				problems.add("instance '" + answer.node() + "' is out of service: " + answer.problem());
 			}
 			else if (answer.isIn(NodeMetadata.Phase.FORMED) && answer.clusterId() != null) {

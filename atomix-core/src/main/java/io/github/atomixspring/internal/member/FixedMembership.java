@@ -190,7 +190,8 @@ final class FixedMembership implements Membership {
 		if (metadata.clusterId() != null) {
 			serve(server);
 		}
-		// Only now, or a member whose restarts keep failing would seem to run in between.
+		// The phase is shown last. Otherwise a member whose restarts keep failing would
+		// seem to run between them.
 		showPhase(metadata);
 	}
 
@@ -282,7 +283,8 @@ final class FixedMembership implements Membership {
 	public void describedTo(DescribeRequest request) {
 		String clusterId = this.context.storage().metadata().clusterId();
 		this.splitDetector.heard(request, clusterId);
-		// A member that has just started, or formed the cluster, is asked back at once.
+		// If the caller has just started or has just formed the cluster, this member
+		// polls it at once.
 		Boolean inCluster = request.clusterId() != null;
 		if (clusterId == null && this.context.memberList().find(request.node()).isPresent()
 				&& !inCluster.equals(this.callers.put(request.node(), inCluster))) {

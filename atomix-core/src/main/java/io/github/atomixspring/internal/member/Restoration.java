@@ -173,14 +173,14 @@ final class Restoration {
 	}
 
 	/**
-	 * Has a partition discard the pieces of whichever restore it has.
+	 * Makes a partition discard the pieces that it has, whichever restore they belong to.
 	 */
 	static CompletableFuture<RestoreProgress> discard(PartitionLeaders leaders, int partition) {
 		return leaders.restore(partition, new LogEntry.Restore("", false, BackupRequest.NO_PIECE, false, List.of()));
 	}
 
 	/**
-	 * Has partitions discard the pieces that they were sent, which would otherwise stay
+	 * Makes partitions discard the pieces that they were sent, which would otherwise stay
 	 * in their states.
 	 * @param first the first of these partitions
 	 */

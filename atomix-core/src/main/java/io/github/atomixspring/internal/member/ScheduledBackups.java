@@ -127,7 +127,7 @@ final class ScheduledBackups implements AutoCloseable {
 	}
 
 	/**
-	 * Writes a backup if one is due, and deletes those that are too many.
+	 * Writes a backup if one is due, and deletes the files beyond the retention.
 	 * @return the time after which there may be more to do
 	 */
 	private Duration advance() throws IOException {
@@ -211,7 +211,7 @@ final class ScheduledBackups implements AutoCloseable {
 		String subject = "Scheduled backups to " + this.schedule.directory().toAbsolutePath()
 				+ " (atomix.storage.backup-directory) fail: ";
 		if (failure instanceof IOException) {
-			// The message of a subclass is often only the path.
+			// The message of a subclass of IOException is often only the path.
 			return subject + ((failure.getClass() == IOException.class) ? failure.getMessage() : failure)
 					+ ". Make sure that the directory is writable, and remove the files that you no longer need";
 		}

@@ -58,7 +58,8 @@ public final class ElectionDeltas {
 	public List<NumberedEvent> encode(List<NumberedEvent> events, Shared shared) {
 		return replace(events, (event) -> {
 			if (event.replacesEarlierEvents()) {
-				// The link drops the events before it that have not left yet.
+				// The link drops the unsent events before a resync, so the session never
+				// sees their lists.
 				clear();
 			}
 			else if (event instanceof ElectionMessages.Changed changed) {
@@ -70,7 +71,7 @@ public final class ElectionDeltas {
 	}
 
 	/**
-	 * Returns events as they were made.
+	 * Returns events with their whole lists restored.
 	 * @param events the next events of the session
 	 * @throws ProtocolException if one refers to a list that is not known
 	 */

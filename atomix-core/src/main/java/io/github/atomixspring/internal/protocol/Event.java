@@ -58,7 +58,7 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 	}
 
 	/**
-	 * Events were dropped: reload everything that was kept by events.
+	 * Events were dropped, so all state that is derived from events must be reloaded.
 	 *
 	 * @param source the only primitive whose events were dropped, or null if any earlier
 	 * event of the session may have been. A session of an earlier release ignores it, and
@@ -117,8 +117,8 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 		public static final int EXPIRED = 2;
 
 		/**
-		 * It was there before, or still is, under the former bytes of the same key. Only
-		 * who keeps entries by their bytes has to know.
+		 * The entry has moved from the former encoding of its key to the current one.
+		 * This only matters to code that keeps entries by their encoded keys.
 		 */
 		public static final int MOVED = 3;
 

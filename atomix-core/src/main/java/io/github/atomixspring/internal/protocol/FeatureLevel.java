@@ -17,25 +17,25 @@
 package io.github.atomixspring.internal.protocol;
 
 /**
- * The levels of what members of different releases understand alike: kinds of log
- * entries, commands and parts of snapshots, and what they do.
+ * The feature levels, each of which defines the log entries, commands and snapshot parts
+ * that exist, and their effects. They let members of different releases work together.
  * <p>
  * All members must do the same with each entry of the log. So a cluster has one level,
- * which is part of the replicated state: what a later level brought does not exist below
- * it, whatever software a member runs. The leader {@linkplain LogEntry.Raise raises} the
- * level when all members have said that they know the next one. Whoever changes what an
- * entry does adds a level here, says it by {@link LogEntry.Item#level()} or
- * {@link Command#level()}, and keeps the former behavior for the levels before.
+ * which is part of the replicated state: the features of a higher level are unavailable,
+ * whatever software a member runs. The leader {@linkplain LogEntry.Raise raises} the
+ * level when all members have said that they know the next one. To change what an entry
+ * does, add a level here, return it from {@link LogEntry.Item#level()} or
+ * {@link Command#level()}, and keep the former behavior for the lower levels.
  */
 public final class FeatureLevel {
 
 	/**
-	 * What the first members wrote, who know nothing of levels.
+	 * The level of the first release, which has no feature levels.
 	 */
 	public static final int BASE = 1;
 
 	/**
-	 * Backups are brought back through the log.
+	 * Backups are restored through the log.
 	 */
 	public static final int RESTORE = 2;
 
@@ -55,8 +55,8 @@ public final class FeatureLevel {
 	public static final int COLLECTING = 3;
 
 	/**
-	 * Keys and values have the bytes that the present codecs write. Below it they have
-	 * those that an {@link io.github.atomixspring.codec.EvolvedCodec} wrote before, since
+	 * Keys and values are stored in the current encoding. Below this level, they have the
+	 * bytes that an {@link io.github.atomixspring.codec.EvolvedCodec} wrote before, since
 	 * earlier releases read no others. And keys are found in any
 	 * {@link io.github.atomixspring.internal.keyform.KeyForm}.
 	 */
@@ -68,8 +68,8 @@ public final class FeatureLevel {
 	public static final int HISTORIES = 3;
 
 	/**
-	 * All members take the log over the wire, so that a leader that has to use the
-	 * fallback transport says so and tries again.
+	 * All members accept the log over the nodes' own protocol. A leader that has to use
+	 * the fallback transport therefore reports that, and retries its own protocol.
 	 */
 	public static final int WIRE = 3;
 
@@ -168,7 +168,7 @@ public final class FeatureLevel {
 	public static final int EXCUSED_ATTEMPTS = 6;
 
 	/**
-	 * Postponed tasks can wait apart from the others, by what they wait for.
+	 * Postponed tasks can be set aside, grouped by what they wait for.
 	 */
 	public static final int SET_ASIDE_TASKS = 6;
 

@@ -136,8 +136,8 @@ public final class MapMessages {
 
 	/**
 	 * Reads entries of a map. Answers {@link Result.Entries} with those that exist, in
-	 * the order asked for. Where the entries have {@link #MAX_ANSWER_BYTES} or more the
-	 * keys after the last entry were not looked at.
+	 * the order asked for. If the entries reach {@link #MAX_ANSWER_BYTES}, the keys after
+	 * the last entry were not read.
 	 *
 	 * @param target the map
 	 * @param forms the unset fields of the keys, or null
@@ -172,7 +172,7 @@ public final class MapMessages {
 	/**
 	 * How large the map of a cache is.
 	 *
-	 * @param values the number of entries that are no claims
+	 * @param values the number of entries that are not claims
 	 * @param valueBytes the bytes of their keys and values
 	 * @param claims the number of entries that stand for a value which is being loaded
 	 * @param claimBytes the bytes of their keys and values

@@ -17,10 +17,10 @@
 package io.github.atomixspring.internal.protocol;
 
 /**
- * A {@link Command} that gives something back: a claim, a place in a queue of waiters, a
- * message that is done with, a whole primitive; or that only says which events a session
- * wants. It is small and makes the state no larger, so that it is taken while the members
- * have too little room for others.
+ * A {@link Command} that gives something back, such as a lock, a place in a queue of
+ * waiters, a finished message or a whole primitive, or that only changes a subscription.
+ * It is small and does not enlarge the state, so it is accepted even when the members
+ * have too little room for other commands.
  */
 public interface Releasing {
 

@@ -25,8 +25,8 @@ import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes under which a key or an element is found. For a few types they are others
- * than those that an earlier release wrote, under which it may still be stored.
+ * The bytes under which a key or an element is found. For a few types, an earlier release
+ * wrote different bytes, under which the entry may still be stored.
  *
  * @param present what is written from
  * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION} on
@@ -67,7 +67,7 @@ public record EncodedKey(KeyForm present, @Nullable Migration migration, @Nullab
 	}
 
 	/**
-	 * Returns under what the key can be stored.
+	 * Returns the forms under which the key can be stored.
 	 * @return the present form, and then the former one if there is one
 	 */
 	public List<KeyForm> forms() {

@@ -35,11 +35,12 @@ import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The listeners of a primitive to which the cluster sends events as long as there is one.
+ * The listeners of a primitive. The cluster sends events as long as there is at least
+ * one.
  * <p>
  * When the session was replaced, events were dropped, or the primitive was destroyed, the
- * cluster is told again; once it knows, the feed announces that events may have been
- * missed.
+ * feed subscribes again. Once the cluster has confirmed that, it announces that events
+ * may have been missed.
  *
  * @param <L> the type of the listeners
  */
@@ -68,7 +69,8 @@ public final class EventFeed<L> {
 	private boolean closed;
 
 	/**
-	 * What wants events beside the listeners, told each time that they begin to come.
+	 * Needs events even if there are no listeners, and is called each time that they
+	 * start to arrive.
 	 */
 	private @Nullable Runnable keeper;
 
@@ -117,7 +119,7 @@ public final class EventFeed<L> {
 	}
 
 	/**
-	 * Has events sent also without listeners, from now until the primitive is closed.
+	 * Keeps the subscription even without listeners, until the primitive is closed.
 	 * Called in the mailbox.
 	 * @param newKeeper called in the mailbox each time that events begin to come, after
 	 * some may have been missed
@@ -172,9 +174,9 @@ public final class EventFeed<L> {
 	}
 
 	/**
-	 * Announces that events may have been missed, if so. Called in the mailbox before an
-	 * event is taken in: the first one can come before the answer to the request to
-	 * listen.
+	 * Announces that events may have been missed, if so. Called in the mailbox before
+	 * each event is handled, because the first event can arrive before the subscription
+	 * is confirmed.
 	 */
 	public void announceGap() {
 		if (this.missed) {
@@ -223,9 +225,9 @@ public final class EventFeed<L> {
 	}
 
 	/**
-	 * Called in the mailbox when the cluster has forgotten who listens, or may have: it
-	 * does so when the primitive is destroyed, of which events that were dropped can have
-	 * told.
+	 * Called in the mailbox when the cluster may have forgotten the subscription. It does
+	 * so when the primitive is destroyed, and the event that reports this may have been
+	 * dropped.
 	 */
 	public void resubscribe() {
 		this.listening = null;

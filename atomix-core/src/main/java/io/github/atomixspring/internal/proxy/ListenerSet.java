@@ -115,8 +115,8 @@ public final class ListenerSet<L> {
 		private volatile long offered;
 
 		/**
-		 * The number of the last event for which the latest resync has made up, or zero
-		 * if the listener has received an event since then.
+		 * The number of the last event that the latest resync covers, or zero if the
+		 * listener has received an event since then.
 		 */
 		private long resynced;
 
@@ -131,17 +131,17 @@ public final class ListenerSet<L> {
 		}
 
 		/**
-		 * Calls the listener after the calls before, however slow it is.
+		 * Queues a call of the listener, however many calls are waiting.
 		 */
 		public void call(Consumer<L> call) {
 			this.queue.add(() -> invoke(call));
 		}
 
 		/**
-		 * Calls the listener after the calls before, unless too many wait for it.
+		 * Queues a call of the listener, unless too many calls are waiting.
 		 * @param weight about how many bytes the call keeps in memory
-		 * @param replacement makes up for this call and for those before it that were
-		 * offered
+		 * @param replacement runs in place of this call and of the offered calls that are
+		 * still waiting
 		 */
 		public void offer(long weight, Consumer<L> call, Consumer<L> replacement) {
 			this.queue.add(weight, () -> invoke(call), () -> invoke(replacement));
@@ -162,8 +162,8 @@ public final class ListenerSet<L> {
 				event = decoder.get();
 			}
 			catch (CodecException ex) {
-				// A listener may reload everything, so a series of such events that had
-				// already arrived gets only one resync.
+				// A resync can make a listener reload everything. So one resync also
+				// covers the undecodable events that have already arrived.
 				if (number > this.resynced) {
 					long arrived = this.offered;
 					logger.warn("A listener of {} cannot decode an event, and receives a resync notification instead. "
@@ -178,7 +178,8 @@ public final class ListenerSet<L> {
 		}
 
 		/**
-		 * Calls the listener at once. Only from within a call of it.
+		 * Calls the listener at once. May only be used from within a queued call of that
+		 * listener.
 		 */
 		public void invoke(Consumer<L> call) {
 			try {

@@ -169,7 +169,8 @@ public abstract class SharedPrimitive extends AbstractPrimitive {
 			closeOwnPart(use, changedThreads || use.hasJustObtained() || !use.hasAttempted());
 		}
 		else {
-			// Closing an election that was obtained earlier is a usual way to resign.
+			// Closing an election that was obtained earlier is a usual way to resign, and
+			// gets no warning.
 			if ((type() != PrimitiveType.ELECTION || use.hasJustObtained()) && affectsOthers()) {
 				logger.warn("The thread '{}' has closed the {}, which other threads of this instance were using. They "
 						+ "have lost it, and are not stopped. All threads share this object, so remove the close() or "

@@ -25,8 +25,8 @@ import java.util.function.BooleanSupplier;
 import io.github.atomixspring.primitive.Registration;
 
 /**
- * What one thread has done with a {@link SharedPrimitive}, and ends by closing it. Only
- * that thread makes attempts and requests.
+ * Records what one thread has done with a {@link SharedPrimitive}, so that its
+ * {@code close()} can undo just that. Only that thread makes attempts and requests.
  */
 public final class ThreadUse {
 
@@ -109,8 +109,8 @@ public final class ThreadUse {
 	}
 
 	/**
-	 * Leaves the asynchronous requests that the thread has made so far to their handles,
-	 * when its current block ends.
+	 * Keeps the end of the current block from ending the asynchronous requests that the
+	 * thread has made so far. Their handles end them instead.
 	 */
 	public void disownRequests() {
 		this.block++;

@@ -59,7 +59,8 @@ public final class UpdateQueues<S> {
 	private static final long MAX_REVIEW_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
 	/**
-	 * A function that takes this long without writing lets more functions run at once.
+	 * If a function runs this long without a write, further functions may start beside
+	 * it.
 	 */
 	private static final long SLOW_FUNCTION = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -299,8 +300,8 @@ public final class UpdateQueues<S> {
 		}
 
 		/**
-		 * Takes the turns away from the running updates if their functions, and not the
-		 * cluster, have kept the queue from writing.
+		 * Lets later updates start if the queue has written nothing because the running
+		 * functions are slow. A slow cluster does not count.
 		 */
 		private void review() {
 			if (!this.wroteSinceReview && this.running.stream().anyMatch((update) -> !update.writing)) {
@@ -316,7 +317,7 @@ public final class UpdateQueues<S> {
 		}
 
 		/**
-		 * Fails the updates that have waited for a request as long as its sender has.
+		 * Fails the updates that were already queued when the failed request was sent.
 		 * Otherwise each of them would wait for a timeout of its own, one after another.
 		 */
 		private void failInOutage(long last, Throwable failure) {

@@ -146,7 +146,8 @@ final class WaitChain<R> {
 		return (!link.endedFirst || this.abandoned) && this.inUse.getAsBoolean();
 	}
 
-	// Visits all waiting stages, also after it has the answer, to mark the ended ones.
+	// Visits all waiting stages even once the result is known, because it also marks
+	// those that have ended.
 	private boolean isAwaited() {
 		boolean awaited = false;
 		Deque<Link> waiting = new ArrayDeque<>(List.of(this.root));
@@ -198,8 +199,9 @@ final class WaitChain<R> {
 		private boolean lostRace;
 
 		/**
-		 * Returns whether a dependent is an "either" that has ended, and notes its
-		 * outcome. A loop can make any number of those.
+		 * Returns whether a dependent stage can be forgotten, because it is an "either"
+		 * that has completed, and records its outcome. Otherwise a loop could add such
+		 * stages without limit.
 		 */
 		private boolean forgets(Link dependent) {
 			boolean raced = dependent.stage.isDone() && !dependent.endedFromOutside;

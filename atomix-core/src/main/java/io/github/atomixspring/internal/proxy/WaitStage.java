@@ -186,7 +186,8 @@ final class WaitStage<T> extends CompletableFuture<T> {
 	@Override
 	public CompletableFuture<T> whenComplete(BiConsumer<? super T, ? super Throwable> action) {
 		if (action.getClass().getNestHost() == CompletableFuture.class) {
-			// This is how orTimeout and completeOnTimeout stop their timer.
+			// The JDK's own action only cancels the timer of orTimeout or
+			// completeOnTimeout.
 			WaitStage<T> stage = (WaitStage<T>) super.whenComplete(action);
 			stage.link.timer = true;
 			return stage;

@@ -47,7 +47,7 @@ public final class SerialExecutor implements Executor {
 	private final AtomicInteger pending = new AtomicInteger();
 
 	/**
-	 * Whether tasks wait although nothing runs them.
+	 * Whether tasks are queued, but no thread could be started for them.
 	 */
 	private final AtomicBoolean stranded = new AtomicBoolean();
 

@@ -50,12 +50,12 @@ final class CommandQueue {
 	private final int maxBatches;
 
 	/**
-	 * Submitted, without a number.
+	 * The commands that were never sent, and so have no sequence number.
 	 */
 	private final Deque<PendingCommand> queued = new ArrayDeque<>();
 
 	/**
-	 * With a number, from the first that is not answered.
+	 * The commands that have a sequence number, from the first unanswered one on.
 	 */
 	private final Deque<PendingCommand> sent = new ArrayDeque<>();
 
@@ -193,7 +193,7 @@ final class CommandQueue {
 	/**
 	 * Settles what was not answered in time.
 	 * @param now the monotonic time
-	 * @return the commands; those without a number never left
+	 * @return the commands; those without a number were never sent
 	 */
 	List<PendingCommand> timedOut(long now) {
 		List<PendingCommand> timedOut = new ArrayList<>();
@@ -244,8 +244,9 @@ final class CommandQueue {
 	}
 
 	/**
-	 * The session has ended: numbers start again. What never left stays.
-	 * @return the commands that left and were not settled
+	 * Restarts the numbering after the session has ended. Commands that were never sent
+	 * stay queued.
+	 * @return the commands that were sent and not settled
 	 */
 	List<PendingCommand> sessionEnded() {
 		List<PendingCommand> lost = new ArrayList<>();
@@ -285,8 +286,9 @@ final class CommandQueue {
 	}
 
 	/**
-	 * Returns the last unsettled command that a new query must show. One whose caller
-	 * still blocks was not submitted before anything that another thread does.
+	 * Returns the last unsettled command whose effect a new query must see. A command
+	 * whose caller still blocks does not count, because it is concurrent with the calls
+	 * of other threads.
 	 * @return the command, or null
 	 */
 	@Nullable PendingCommand lastUnawaited() {

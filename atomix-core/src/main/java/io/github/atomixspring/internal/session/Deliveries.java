@@ -26,12 +26,13 @@ import io.github.atomixspring.internal.runtime.SerialExecutor;
 
 /**
  * Hands the answers and events of a session to the application, as soon as the archive
- * has what they show. Guarded by the lock of the session.
+ * has the data that they reflect. Guarded by the lock of the session.
  */
 final class Deliveries {
 
 	/**
-	 * A listener is woken once for so many events, which is a small part of its queue.
+	 * A listener is woken once for this many events, which fill only a small part of its
+	 * queue.
 	 */
 	private static final int EVENTS_PER_BATCH = 256;
 
@@ -48,7 +49,8 @@ final class Deliveries {
 	private final HeldAnswers held;
 
 	/**
-	 * The last write that a lock, permit or leadership of this session is ahead of.
+	 * The index of the last write that the archive still lacked when this session was
+	 * granted a lock, a permit or a leadership.
 	 */
 	private long overtaken;
 
@@ -105,7 +107,7 @@ final class Deliveries {
 	}
 
 	/**
-	 * Takes news of the archive.
+	 * Handles a report on the progress of the archive.
 	 * @return how many results are handed out
 	 */
 	int archived(ServerFrame.Archived report) {

@@ -64,7 +64,7 @@ final class ExposedFuture<T> extends CompletableFuture<T> {
 		return super.get();
 	}
 
-	// If all callback threads waited for a further one, none might be left to start. So a
+	// The JVM may be unable to start another thread while all callback threads wait. So a
 	// callback that waits for this future completes it itself.
 	private boolean needsAnotherThread() {
 		return !isDone() && this.executor.isCallback();

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The answers and events that a session has received, but must not show until the archive
- * has reached their barriers. Those of one primitive keep their order, and all others
- * overtake them. Guarded by the lock of the session.
+ * has reached their barriers. Those of one primitive keep their order, but those of other
+ * primitives can overtake them. Guarded by the lock of the session.
  */
 final class HeldAnswers {
 

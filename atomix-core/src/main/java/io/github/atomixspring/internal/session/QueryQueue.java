@@ -78,7 +78,7 @@ final class QueryQueue {
 	}
 
 	/**
-	 * Has a query asked on the link.
+	 * Queues a query for sending on the link.
 	 */
 	void ask(PendingQuery query) {
 		if (this.pending.containsKey(query.id)) {
@@ -117,7 +117,7 @@ final class QueryQueue {
 
 	/**
 	 * Takes an answer. Its query stays here until it is removed.
-	 * @return the query it is for, or null if it is not good for any
+	 * @return the query it is for, or null if no query can use it
 	 */
 	@Nullable PendingQuery answered(ServerFrame.Answer answer) {
 		PendingQuery query = this.pending.get(answer.id());
@@ -151,7 +151,8 @@ final class QueryQueue {
 	}
 
 	/**
-	 * Lets answers pass whatever the indexes of the commands before them were.
+	 * Stops requiring answers to reach the log index of earlier commands that have
+	 * already completed.
 	 */
 	void forgetIndexes() {
 		for (PendingQuery query : this.pending.values()) {

@@ -51,7 +51,8 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 		CallerContext callerContext, CallLimit callLimit) {
 
 	/**
-	 * The shortest timeout of a session: below it the margin of the lease eats it up.
+	 * The shortest timeout of a session. The safety margin of the lease would use up a
+	 * shorter one.
 	 */
 	public static final Duration MIN_TIMEOUT = Duration.ofMillis(300);
 
@@ -64,7 +65,8 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	private static final int KEEP_ALIVES_PER_TIMEOUT = 4;
 
 	/**
-	 * However long a session may live without contact, a dead link is noticed soon.
+	 * The longest time between keep-alives, so that a dead link is noticed soon even with
+	 * a long session timeout.
 	 */
 	private static final long MAX_KEEP_ALIVE_INTERVAL = TimeUnit.SECONDS.toNanos(10);
 

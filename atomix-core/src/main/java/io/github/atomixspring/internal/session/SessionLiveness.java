@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks whether the open session of a node is certain to be alive: sends the
- * keep-alives, counts the lease from their answers, and announces what follows from it.
+ * keep-alives, renews the lease with their answers, and announces the resulting state.
  * Guarded by the lock of the session.
  */
 final class SessionLiveness {
@@ -67,7 +67,8 @@ final class SessionLiveness {
 	private long session;
 
 	/**
-	 * Whether the open session was connected before. No command leaves before that.
+	 * Whether the open session was connected before. No command is sent until it has
+	 * been.
 	 */
 	private boolean established;
 
@@ -114,14 +115,15 @@ final class SessionLiveness {
 	}
 
 	/**
-	 * The session is on a new link: what was sent on others gets no answer any more.
+	 * Called when the session is on a new link. Keep-alives that were sent on earlier
+	 * links will not be answered.
 	 */
 	void reconnected() {
 		this.keepAlives.clear();
 	}
 
 	/**
-	 * Makes sure that the session on the new link lives.
+	 * Confirms on the new link that the session is still alive.
 	 */
 	void confirm() {
 		long now = this.section.leaseTime();
@@ -244,8 +246,8 @@ final class SessionLiveness {
 	}
 
 	private void awaitLeaseEnd() {
-		// Looked at again with each keep-alive, since timers stand still with the
-		// machine.
+		// Each keep-alive checks the lease again, because timers do not advance while the
+		// machine is suspended.
 		this.leaseEnd.set(this.section.now() + this.lease.deadline() - this.section.leaseTime());
 	}
 
@@ -301,7 +303,7 @@ final class SessionLiveness {
 	}
 
 	/**
-	 * The open session has ended although the node wants it.
+	 * Called when the open session has ended without the node closing it.
 	 */
 	void expire(String reason) {
 		logger.warn("Session {} of instance '{}' expired: {}", this.session, this.config.node(), reason);

@@ -65,8 +65,9 @@ final class SessionProtocol {
 	void beginStop(CompletableFuture<Void> done) {
 		this.whenClosed = done;
 		this.operations.failUnsent();
-		// A session that was asked for is closed once it is open. Left behind, it would
-		// make the last node of a cluster keep the lease, and the next one wait for that.
+		// A session that is still being opened is closed as soon as it is open. If it
+		// were left behind, the last node of the cluster would keep the lease, and the
+		// next node would have to wait for that to expire.
 		if (!this.liveness.isOpen() && !this.handshake.isOpening()) {
 			closed();
 		}
@@ -214,8 +215,8 @@ final class SessionProtocol {
 			this.connection.reconnect(ReconnectBackoff::registryMismatch);
 			return;
 		}
-		// Perhaps only this one member is of another cluster. But once the session is
-		// overdue, its primitives must learn that what they held is lost.
+		// Perhaps only this one member belongs to another cluster. But once the session
+		// is overdue, its primitives must learn that what they held is lost.
 		if (this.liveness.isOverdue()) {
 			endSession("no member accepts this instance: " + reason);
 		}
@@ -243,7 +244,7 @@ final class SessionProtocol {
 	}
 
 	/**
-	 * The session that is to be closed is not open, or not any more.
+	 * Called during a stop, once no session is open.
 	 */
 	private void closed() {
 		this.connection.stop();

@@ -48,8 +48,9 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 		@Nullable String failure, int expired, boolean verify, List<Access> accesses, int size) {
 
 	/**
-	 * The use of a primitive by an entry. The end of a session is none, since a state
-	 * that lacks it gets the same effect when all of its sessions are ended.
+	 * The use of a primitive by an entry. The end of a session does not count as a use. A
+	 * state that is restored without that entry ends all its sessions anyway, which has
+	 * the same effect.
 	 *
 	 * @param session the session whose command it was, or 0
 	 * @param result the position of the command's result among those for the session
@@ -136,10 +137,10 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 		}
 
 		/**
-		 * Drops the events for listeners that the last one, a resync, stands for. This
-		 * limits the memory of an entry at every feature level, since it leaves the state
-		 * as it is. The other events follow the resync, so that a grant does not overtake
-		 * the news that changes were missed.
+		 * Drops the events for listeners, because the resync at the end of the list
+		 * replaces them. This limits the memory of an entry at every feature level, since
+		 * it leaves the state as it is. The other events follow the resync, so that a
+		 * session learns of missed changes before it gets a grant.
 		 */
 		private static void dropReplaced(List<NumberedEvent> events) {
 			NumberedEvent resync = events.get(events.size() - 1);

@@ -142,7 +142,7 @@ final class Cells {
 	}
 
 	/**
-	 * Checks a write of a transaction, whose conditions are those of the transaction.
+	 * Checks a write of a transaction, which must not have a condition of its own.
 	 * @param condition the condition of the write
 	 * @return why it is refused, or null if it is not
 	 */
@@ -206,8 +206,8 @@ final class Cells {
 	}
 
 	/**
-	 * Moves a cell from the former bytes of its key to the present ones, with its version
-	 * and its time to live. If there is one already, the later one stays.
+	 * Moves a cell from the former encoding of its key to the current one, with its
+	 * version and its time to live. If both encodings have a cell, the newer cell stays.
 	 * @param migration the bytes
 	 * @param context the rest of the state
 	 */
@@ -227,13 +227,15 @@ final class Cells {
 			moved(moved, moved.value, context);
 		}
 		else if (migration.shared()) {
-			// It may be that of another key.
+			// Several keys shared the former encoding, so the old cell may belong to
+			// another key.
 			return;
 		}
 		count(this.cells.remove(former), -1);
 		this.index.remove(old.key.form());
 		forget(old, context);
-		// After the other: the key is there all the time.
+		// This event follows that of the new cell, so that listeners never see the key as
+		// absent.
 		moved(old, null, context);
 	}
 

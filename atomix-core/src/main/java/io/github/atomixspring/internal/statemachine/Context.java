@@ -50,10 +50,10 @@ interface Context {
 	long keyMigrationVersion();
 
 	/**
-	 * Returns a key that is read. Below the level at which writes find other forms, reads
-	 * must not find them either.
-	 * @param forms those of the message, or null
-	 * @param index the place of the key in it
+	 * Returns the form in which a read looks a key up. Below the feature level at which
+	 * writes match other forms of a key, reads must not match them either.
+	 * @param forms the forms of the keys in the message, or null
+	 * @param index the position of the key in the message
 	 * @param bytes the bytes of the key
 	 */
 	default KeyForm asked(@Nullable KeyForms forms, int index, byte[] bytes) {
@@ -114,8 +114,8 @@ interface Context {
 	void stopTimer(PrimitiveId primitive, Bytes key, long deadline);
 
 	/**
-	 * Takes note that a session may have nothing left at a primitive although no command
-	 * of its own ended it.
+	 * Records that a session may no longer hold anything in a primitive, for a reason
+	 * other than its own command.
 	 */
 	void left(PrimitiveId primitive, long session);
 

@@ -238,7 +238,8 @@ final class EventFanout {
 				this.waiting.add(new Publication(created, recipients));
 				// Merging a single event would save nothing.
 				if (this.published > 1 && isLimited(recipients.size())) {
-					// Unlike old values, messages are limited by the size of the entry.
+					// Only changes of data count by size, since they can carry large old
+					// values. The size of the log entry already limits messages.
 					setCost(this.cost + cost(recipients.size(), hasData() ? created.weight() : 0));
 				}
 			}
@@ -266,8 +267,8 @@ final class EventFanout {
 				deliver(next.recipients(), next.event());
 			}
 			else if (this.service instanceof ElectionService election) {
-				// An eviction shows the state of its moment, and must not follow a later
-				// one.
+				// The merged event carries the final state. It goes last, because the
+				// event of an eviction carries an older state and must not follow it.
 				if (this.sent == this.published) {
 					deliver(election.recipients(), election.change(EventFanout.this.context));
 				}

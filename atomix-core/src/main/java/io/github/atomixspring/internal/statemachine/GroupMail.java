@@ -36,12 +36,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of a group, in a queue for each member and channel. A message stays here
- * until its consumer settles it, so that it survives whatever happens to the event that
- * brings it there.
+ * until its consumer settles it, so that it survives the loss of the event that delivers
+ * it.
  * <p>
- * A message to any consumer is put into the queue of one, and into that of another when
- * the first one is lost. Where there is none it waits in a queue that belongs to no
- * member.
+ * A message that any consumer may handle goes into the queue of one of them, and moves to
+ * another if that consumer is lost. Without consumers, it waits in a queue that belongs
+ * to no member.
  */
 final class GroupMail {
 
@@ -54,7 +54,8 @@ final class GroupMail {
 	private static final int FIXED_BYTES = 64;
 
 	/**
-	 * Stands in for the member of the queues that belong to none. Ids are not blank.
+	 * The member id of the queues that belong to no member. It cannot clash, since real
+	 * ids are not blank.
 	 */
 	private static final String NOBODY = "";
 
@@ -168,8 +169,8 @@ final class GroupMail {
 
 	/**
 	 * Chooses one of the consumers of a channel.
-	 * @param chance decides
-	 * @return the member, or that of no member if there is no consumer
+	 * @param chance a number that selects the consumer
+	 * @return the id of the member, or {@link #NOBODY} if there is no consumer
 	 */
 	private String choose(String channel, long chance) {
 		List<String> attached = this.consumers.computeIfAbsent(channel, this::findConsumers);
@@ -338,7 +339,8 @@ final class GroupMail {
 			for (String channel : List.copyOf(this.channels.keySet())) {
 				GroupQueue queue = queues(channel).get(member.id());
 				if (queue != null) {
-					// All before any is sent elsewhere: others of them may be lost, too.
+					// All lost members are handled before any message moves, so that none
+					// moves to another lost member.
 					lost(channel, member.id(), queue, strays, context);
 				}
 			}

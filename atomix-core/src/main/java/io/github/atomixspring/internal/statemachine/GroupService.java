@@ -84,8 +84,8 @@ final class GroupService extends Service {
 	}
 
 	/**
-	 * Returns the member that a session takes out: its own one, or a dead one of its
-	 * node, which the session before has left behind.
+	 * Returns the member that a session may remove: its own, or a dead one that an
+	 * earlier session of its node has left behind.
 	 * @param id the id of the member
 	 * @param context the rest of the state
 	 * @return the member, or null if there is none

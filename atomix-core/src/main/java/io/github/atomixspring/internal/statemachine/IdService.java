@@ -28,9 +28,9 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 
 /**
- * The replicated state of a generator of ids. They come from the one counter of the whole
- * state, which no destruction sets back; all that is kept here is that the generator
- * exists.
+ * The replicated state of a generator of ids. The ids come from the counter of the whole
+ * state, which destroying a generator does not reset. This service only records that the
+ * generator exists.
  */
 final class IdService extends Service {
 

@@ -43,7 +43,7 @@ import io.github.atomixspring.internal.protocol.Setting;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state of a multimap: for each key its values, each once.
+ * The replicated state of a multimap, which has a set of values for each key.
  * <p>
  * Both orders of values are kept, as the configuration that chooses one may come after
  * the first entry.
@@ -165,9 +165,9 @@ final class MultimapService extends Service {
 	}
 
 	/**
-	 * Makes the order that of the multimap if it was not created: somebody may have
-	 * destroyed it after the caller created it.
-	 * @param natural whether the caller knows the natural order
+	 * Adopts the caller's order of values if the multimap has no configuration. Another
+	 * instance may have destroyed it after the caller created it.
+	 * @param natural whether the caller uses the natural order
 	 */
 	private void createWith(boolean natural) {
 		if (natural && !isExplicit()) {

@@ -74,7 +74,8 @@ final class PendingRestore {
 
 	/**
 	 * Captures the pieces that have arrived. A snapshot may still be reading them when
-	 * the restore completes, so it holds them only while the heap has room for both.
+	 * the restore completes, so the capture keeps them only while the heap has room for
+	 * both them and the restored state.
 	 * @return an iterator that throws an {@link OutdatedCaptureException} if they are
 	 * gone
 	 */

@@ -48,8 +48,8 @@ import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The primitives, each with the service that has its state. A session knows which of them
- * its end concerns.
+ * The primitives, each with the service that holds its state. Each session records which
+ * primitives must be told when it ends.
  */
 final class PrimitiveTable {
 
@@ -86,7 +86,7 @@ final class PrimitiveTable {
 	 * Applies a command.
 	 * @param bytes the encoded command
 	 * @param session the session that sent it
-	 * @return its result, a failure if it is none
+	 * @return its result, or a failure if the bytes are not a command
 	 */
 	Result apply(byte[] bytes, SessionRecord session) {
 		Command command;
@@ -124,7 +124,7 @@ final class PrimitiveTable {
 	}
 
 	/**
-	 * Returns what earlier software does not know of a command.
+	 * Finds a command that requires a higher feature level than the cluster has.
 	 * @return the command, or the first one in it, that does not exist at this level; or
 	 * null
 	 */
@@ -205,8 +205,9 @@ final class PrimitiveTable {
 		if (map.type() != PrimitiveType.MAP.code()) {
 			return ErrorCode.ILLEGAL.failure("Only a map can be a cache, and '" + map.name() + "' is none");
 		}
-		// An archive without the mark would bring back the entries that are here now. An
-		// empty map has none, so a cache can also be first used while the archive fails.
+		// If the map has entries, the answer must wait until the archive has the mark, or
+		// a restore would bring those entries back. An empty map need not wait, so a new
+		// cache also works while the archive is down.
 		if (this.marks.addCache(map) && !find(map).isEmpty()) {
 			this.accesses.accessed(session.id(), map, true);
 		}
@@ -247,7 +248,7 @@ final class PrimitiveTable {
 	}
 
 	/**
-	 * Notes whether the end of a session concerns a primitive.
+	 * Records whether a primitive must be told when a session ends.
 	 * @param id the id of the session
 	 */
 	void revise(PrimitiveId primitive, long id) {
@@ -338,7 +339,7 @@ final class PrimitiveTable {
 	}
 
 	/**
-	 * Lets a timer of a primitive fall due.
+	 * Fires a timer of a primitive.
 	 */
 	void timeOut(PrimitiveId primitive, Timer timer) {
 		Service service = this.services.get(primitive);
@@ -350,7 +351,7 @@ final class PrimitiveTable {
 	}
 
 	/**
-	 * Takes from a session that has ended what it had.
+	 * Releases everything that an ended session has held.
 	 */
 	void release(SessionRecord session) {
 		for (PrimitiveId interest : session.interests()) {
@@ -374,7 +375,7 @@ final class PrimitiveTable {
 	}
 
 	private Service find(PrimitiveId id) {
-		// Only to look at it: one that does not exist is not created by that.
+		// For reading only. A missing primitive gets an empty service that is not stored.
 		Service service = this.services.get(id);
 		return (service != null) ? service : Services.create(id);
 	}
@@ -477,7 +478,7 @@ final class PrimitiveTable {
 	}
 
 	/**
-	 * Takes the place of what is here.
+	 * Replaces all primitives with those of another table.
 	 * @param other the primitives of another state, which is not used any more
 	 */
 	void replaceBy(PrimitiveTable other) {

@@ -378,7 +378,7 @@ public final class ReplicatedState {
 		}
 		NumberedEvent appended = session.append(event);
 		this.outcome.event(id, appended);
-		// A resync has taken its place, since the outbox was full.
+		// The outbox was full, and has stored a resync in place of the event.
 		if (appended.event() != event && !event.isForListeners() && this.level >= FeatureLevel.BOUNDED_EVENTS) {
 			this.outcome.event(id, session.append(event));
 		}

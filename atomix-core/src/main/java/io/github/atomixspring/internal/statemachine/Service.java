@@ -82,7 +82,7 @@ abstract class Service {
 	}
 
 	/**
-	 * Returns the key under which something is stored, or is going to be.
+	 * Returns the bytes under which a key is stored, or will be stored.
 	 * @param asked the key of an operation
 	 */
 	Bytes resolve(KeyForm asked) {
@@ -90,8 +90,8 @@ abstract class Service {
 	}
 
 	/**
-	 * Moves what is stored under former bytes to the present ones, before a command of
-	 * this primitive is applied.
+	 * Moves data from the former encoding of its key to the current one, before a command
+	 * of this primitive is applied.
 	 * @param migrate the bytes, and the command
 	 * @param context the rest of the state
 	 */
@@ -99,8 +99,9 @@ abstract class Service {
 	}
 
 	/**
-	 * Checks a write of a transaction without doing it. What is not refused here,
-	 * {@link #apply} carries out whatever the writes of the transaction before it did.
+	 * Checks a write of a transaction without applying it. If the write is accepted here,
+	 * {@link #apply} must succeed, whatever the earlier writes of the transaction have
+	 * changed.
 	 * @return why it is refused, or null if it is not
 	 */
 	Result.@Nullable Failure refusal(Command write, Context context) {
@@ -109,9 +110,9 @@ abstract class Service {
 	}
 
 	/**
-	 * Returns the number that says for a transaction what is there: another one as soon
-	 * as it is another state. It is the version of what is stored under a key, or the
-	 * token or term of a claim that is in force.
+	 * Returns the number by which a transaction detects a change of the state. It is the
+	 * version of what is stored under a key, or the token or term of a claim that is in
+	 * force.
 	 * @param key the key; empty where there is only one
 	 * @return the number, zero if nothing is there, or null if this primitive has none
 	 */
@@ -139,14 +140,14 @@ abstract class Service {
 	}
 
 	/**
-	 * Releases everything a session holds here, except that it listens.
+	 * Releases everything that a session holds here, except for its subscription.
 	 * @param context the rest of the state
 	 */
 	void release(long session, Context context) {
 	}
 
 	/**
-	 * Called when a session has stopped to listen, but not when it has ended.
+	 * Called when a session has stopped listening, but not when it has ended.
 	 * @param context the rest of the state
 	 */
 	void unlistened(long session, Context context) {
@@ -215,8 +216,8 @@ abstract class Service {
 	abstract void restore(SnapshotPart part, Context context);
 
 	/**
-	 * Returns whether the primitive means nothing without its configuration. Until it was
-	 * created on purpose its commands and queries are refused then.
+	 * Returns whether the primitive cannot work without its configuration. If so, its
+	 * commands and queries are refused until it is created explicitly.
 	 * @return whether it must be created
 	 */
 	boolean needsCreation() {
@@ -289,7 +290,7 @@ abstract class Service {
 	}
 
 	/**
-	 * Takes the limits that a session has chosen in place of its earlier choice.
+	 * Records the limits that a session has configured, which replace its earlier ones.
 	 */
 	final void choose(long session, List<Setting> limits, Context context) {
 		this.chosenLimits.choose(session, limits);
@@ -301,7 +302,7 @@ abstract class Service {
 	}
 
 	/**
-	 * Called when a limit has got another value.
+	 * Called when a limit has changed.
 	 */
 	void limitsChanged(Context context) {
 	}

@@ -25,9 +25,10 @@ import io.github.atomixspring.internal.protocol.MessageCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides the parts of a snapshot for a restore, during which all members keep them in
- * their heaps. The G1 collector gives an array of a megabyte whole regions, and wastes up
- * to half of them. Snapshots keep their large parts, on which their digests depend.
+ * Splits the parts of a snapshot into smaller ones for a restore, during which all
+ * members keep them in their heaps. The G1 collector allocates whole regions for an array
+ * of a megabyte, and wastes up to half of that space. Snapshot files keep their large
+ * parts, because their digests depend on them.
  */
 public final class SmallParts {
 

@@ -38,8 +38,9 @@ import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state of a topic. Messages are not kept: they go to the outboxes of
- * those who listen. What is kept of an awaited message is who has not received it yet.
+ * The replicated state of a topic. Messages are not stored, but go to the outboxes of the
+ * listening sessions. For an awaited message, the state records which sessions have yet
+ * to receive it.
  */
 final class TopicService extends Service {
 
@@ -56,8 +57,8 @@ final class TopicService extends Service {
 	private final TreeMap<Long, Publication> publications = new TreeMap<>();
 
 	/**
-	 * The number of the first message that each session has not acknowledged. It has not
-	 * acknowledged any later one either, since it listens.
+	 * The number of the first message that each session has not acknowledged. A listening
+	 * session gets every message, so all later ones are unacknowledged too.
 	 */
 	private final TreeMap<Long, Long> unacknowledged = new TreeMap<>();
 

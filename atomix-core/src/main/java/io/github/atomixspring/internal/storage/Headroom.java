@@ -77,7 +77,8 @@ public final class Headroom implements FreeSpace {
 	}
 
 	private void reportBacklog(long taskBytes, HeapBudget budget) {
-		// A queue that is refilled as it drains stays just below the budget.
+		// The report only ends well below the budget, because a queue that is refilled as
+		// it drains stays just below it.
 		boolean before = this.backlog != null;
 		boolean full = taskBytes >= budget.tasks() - (before ? budget.tasks() / 10 : 0);
 		this.backlog = full ? budget.describe() : null;

@@ -38,9 +38,9 @@ import org.slf4j.LoggerFactory;
  * and during a shortage whenever none has happened by itself, but for at most a twentieth
  * of the time.
  * <p>
- * Tasks may take what all other objects leave of the limit. They are counted, so a queue
- * that drains has room again without a collection. The limit for other data rises with a
- * backlog, so that the backlog does not cause a shortage.
+ * Tasks may use the part of the limit that other objects leave free. They are counted, so
+ * a queue that drains has room again without a collection. The limit for other data rises
+ * with a backlog, so that the backlog does not cause a shortage.
  * <p>
  * A shortage ends well below the limit at which it began, so that it does not flap. One
  * thread measures periodically, and any thread may read.

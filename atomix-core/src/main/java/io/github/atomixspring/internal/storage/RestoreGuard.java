@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * The leader first reads the whole backup, beside the data that the cluster has. No
  * member needs more than that later, so the read shows whether the restore fits. A
  * cluster with data must stay below the limit of the {@link MemoryGuard}, to keep
- * serving. An empty one may go beyond it, since that guard notices a shortage only after
- * it has begun, so a cluster with the same heap may have accepted more.
+ * serving. An empty one may exceed that limit. The guard notices a shortage only after it
+ * has begun, so the cluster that wrote the backup may have held more data in the same
+ * heap.
  */
 public final class RestoreGuard {
 
@@ -39,7 +40,7 @@ public final class RestoreGuard {
 	private static final double MAX_FILL = 0.92;
 
 	/**
-	 * By which share of its limit an empty member with a smaller heap may exceed that.
+	 * The share by which an empty member with a smaller heap may exceed its limit.
 	 */
 	private static final double MAX_EXCESS = 0.15;
 
@@ -70,7 +71,8 @@ public final class RestoreGuard {
 		this.others = others;
 		this.clusterHasData = clusterHasData;
 		if (isWatched() && others.limit() < own.limit()) {
-			// The members have different objects of their own, so only the growth counts.
+			// The heaps of the members hold different objects of their applications, so
+			// only the growth during the restore counts.
 			probe.collect();
 			this.limitOfOthers = probe.use().live() + others.tasks() - tasks;
 		}

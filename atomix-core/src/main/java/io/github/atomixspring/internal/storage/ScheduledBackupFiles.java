@@ -46,8 +46,8 @@ import org.slf4j.LoggerFactory;
  * are named {@code scheduled-<cluster>-<member>-<cluster id>-<number>-<time>.backup}.
  * <p>
  * The number orders the files, since a clock can jump. It is the sum of the log indexes,
- * so it also tells which of several members had the newest data. It is raised if an
- * earlier file has as great a number.
+ * so it also tells which of several members had the newest data. If necessary, it is
+ * raised above the number of the previous file.
  */
 public final class ScheduledBackupFiles {
 
@@ -57,7 +57,8 @@ public final class ScheduledBackupFiles {
 		.withZone(ZoneOffset.UTC);
 
 	/**
-	 * Two such parts leave a name within the 100 characters that the endpoint accepts.
+	 * Keeps a file name with two such parts within the 100 characters that the endpoint
+	 * accepts.
 	 */
 	private static final int MAX_NAME_PART = 20;
 

@@ -56,7 +56,8 @@ public final class SnapshotFile {
 	static final int VERSION = FeatureLevel.LATEST;
 
 	/**
-	 * After each such number of bytes, the disk must have room for as many more.
+	 * The free disk space is checked each time this many bytes were written, and must
+	 * suffice for as many more.
 	 */
 	private static final int CHECK_BYTES = 1 << 20;
 

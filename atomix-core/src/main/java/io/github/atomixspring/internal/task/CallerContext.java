@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class CallerContext {
 
 	/**
-	 * The transaction of a node that is not given one. An application can build a node by
-	 * hand, where no context sees it, and still submit tasks after a commit.
+	 * The class that finds the caller's transaction if the node was not given one. An
+	 * application can build a node by hand, where no context sees it, and still submit
+	 * tasks after a commit.
 	 */
 	private static final String DEFAULT_TRANSACTION = "io.github.atomixspring.internal.spring.outbox.AfterCommitCalls";
 

@@ -56,8 +56,8 @@ import org.springframework.util.ObjectUtils;
  * if they are configured to, and never in the background, where the wait would hold up a
  * start that has already failed.
  * <p>
- * That is for the one node of an application. Of several, the one that is injected starts
- * before other beans are made, and stops with the context.
+ * All this applies if the application has one node. If it has several, the one that is
+ * injected starts before other beans are created, and stops with the context.
  */
 class AtomixLifecycle implements SmartLifecycle, DestructionAwareBeanPostProcessor,
 		BeanFactoryInitializer<ListableBeanFactory>, MissingCluster {
@@ -150,8 +150,8 @@ class AtomixLifecycle implements SmartLifecycle, DestructionAwareBeanPostProcess
 	}
 
 	/**
-	 * Returns whether the process ends, or is frozen, when all beans are made. It has
-	 * nothing to say in a cluster, and nothing to leave on the disk of an image.
+	 * Returns whether the process ends, or is frozen, when all beans are made. Such a
+	 * process must neither join a cluster nor leave files in an image.
 	 */
 	private static boolean endsWithRefresh() {
 		return Stream
@@ -179,8 +179,8 @@ class AtomixLifecycle implements SmartLifecycle, DestructionAwareBeanPostProcess
 	}
 
 	/**
-	 * Makes the node before ordinary beans, which are therefore destroyed before it, also
-	 * those that use it without having it injected.
+	 * Creates the node before ordinary beans, so that it is destroyed after them, even
+	 * after those that use it without having it injected.
 	 */
 	@Override
 	public void initialize(ListableBeanFactory beanFactory) {

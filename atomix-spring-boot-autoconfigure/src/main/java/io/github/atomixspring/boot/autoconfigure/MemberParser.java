@@ -25,7 +25,7 @@ import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.internal.settings.SettingRules.Violation;
 
 /**
- * Parses the configured members and names the one that is wrong, and its position.
+ * Parses the configured members. An error names the wrong entry and its position.
  */
 final class MemberParser {
 
@@ -49,7 +49,7 @@ final class MemberParser {
 	 * @throws InvalidConfigurationException if an entry is malformed or repeated
 	 */
 	static List<Member> parse(AtomixProperties.Cluster cluster) {
-		// Whether there may be none is for the node to say.
+		// The settings of the node decide later whether an empty list is allowed.
 		List<Member> members = (cluster.hasEmptyMembers()) ? List.of()
 				: new MemberParser(MemberRules.MEMBERS, cluster.getMembers()).parse();
 		MemberParser parser = new MemberParser(MemberRules.LISTENERS, cluster.getListeners());

@@ -102,8 +102,8 @@ record NodeSettings(String id, List<Member> members) {
 		return (id != null) ? single(properties.getNode()).id() : null;
 	}
 
-	// Names of certificates show that a bundle was forgotten: automatic TLS would ignore
-	// them.
+	// If names of certificates are configured, the SSL bundle was probably forgotten.
+	// Automatic TLS would ignore those names.
 	private static boolean allowsAutomaticTls(AtomixProperties properties) {
 		AtomixProperties.Security security = properties.getSecurity();
 		return !properties.getSsl().isTurnedOff() && security.getMembers().isEmpty() && security.getClients().isEmpty();
@@ -151,8 +151,8 @@ record NodeSettings(String id, List<Member> members) {
 	}
 
 	/**
-	 * Checks what conditions have decided. In an application that was processed ahead of
-	 * time they did with the properties of then.
+	 * Checks that the properties still match what the conditions have decided. With AOT
+	 * processing, the conditions were evaluated with the properties of the build.
 	 */
 	static void checkStillSo(AtomixProperties properties, AtomixProperties.Mode mode) {
 		if (properties.getMode() != mode) {

@@ -46,8 +46,8 @@ public final class ProblemRegister {
 	private static final int MAX_SOURCES = 100;
 
 	/**
-	 * By node and not as a bean, since applications also create caches and limits by
-	 * hand.
+	 * The registers are kept by node and not as beans, since applications also create
+	 * caches and limits by hand.
 	 */
 	private static final Map<Atomix, ProblemRegister> REGISTERS = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -70,7 +70,8 @@ public final class ProblemRegister {
 	}
 
 	/**
-	 * Returns a register that nothing shows, for a part that does not know its node.
+	 * Returns a register whose problems are not shown anywhere, for a component that does
+	 * not know its node.
 	 */
 	public static ProblemRegister detached() {
 		return new ProblemRegister();
@@ -124,8 +125,9 @@ public final class ProblemRegister {
 	}
 
 	/**
-	 * Adds a source, unless its topic is full of sources that have a problem. A source
-	 * that refers to the node must be {@link Source#weak weak}.
+	 * Adds a source. If its topic is full, sources without a problem make room, and
+	 * otherwise the new one is ignored. A source that refers to the node must be
+	 * {@link Source#weak weak}.
 	 */
 	public synchronized void add(Topic topic, Source source) {
 		Set<Source> known = sources(topic);
@@ -165,7 +167,8 @@ public final class ProblemRegister {
 	}
 
 	/**
-	 * A part that can have a problem, and logs the same text when that begins.
+	 * A component that can have a problem. It logs the same text itself when the problem
+	 * begins.
 	 */
 	@FunctionalInterface
 	public interface Source {

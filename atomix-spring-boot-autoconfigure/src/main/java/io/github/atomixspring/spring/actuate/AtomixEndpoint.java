@@ -147,8 +147,8 @@ public class AtomixEndpoint implements BeanFactoryAware {
 	}
 
 	/**
-	 * Returns whether to look for failed tasks, which costs a look at each primitive. If
-	 * the list of primitives is late or fails, they are looked for all the same.
+	 * Returns whether to look for failed tasks, which inspects every primitive. If the
+	 * list of primitives is late or fails, the result is true.
 	 */
 	private boolean mayHaveTaskQueues(CompletableFuture<List<PrimitiveInfo>> primitives) {
 		long halfway = this.scheduler.nanoTime() + this.timeout.toNanos() / 2;

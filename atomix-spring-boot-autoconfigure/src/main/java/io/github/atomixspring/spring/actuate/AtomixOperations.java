@@ -347,7 +347,8 @@ class AtomixOperations {
 
 	private Duration timeoutOf(AtomixOperation operation) {
 		return switch (operation) {
-			// Members slow these down while they apply entries.
+			// Members throttle these operations while they apply entries, so they get
+			// more time.
 			case TAKE_SNAPSHOT, VERIFY_DIGESTS -> this.timeout.multipliedBy(5).dividedBy(2);
 			default -> this.timeout;
 		};

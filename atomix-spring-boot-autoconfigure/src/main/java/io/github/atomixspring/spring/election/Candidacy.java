@@ -55,7 +55,8 @@ class Candidacy {
 	private final TermListener listener;
 
 	/**
-	 * Keeps a change of state and its announcement together, never held while waiting.
+	 * Makes a change of state and its announcement atomic. It is never held during a
+	 * wait.
 	 */
 	private final Mutex lock = new Mutex();
 
@@ -99,8 +100,8 @@ class Candidacy {
 	 * @param threadFactory makes the thread
 	 */
 	void start(ThreadFactory threadFactory) {
-		// Closing it must not resign: that has to wait until the work of the leader has
-		// ended.
+		// Closing this registration must not resign, because the resignation has to wait
+		// until the leader's work has ended.
 		RetryingRegistration<Void> entry = new RetryingRegistration<Void>(this.scheduler,
 				"This instance's candidacy in the election '" + election()
 						+ "' (for @LeaderOnly and leadership callbacks)",
@@ -130,8 +131,8 @@ class Candidacy {
 	}
 
 	/**
-	 * Returns whether nobody else can lead, which lasts while the work of a term that was
-	 * given up comes to its end.
+	 * Returns whether no other instance can lead. That stays true after a term was given
+	 * up, until its work has ended.
 	 */
 	boolean excludesOthers(long term) {
 		return this.state.term() <= term && isElected(term);
@@ -143,7 +144,7 @@ class Candidacy {
 					: this.election.isLeader(this.candidate);
 		}
 		catch (PrimitiveClosedException ex) {
-			// Whoever closed the instance ended the candidacy.
+			// Closing the election has ended the candidacy.
 			return false;
 		}
 	}
@@ -154,7 +155,8 @@ class Candidacy {
 	 */
 	@Nullable Registration beginWork(long term) {
 		Registration begun = this.work.begin();
-		// Looked at afterwards: who ends the term looks for the work after that.
+		// The term is checked after the work is registered. A thread that ends the term
+		// does so before it looks for work, so one of the two sees the other.
 		if (leads(term)) {
 			return begun;
 		}
@@ -163,7 +165,7 @@ class Candidacy {
 	}
 
 	/**
-	 * Waits for the work that was begun, once no more can begin.
+	 * Waits for the running work. Call this only once no more work can begin.
 	 * @return completes when it has ended
 	 */
 	CompletableFuture<Void> workEnded() {
@@ -192,7 +194,7 @@ class Candidacy {
 	}
 
 	/**
-	 * Ends the leadership on this side, for good.
+	 * Ends the leadership locally and permanently.
 	 */
 	void revoke() {
 		Registration registration;
@@ -216,7 +218,7 @@ class Candidacy {
 	}
 
 	/**
-	 * Ends the present leadership on this side, before the election knows of it.
+	 * Ends the current leadership locally, before the election knows of it.
 	 * @return whether there was one
 	 */
 	boolean cede() {
@@ -253,7 +255,7 @@ class Candidacy {
 	}
 
 	/**
-	 * Takes note that a stop has waited for the work, so that another may be elected. A
+	 * Records that a stop has waited for the work, so another instance may be elected. A
 	 * campaign that is still under way resigns by itself then.
 	 */
 	void release() {
@@ -340,7 +342,7 @@ class Candidacy {
 	}
 
 	/**
-	 * What is called once when a term ends; each is different from all others.
+	 * An action that runs once when a term ends. It is compared by identity.
 	 */
 	private static final class RevocationAction {
 

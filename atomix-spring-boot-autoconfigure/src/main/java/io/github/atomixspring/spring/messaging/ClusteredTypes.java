@@ -138,7 +138,7 @@ final class ClusteredTypes {
 
 	private Optional<TextCodec> codec(String type) {
 		try {
-			// The initializer does not run before the class is known to be one of events.
+			// The class is not initialized before it is known to be a clustered event.
 			Optional<TextCodec> codec = codec(Class.forName(type, false, this.classLoader));
 			if (codec.isEmpty()) {
 				logger.warn("Events of the type " + type + " from other instances are ignored: the class has no "
@@ -170,8 +170,8 @@ final class ClusteredTypes {
 	 * Writes events as text, which is what a message holds.
 	 *
 	 * @param codec writes them as bytes
-	 * @param charset makes a text of the bytes: one that has a character for each byte,
-	 * unless they are known to be text
+	 * @param charset converts the bytes to text. Unless they are known to be text, it
+	 * maps each byte to one character
 	 */
 	private record TextCodec(Codec<Object> codec, Charset charset) {
 

@@ -57,8 +57,8 @@ final class AbandonedReadings {
 	}
 
 	/**
-	 * Removes those readings that also had no session at the last check. That gives a
-	 * node that lives an interval to open a new session and write again.
+	 * Removes those readings that also had no session at the last check. A node that is
+	 * still alive thus has one interval to open a new session and write again.
 	 * @param known the readings of the other nodes
 	 */
 	void remove(Map<String, Reading> known, long nanoTime) {

@@ -52,15 +52,15 @@ import org.jspecify.annotations.Nullable;
  * jobs. By its own clock, the node that is furthest ahead would claim each tick early,
  * and one that is a year ahead would use up the ticks of that year.
  * <p>
- * Each node writes its time to a map now and then, and the others carry it on by their
- * monotonic clocks. A reading that is delayed makes ticks late, never early. The readings
- * also tell which nodes are alive, and what each of them can run.
+ * Each node writes its time to a map now and then, and the others advance that reading by
+ * their monotonic clocks. A reading that is delayed makes ticks late, never early. The
+ * readings also tell which nodes are alive, and what each of them can run.
  * <p>
  * Each reading goes to all nodes, so only the first ten nodes by name write regularly and
  * answer a node that starts. The others are <em>quiet</em>: they write when they have
  * news, and otherwise about once a second among them all. A node that starts finds their
- * offers in the map, but not the age of their readings. Until it hears such a clock, it
- * counts the time that the regular writers report for the cluster in its place.
+ * offers in the map, but not the age of their readings. Until a quiet node writes again,
+ * its clock is assumed to show the cluster's time, as the regular writers report it.
  */
 final class ClusterClock extends AbstractLoop {
 
@@ -73,8 +73,8 @@ final class ClusterClock extends AbstractLoop {
 	private static final int REGULAR_WRITERS = 10;
 
 	/**
-	 * How far the wall clock of a quiet node may move from what the others make of its
-	 * last reading.
+	 * How far the wall clock of a quiet node may drift from the time that the others
+	 * derive from its last reading.
 	 */
 	private static final Duration MAX_DRIFT = Duration.ofSeconds(1);
 
@@ -384,9 +384,9 @@ final class ClusterClock extends AbstractLoop {
 	/**
 	 * What a node tells the others.
 	 *
-	 * @param process what tells it from earlier starts of the same node
+	 * @param process distinguishes this start from earlier starts of the same node
 	 * @param time its wall clock
-	 * @param asks whether the others are to tell theirs now
+	 * @param asks whether the other nodes should write their readings now
 	 * @param offer what it can run, or null from an earlier release
 	 * @param presence null if it needs all nodes to write regularly and to answer, as an
 	 * earlier release does
@@ -403,14 +403,15 @@ final class ClusterClock extends AbstractLoop {
 		}
 
 		boolean mayHave(String job, @Nullable String handler) {
-			// Releases that make no offers have no handlers either.
+			// A reading without an offer is from an earlier release, which has no
+			// handlers.
 			return (this.offer != null) ? this.offer.mayHave(job, handler) : handler == null;
 		}
 
 	}
 
 	/**
-	 * What a node adds to its reading if it can do with quiet nodes.
+	 * The part of a reading that only releases with support for quiet nodes write.
 	 *
 	 * @param session the id of its session
 	 * @param quiet whether it may write nothing more while that session lasts

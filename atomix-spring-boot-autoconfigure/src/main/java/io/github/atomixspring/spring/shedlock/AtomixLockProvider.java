@@ -134,8 +134,8 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 	}
 
 	/**
-	 * Takes a lock back of which nobody knows whether it was acquired. Commands of a
-	 * session take effect in their order, so the lock cannot be acquired after this.
+	 * Releases a lock whose acquisition has an unknown outcome. Commands of a session
+	 * take effect in their order, so the lock cannot be acquired after this.
 	 * @param name the name of the lock
 	 */
 	private void giveBack(String name, String owner) {
@@ -223,7 +223,7 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 
 	private static Duration timeToLive(LockConfiguration configuration) {
 		Duration lockAtMostFor = configuration.getLockAtMostFor();
-		// ShedLock allows zero, a time to live must be positive.
+		// ShedLock allows zero, but a time to live must be positive.
 		return (lockAtMostFor.isZero()) ? Duration.ofMillis(1) : lockAtMostFor;
 	}
 

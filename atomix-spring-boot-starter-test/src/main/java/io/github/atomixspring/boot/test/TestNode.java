@@ -47,7 +47,7 @@ final class TestNode implements DisposableBean {
 
 	/**
 	 * Returns the properties that make the node of an application a cluster of its own,
-	 * whatever the application is configured to be.
+	 * whatever the application has configured.
 	 */
 	Map<String, Object> properties() {
 		String address = HOST + ":" + this.port.number();

@@ -40,7 +40,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Cluster implements AutoCloseable {
 
-	/** For a new process to compile what it has just loaded. */
+	/**
+	 * The time that a new process gets to compile the classes that it has just loaded.
+	 */
 	private static final Duration RECOVERY = Duration.ofSeconds(2);
 
 	private final SystemSpec system;
@@ -64,7 +66,10 @@ final class Cluster implements AutoCloseable {
 	/** The workers that have filled the map, and so are ready for load. */
 	private final Set<Worker> filled = new HashSet<>();
 
-	/** Stays the same unless it comes to lead, since the others are not warm. */
+	/**
+	 * The follower that runs the load. It only changes if it becomes the leader, since
+	 * the JVMs of the others are not warmed up.
+	 */
 	private int follower;
 
 	/**

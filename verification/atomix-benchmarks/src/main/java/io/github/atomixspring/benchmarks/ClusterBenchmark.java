@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Compares systems on this machine: each runs in its own processes on one
  * {@link Network}, those that are compared are up at once, and every step of a round runs
- * on one system after the other, so that what else the machine does meets all of them. A
- * system that fails drops out, and the others go on.
+ * on one system after the other, so that other load on the machine affects all of them
+ * alike. A system that fails drops out, and the others go on.
  */
 public final class ClusterBenchmark {
 

@@ -383,7 +383,7 @@ final class Workload {
 		}
 
 		/**
-		 * Counts an operation, unless it ended too late: the rate is that of the time.
+		 * Counts an operation, unless it ended after the measured period.
 		 * @param start when it began
 		 * @param now when it ended
 		 */

@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the row
  * @param clients how many clients hold locks and listen
  * @param passes how often the bulk operations and the kill are repeated
- * @param bug the bug to sow in the members, or null
- * @param slack how many times as long as promised things may take
+ * @param bug the bug to plant in the members, or null
+ * @param slack the factor by which a step may exceed the promised time
  */
 record CrowdRound(String name, int clients, int passes, @Nullable String bug, int slack) implements Row {
 
@@ -49,8 +49,8 @@ record CrowdRound(String name, int clients, int passes, @Nullable String bug, in
 	private static final String CELL = "clients";
 
 	static CrowdRound of(String name, @Nullable String bug, int slack) {
-		// The clients share the CPUs with the members, which a busy machine cannot afford
-		// for all of them when they reconnect at once.
+		// The short row has fewer clients. They share the CPUs with the members, and a
+		// busy machine cannot handle all of them reconnecting at once.
 		return name.equals(SHORT_NAME) ? new CrowdRound(name, 100, 1, bug, slack)
 				: new CrowdRound(name, 200, 3, bug, slack);
 	}

@@ -47,7 +47,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * Plays rounds of faults and says whether all was well.
+ * Runs rounds of faults, and reports whether all checks have passed.
  */
 @Command(name = "atomix-faults", mixinStandardHelpOptions = true, sortOptions = false,
 		description = "Lets faults happen to clusters of real processes and judges what they did. "
@@ -68,8 +68,8 @@ public final class FaultSuite implements Callable<Integer> {
 	private static final int SHORT_SECONDS = 20;
 
 	/**
-	 * The short cut is played on machines that do other work, too: there it may take
-	 * twice as long until calls succeed again.
+	 * The short suite runs on machines that also do other work, so calls may take twice
+	 * as long to succeed again.
 	 */
 	private static final int SHORT_SLACK = 2;
 
@@ -312,7 +312,7 @@ public final class FaultSuite implements Callable<Integer> {
 	}
 
 	/**
-	 * Takes down what is there when the suite is told to end in the middle of a round.
+	 * Cleans up when the suite is terminated in the middle of a round.
 	 * @param work the directory of the round
 	 */
 	private static void abandon(Network network, Path work) {

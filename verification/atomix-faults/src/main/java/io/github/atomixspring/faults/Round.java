@@ -45,9 +45,9 @@ import org.jspecify.annotations.Nullable;
  * @param faults what happens to it
  * @param members how many members it has
  * @param duration about how long faults go on
- * @param seed decides what chance would
- * @param bug the bug to sow in the members, or null
- * @param slack how many times as long as promised it may stand still
+ * @param seed the seed of all random choices
+ * @param bug the bug to plant in the members, or null
+ * @param slack the factor by which a pause may exceed the promised time
  */
 record Round(String name, List<Workload> workloads, List<Fault> faults, int members, Duration duration, long seed,
 		@Nullable String bug, int slack) implements Row {
@@ -148,7 +148,8 @@ record Round(String name, List<Workload> workloads, List<Fault> faults, int memb
 		}
 	}
 
-	// Another fault would take as long as those before: the nearer end is the better one.
+	// Assumes that another fault would take the average time, and stops now if that is
+	// closer to the planned duration.
 	private boolean isOver(long elapsed, int faultsBefore) {
 		return needs().contains(Fault.Need.LITTLE_ROOM)
 				|| elapsed + elapsed / faultsBefore / 2 > this.duration.toNanos();

@@ -75,7 +75,8 @@ public final class AtomixLocalCacheAutoConfiguration {
 			List<CoherentCacheManager> coherent = managers.stream().toList();
 			if (!coherent.isEmpty()) {
 				warnIfPrimaryIsWrapped(coherent, beanFactory);
-				// An application that declares the wrappers itself may have other caches.
+				// If the application declares the wrappers itself, it may also have
+				// caches that are not wrapped.
 				aspects.forEach(
 						new CoherentCacheRouting(beanFactory, coherent, beanFactory.containsBean(MANAGER))::applyTo);
 			}
@@ -144,7 +145,8 @@ public final class AtomixLocalCacheAutoConfiguration {
 			manager.setImmediatePuts(properties.cachesWith(AtomixCacheProperties.Cache::isImmediatePuts));
 			manager.setKeepOnRollback(properties.cachesWith(AtomixCacheProperties.Cache::isKeepOnRollback));
 			manager.setBlockingFutures(properties.isBlockingFutures());
-			// The default of shared caches would fail calls that have always worked.
+			// Only an explicit timeout applies. The default for shared caches would fail
+			// slow loads of local caches that have always worked.
 			Duration forAll = Binder.get(environment)
 				.bind("atomix.cache.load-timeout", Bindable.of(Duration.class),
 						BuildBindHandler.around(BindHandler.DEFAULT))

@@ -110,8 +110,8 @@ class AtomixConfigDataLocationResolver implements ConfigDataLocationResolver<Ato
 	}
 
 	/**
-	 * Makes ready what is needed to load, if anything is to be imported. Without it the
-	 * resources are empty.
+	 * Prepares the loading, if anything is to be imported. Otherwise the resources stay
+	 * empty.
 	 */
 	@SuppressWarnings("deprecation")
 	private void prepare(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
@@ -144,8 +144,8 @@ class AtomixConfigDataLocationResolver implements ConfigDataLocationResolver<Ato
 	}
 
 	/**
-	 * Makes the SSL bundle that protects the connections. Those of the application are
-	 * not there yet.
+	 * Makes the SSL bundle that protects the connections. The application's bundles do
+	 * not exist yet.
 	 * @param binder binds what is known of them
 	 * @param ssl names the bundle
 	 * @return the bundle, or none if there is no such one

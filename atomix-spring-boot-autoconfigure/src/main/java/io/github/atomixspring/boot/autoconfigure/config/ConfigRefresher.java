@@ -46,8 +46,8 @@ import org.springframework.context.event.ContextClosedEvent;
 
 /**
  * Refreshes the application when configuration that it imported has changed in the
- * cluster, from when it is ready until it is closed. What is done in a burst is taken
- * over at once. Listens to the events of the maps and compares what is in them, so that
+ * cluster, from when it is ready until it is closed. A burst of changes causes one
+ * refresh. Listens to the events of the maps and compares what is in them, so that
  * changes between the import and the first event are not missed.
  */
 class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
@@ -146,7 +146,7 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 	private void refresh(ImportedMaps maps) {
 		this.lock.lock();
 		try {
-			// What changes from here on is due again.
+			// A change after this point schedules another refresh.
 			this.due.set(false);
 			if (!this.closed && maps.update(this.atomix)) {
 				Set<String> keys = this.refresher.refresh();

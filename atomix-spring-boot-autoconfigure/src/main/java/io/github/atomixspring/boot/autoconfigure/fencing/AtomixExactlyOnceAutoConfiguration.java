@@ -71,8 +71,8 @@ public final class AtomixExactlyOnceAutoConfiguration {
 	}
 
 	/**
-	 * Makes known how the properties are bound, and managers are asked for their data
-	 * sources.
+	 * Registers the hints for binding the properties, and for asking transaction managers
+	 * for their data sources.
 	 */
 	static class Hints implements RuntimeHintsRegistrar {
 

@@ -68,7 +68,7 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 	private static final ConfigurationPropertyName FOREIGN_ROOT = ConfigurationPropertyName.of("spring.atomix");
 
 	/**
-	 * What Kubernetes and Docker say about services whose names begin with
+	 * The variables that Kubernetes and Docker set for services whose names begin with
 	 * {@code atomix}.
 	 */
 	private static final Pattern SERVICE = Pattern
@@ -184,7 +184,8 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 		}
 		if (isBound.test(this.root)
 				&& sources.stream().allMatch((source) -> properties(source, SECURITY).findAny().isEmpty())) {
-			// The binder would reject a secret in the place of this group, and print it.
+			// If a secret is given as the value of this group, the binder would reject it
+			// and print it.
 			sources.stream()
 				.map((source) -> source.getConfigurationProperty(SECURITY))
 				.filter(Objects::nonNull)

@@ -108,7 +108,8 @@ public final class PropertyNames {
 		}
 		catch (NoClassDefFoundError ex) {
 			// The type of a property belongs to an optional dependency that is absent.
-			// All are taken for lists, which may have a value or elements.
+			// Each property of this class is then treated as a list, since that accepts
+			// both a value and elements.
 			setters(type).forEach((setter) -> this.types
 				.put(prefix.append(DataObjectPropertyName.toDashedForm(StringUtils.uncapitalize(setter))), List.class));
 		}
@@ -169,7 +170,7 @@ public final class PropertyNames {
 		return direct || reachedBy(withoutIndex).anyMatch((known) -> isList(known.getValue()));
 	}
 
-	// Spring Boot accepts several spellings, so it is asked.
+	// Spring Boot accepts several spellings of a variable, so it does the matching.
 	private Stream<Map.Entry<ConfigurationPropertyName, Class<?>>> reachedBy(String variable) {
 		ConfigurationPropertySource source = Objects
 			.requireNonNull(ConfigurationPropertySource.from(new SystemEnvironmentPropertySource(

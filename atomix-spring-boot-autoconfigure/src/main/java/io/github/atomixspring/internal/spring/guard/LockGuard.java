@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a call run under a lock that belongs to a handle, for work that can end on another
- * thread. A method that returns a plain value holds its lock by its thread instead, which
- * makes it reentrant: see {@link LockedMethod#invoke}.
+ * thread. A method that returns a plain value holds its lock through its thread instead,
+ * which makes it reentrant: see {@link LockedMethod#invoke}.
  *
  * @param name the name of the lock for this call
  */

@@ -65,7 +65,8 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 
 	/**
 	 * Returns this method with the wait that applies to a call. By default, a task
-	 * listener hardly waits for the lock of one task, since its other tasks could run.
+	 * listener waits only briefly for a lock whose name depends on the task, since it
+	 * could run other tasks meanwhile.
 	 */
 	public LockedMethod forCall(MethodInvocation invocation, String lock) {
 		AdvisedCall call = AdvisedCall.of(invocation);
@@ -92,7 +93,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	}
 
 	/**
-	 * Returns what a caller gets whose thread has not acquired the lock.
+	 * Returns the result of a call whose thread has not acquired the lock.
 	 */
 	@Nullable Object reject(MethodInvocation invocation, String lock, Waiter waiter) {
 		LockNotAcquiredException reason = notAcquired(lock, waiter);
@@ -138,7 +139,8 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 			.orElse(inTransaction);
 		this.entities.checkSnapshot(invocation, grant);
 		try (Registration binding = held.bind()) {
-			// First the fence: it waits for a former holder that is still committing.
+			// The fence comes before the refresh, because it waits for a former holder
+			// that is still committing.
 			this.joinTransactions.accept(invocation);
 			try (Registration refreshed = this.entities.refresh(invocation, grant)) {
 				return OuterGrants.proceed(invocation, held::ensureHeld);
@@ -179,7 +181,8 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 		}
 	}
 
-	// An exception says whether the lock was taken (409) or the cluster was away (503).
+	// A strict wait throws if the cluster does not answer, so that the caller can tell a
+	// taken lock (409) from an unavailable cluster (503).
 	private Registration strictUnlessSkipping() {
 		return StrictWaits.set(this.guarded.otherwise() != Otherwise.SKIP);
 	}
@@ -190,8 +193,8 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	}
 
 	/**
-	 * Releases the lock of the calling thread after a failure, which takes up that of the
-	 * release.
+	 * Releases the lock of the calling thread after a failure. If the release fails too,
+	 * that is added as a suppressed exception.
 	 */
 	void releaseAfter(Throwable failure, DistributedLock lock) {
 		try {
@@ -277,7 +280,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	}
 
 	/**
-	 * Says why a lock that the thread of a transaction holds is none for this method.
+	 * Explains why this method cannot share a lock that the caller's transaction holds.
 	 * @param lock the name of the lock
 	 * @return the exception for the caller
 	 */
@@ -288,7 +291,8 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	}
 
 	/**
-	 * Keeps the interrupt of the calling thread and says what it ended.
+	 * Restores the interrupt flag of the calling thread, and reports the interrupted
+	 * wait.
 	 * @param lock the name of the lock
 	 * @param ex the interrupt
 	 * @return the exception for the caller

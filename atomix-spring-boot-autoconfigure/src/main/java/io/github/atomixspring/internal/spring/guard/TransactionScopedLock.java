@@ -62,10 +62,10 @@ final class TransactionScopedLock {
 	}
 
 	/**
-	 * Waits for the calls before and acquires the lock if none of them did.
+	 * Waits for the earlier calls, and acquires the lock unless one of them has.
 	 * @param caller the method that is called
 	 * @return the handle, whose release ends the turn and keeps the lock; empty if the
-	 * time ran out. To cancel it ends the wait
+	 * time ran out. Canceling it ends the wait
 	 */
 	CompletableFuture<Optional<LockHandle>> take(LockedMethod caller) {
 		CompletableFuture<Void> turn = new CompletableFuture<>();
@@ -139,7 +139,8 @@ final class TransactionScopedLock {
 	}
 
 	/**
-	 * Tells of a loss of which the caller learns nothing, as the transaction has ended.
+	 * Logs a loss that cannot be reported to the caller, because the transaction has
+	 * ended.
 	 */
 	static void warnOfLoss(Throwable loss) {
 		logger.warn("A lock was lost while the transaction that needed it was committing, so its writes may "

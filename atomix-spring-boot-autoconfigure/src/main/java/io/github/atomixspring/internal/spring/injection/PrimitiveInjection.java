@@ -71,8 +71,8 @@ public final class PrimitiveInjection implements ObjectFactory<Object> {
 
 	/**
 	 * Returns the primitive for the injection point at hand.
-	 * @return the primitive; for an injection point without the annotation something that
-	 * fits none, so that the bean factory goes on looking
+	 * @return the primitive; for an injection point without the annotation, an object of
+	 * an unsuitable type, so that the bean factory keeps looking
 	 */
 	@Override
 	public Object getObject() {
@@ -80,7 +80,8 @@ public final class PrimitiveInjection implements ObjectFactory<Object> {
 		return (point != null) ? get(point) : this;
 	}
 
-	// The bean factory tells it to constructors only.
+	// The bean factory only reveals the injection point to a constructor that it
+	// autowires.
 	private InjectionPoint currentInjectionPoint() {
 		return ((CurrentInjectionPoint) this.beanFactory.autowire(CurrentInjectionPoint.class,
 				AutowireCapableBeanFactory.AUTOWIRE_CONSTRUCTOR, false))
@@ -132,7 +133,7 @@ public final class PrimitiveInjection implements ObjectFactory<Object> {
 	}
 
 	/**
-	 * Is told the injection point at hand.
+	 * Receives the current injection point through its constructor.
 	 */
 	record CurrentInjectionPoint(InjectionPoint point) {
 

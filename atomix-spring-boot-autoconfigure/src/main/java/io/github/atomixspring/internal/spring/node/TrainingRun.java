@@ -43,9 +43,9 @@ import org.springframework.core.SpringProperties;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Shows a JVM that records a class data archive or an AOT cache the classes of a running
- * node. The node of the application must not start in such a run, so a cluster of its own
- * stands in: on loopback, in a temporary directory, and without the application's
+ * Loads the classes of a running node while the JVM records a class data archive or an
+ * AOT cache. The application's node must not start in such a run, so a throwaway cluster
+ * runs instead: on loopback, in a temporary directory, and without the application's
  * settings.
  */
 public final class TrainingRun {
@@ -81,8 +81,9 @@ public final class TrainingRun {
 	}
 
 	/**
-	 * Creates something from the settings. If they are refused in a training run, which
-	 * lacks the variables of a deployment and connects to nothing, a stand-in will do.
+	 * Creates something from the settings. A training run lacks the variables of a
+	 * deployment and connects to nothing, so it gets a stand-in if the settings are
+	 * refused.
 	 */
 	public static <T> T orStandIn(Supplier<T> configured, Supplier<T> standIn) {
 		try {
@@ -128,8 +129,8 @@ public final class TrainingRun {
 	}
 
 	/**
-	 * Runs the cluster. A failure does not fail the build of an image, which works
-	 * without.
+	 * Runs the cluster. A failure does not fail the build of an image, because the image
+	 * also works without the recorded classes.
 	 * @param parent where its directory is made and deleted
 	 */
 	static void run(Path parent) {
@@ -159,7 +160,8 @@ public final class TrainingRun {
 			List<AtomixReplica> nodes = List.of(a, b, c);
 			nodes.forEach(Atomix::start);
 			nodes.forEach(TrainingRun::use);
-			// The last one would wait in vain for a majority to say goodbye to.
+			// In an orderly stop, the last node would wait in vain for a majority to
+			// close its session.
 			nodes.forEach(AtomixReplica::terminate);
 		}
 	}

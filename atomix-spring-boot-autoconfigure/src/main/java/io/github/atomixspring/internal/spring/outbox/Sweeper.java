@@ -109,7 +109,7 @@ final class Sweeper {
 				this.problem
 					.report("The outbox cannot be searched for the calls of stopped instances: " + Failures.reason(ex));
 			}
-			// Another instance may reach the database.
+			// Another instance may be able to reach the database, so it should take over.
 			resign();
 		}
 	}

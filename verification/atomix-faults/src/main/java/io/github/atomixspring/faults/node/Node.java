@@ -174,9 +174,9 @@ final class Node implements AutoCloseable {
 	}
 
 	/**
-	 * Returns a session for those who only read. A leader that is cut off answers nothing
-	 * more on a link with a command that waits, so that it could tell old values
-	 * unnoticed.
+	 * Returns a client for workloads that only read. A leader that is cut off answers no
+	 * more reads on a link with a pending command, so a shared session would hide its
+	 * stale reads.
 	 * @return a client with a session of its own
 	 */
 	Atomix reader() {
@@ -233,7 +233,7 @@ final class Node implements AutoCloseable {
 	}
 
 	/**
-	 * Returns how the node is.
+	 * Returns the current state of the node.
 	 */
 	NodeView view(Loads loads) {
 		long now = System.nanoTime();

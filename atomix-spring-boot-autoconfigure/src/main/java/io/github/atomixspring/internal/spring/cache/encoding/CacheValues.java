@@ -48,10 +48,10 @@ import org.springframework.cache.support.NullValue;
 import org.springframework.cache.support.SimpleValueWrapper;
 
 /**
- * Turns the values of one cache into the bytes of its map and back. The first byte tells
- * a value from null and from the claim of a loader that is about to bring one. It also
- * names the format of a value, so that one of another type is a miss. Earlier releases
- * take any first byte for a value that is not that of null or a claim.
+ * Turns the values of one cache into the bytes of its map and back. The first byte
+ * distinguishes a value, a cached null, and the claim of a running load. It also names
+ * the format of a value, so that one of another type is a miss. Earlier releases read an
+ * entry as a value unless its first byte is that of null or a claim.
  */
 public final class CacheValues {
 
@@ -148,8 +148,8 @@ public final class CacheValues {
 	}
 
 	/**
-	 * Encodes a value that the caller can do without storing.
-	 * @return its bytes, or null if it would not come back, which is reported
+	 * Encodes a value that need not be stored.
+	 * @return its bytes, or null if it could not be read back, which is reported
 	 * @throws CodecException if the type of the values is not declared, or is another one
 	 */
 	public byte @Nullable [] encodeIfStorable(Object value) {
@@ -219,8 +219,8 @@ public final class CacheValues {
 	}
 
 	/**
-	 * Decodes what the map has. What cannot be read is no value: another release of the
-	 * application may have put it, for which the same holds the other way round.
+	 * Decodes what the map has. An unreadable entry counts as a miss, because another
+	 * version of the application may have written it.
 	 * @param bytes the bytes, or null
 	 * @return the value, or null if there is none
 	 */

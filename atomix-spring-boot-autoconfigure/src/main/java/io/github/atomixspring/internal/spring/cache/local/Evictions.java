@@ -132,7 +132,8 @@ public final class Evictions {
 		retrying.open();
 		this.sessionListener = this.session.addListener((id, state) -> warnIfBypassed(state));
 		List.copyOf(this.cachesToClear).forEach(this::clearEverywhere);
-		// So that the first calls are cached, unless the cluster is not there yet.
+		// The start waits briefly for the subscription, so that even the first calls are
+		// cached.
 		CompletableFuture<Void> subscribed = retrying.registered()
 			.thenAccept((leased) -> this.subscription = (LeasedSubscription) leased);
 		Waits.join(this.scheduler.orTimeout(subscribed.copy(), START_TIMEOUT.toNanos()).exceptionally((late) -> {
@@ -306,7 +307,7 @@ public final class Evictions {
 	 * @param sender the manager that has evicted already
 	 * @param cache the name of the cache
 	 * @param key the key if there is exactly one, or null
-	 * @param keys the keys, or null if {@code key} says it all
+	 * @param keys the keys, or null if {@code key} is sufficient
 	 */
 	public record Eviction(UUID sender, String cache, byte @Nullable [] key, @Nullable List<Key> keys) {
 

@@ -51,12 +51,13 @@ import org.springframework.cache.Cache.ValueWrapper;
 /**
  * The right to load a value, which one node at a time has for a key.
  * <p>
- * A lock with a name for the key keeps the others waiting, also when the leader changes,
- * and goes to the next one when its holder dies. Its holder puts a claim where the value
- * will be and replaces it by the value only if it is still there: then nothing was put,
- * evicted or cleared meanwhile, and nobody else has got the lock. So a value that was
- * loaded before it was evicted never comes back. Who finds the claim of another while
- * holding the lock takes it over: its owner has lost the lock or is done.
+ * A lock named after the key makes the other nodes wait, even if the Raft leader changes.
+ * It passes to the next node if its holder dies. The holder stores a claim under the key,
+ * and replaces it with the value only if the claim is still there. That proves that
+ * nothing was put, evicted or cleared meanwhile, and that no other node has acquired the
+ * lock. So a value that was loaded before an eviction is never stored after it. A holder
+ * that finds another node's claim takes it over, because that node has lost the lock or
+ * has finished.
  * <p>
  * A load that lets nobody wait has a claim without a lock, which it shares with all other
  * loads of the key. Instances that have waited in vain for an overtaken load go on in
@@ -66,10 +67,13 @@ final class CacheClaims {
 
 	private static final Log logger = CacheLogs.of(CacheClaims.class);
 
-	/** A claim whose owner died stays until somebody wants the value, or so long. */
+	/**
+	 * The claim of a dead node stays until another node wants the value, but no longer
+	 * than this.
+	 */
 	static final Duration CLAIM_TIME_TO_LIVE = Duration.ofHours(1);
 
-	/** Keeps the heap small that a flood of fruitless misses takes. */
+	/** Limits the heap that claims take in a flood of misses that store no value. */
 	private static final Duration CROWDED_CLAIM_TIME_TO_LIVE = Duration.ofSeconds(5);
 
 	/** Long enough for an instance that waits for the lock to find the claim. */
@@ -208,8 +212,8 @@ final class CacheClaims {
 
 	/**
 	 * Puts a claim unless there is a value.
-	 * @param waited whether another instance had the lock. If that has left neither a
-	 * value nor its claim, it could not store what it has loaded
+	 * @param waited whether another instance had the lock. If it has left neither a value
+	 * nor its claim, it was unable to store what it had loaded
 	 */
 	private CompletableFuture<@Nullable Claim<byte[]>> mark(byte[] key, LockHandle handle, boolean waited) {
 		byte[] exclusive = CacheValues.claim(handle.fencingToken());
@@ -231,7 +235,8 @@ final class CacheClaims {
 	}
 
 	/**
-	 * Asked for with each use: a test without a cluster has caches that are not used.
+	 * Looks the API up for each use, because a test without a cluster can have caches
+	 * that it never uses.
 	 * @return the async API of the map
 	 */
 	private AsyncDistributedMap<byte[], byte[]> async() {
@@ -291,8 +296,8 @@ final class CacheClaims {
 		/**
 		 * Stores the value that was loaded, unless the claim is gone or the cache is
 		 * full.
-		 * @return whether it is surely stored. That the cluster cannot be reached is no
-		 * failure: the caller has its value
+		 * @return whether it is surely stored. An unreachable cluster causes no failure,
+		 * because the caller has its value
 		 */
 		private CompletableFuture<Boolean> replace(byte[] value) {
 			CacheClaims.this.counters.put();
@@ -329,8 +334,9 @@ final class CacheClaims {
 				this.lock.unlock();
 			}
 			if (failed) {
-				// The next instance takes the claim over, and the others go on waiting.
-				// One without a lock may still be in use.
+				// The next instance takes the claim over, and the others go on waiting. A
+				// claim without a lock lives longer, because other loads may still share
+				// it.
 				Duration lifetime = CacheValues.isClaimWithoutLock(this.mark) ? missLifetime()
 						: FAILED_CLAIM_TIME_TO_LIVE;
 				CacheFutures.attempt(() -> async().replace(this.key, this.mark, this.mark, lifetime))

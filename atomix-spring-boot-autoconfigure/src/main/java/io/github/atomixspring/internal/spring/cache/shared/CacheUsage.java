@@ -34,11 +34,12 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows about how much heap one cache takes on a member, and keeps it within the
+ * Estimates how much heap one cache takes on a member, and keeps it within the
  * {@link CacheBudget}.
  * <p>
  * This node asks the cluster for the size in the background, and adds its own writes in
- * between. The claims of misses are counted apart, so that they keep no values out.
+ * between. The claims that cache misses write are counted separately, so that they do not
+ * take the room of values.
  */
 public final class CacheUsage {
 
@@ -50,7 +51,8 @@ public final class CacheUsage {
 	private static final int ENTRY_OVERHEAD = 330;
 
 	/**
-	 * New keys leave the rest to other caches and to values that grow.
+	 * The share of the budget that new keys may use. The rest is for other caches and for
+	 * values that grow.
 	 */
 	private static final double SHARE_FOR_NEW_KEYS = 0.8;
 
@@ -246,7 +248,8 @@ public final class CacheUsage {
 		}
 		else if (answer instanceof MeasurableMap.Count count) {
 			// A member of an earlier release only knows the number of entries. To protect
-			// its heap, each is taken for a value like those that this node writes.
+			// its heap, each entry is assumed to be as large as the values that this node
+			// writes.
 			this.values.counted((long) (count.entries() * Math.max(ENTRY_OVERHEAD, this.averageBytes)));
 			this.claims.counted(0);
 		}

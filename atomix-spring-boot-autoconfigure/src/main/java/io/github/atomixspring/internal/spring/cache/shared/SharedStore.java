@@ -301,7 +301,8 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	 * @param key the key, or null for all
 	 */
 	private void evictLater(@Nullable Key key) {
-		// Only a clear reaches the forms of earlier releases without revealing them.
+		// If earlier releases encoded the key differently, the whole cache is cleared.
+		// Evicting their form would write the hidden part of the key to the log.
 		this.failedEvictions.add((key != null && this.keys.findEarlier(key.source()) == null) ? key.bytes() : null);
 	}
 
@@ -407,7 +408,8 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		byte[] present = putIfAbsent(encodedKey, encodedValue);
 		ValueWrapper value = this.values.decode(present);
 		while (present != null && value == null) {
-			// Somebody is loading and has nothing to show yet, or it cannot be read here.
+			// The entry is the claim of a running load, or a value that this node cannot
+			// read.
 			present = replace(encodedKey, present, encodedValue) ? null : putIfAbsent(encodedKey, encodedValue);
 			value = this.values.decode(present);
 		}
@@ -466,9 +468,9 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 	}
 
 	/**
-	 * Lets a look-up begin only if there is hope for an answer: a value that comes late
-	 * is worth nothing.
-	 * @param key the key, by which the cluster is asked whether it is back
+	 * Fails a lookup at once if the cluster is not answering, because a late value is of
+	 * no use to a cache.
+	 * @param key the key, which is also used to probe whether the cluster answers again
 	 */
 	private void requireAnswers(byte[] key) {
 		requireConnected();
