@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.net;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
@@ -150,12 +151,21 @@ public final class Connection implements FrameSink, Backlog {
 	}
 
 	private void connect(Member member, @Nullable Supplier<SSLEngine> tls, Greeting greeting) {
-		try (SocketChannel channel = SocketChannel.open(); SocketStream stream = new SocketStream(channel)) {
-			this.socket = stream;
+		try {
 			InetSocketAddress address = new InetSocketAddress(member.host(), member.port());
-			requireAlive();
-			stream.connect(address);
-			serve(stream, handshake(stream, address, tls, greeting), greeting.service());
+			HangUps hangUps = new HangUps(address);
+			FrameReader reader = null;
+			while (reader == null) {
+				try (SocketChannel channel = SocketChannel.open(); SocketStream stream = new SocketStream(channel)) {
+					this.socket = stream;
+					requireAlive();
+					stream.connect(address);
+					reader = handshake(stream, hangUps, tls, greeting);
+					if (reader != null) {
+						serve(stream, reader, greeting.service());
+					}
+				}
+			}
 		}
 		catch (IOException | RuntimeException | Error ex) {
 			abort(ex);
@@ -163,13 +173,14 @@ public final class Connection implements FrameSink, Backlog {
 		end();
 	}
 
-	private FrameReader handshake(SocketStream plain, InetSocketAddress address, @Nullable Supplier<SSLEngine> tls,
+	// Returns null if the handshake should be repeated on a new socket.
+	private @Nullable FrameReader handshake(SocketStream plain, HangUps hangUps, @Nullable Supplier<SSLEngine> tls,
 			Greeting greeting) throws IOException {
+		byte[] preface = Greeting.preface(tls != null);
+		ByteBuffer echo = ByteBuffer.allocate(preface.length);
 		try {
-			byte[] preface = Greeting.preface(tls != null);
-			plain.write(ByteBuffer.wrap(preface));
-			for (ByteBuffer echo = ByteBuffer.allocate(preface.length); echo.hasRemaining(); requireAlive()) {
-				plain.read(echo);
+			for (plain.write(ByteBuffer.wrap(preface)); echo.hasRemaining(); requireAlive()) {
+				hangUps.readEcho(plain, echo);
 				if (!Arrays.equals(preface, 0, echo.position(), echo.array(), 0, echo.position())) {
 					throw new ViolationException("it speaks another protocol");
 				}
@@ -186,21 +197,19 @@ public final class Connection implements FrameSink, Backlog {
 		catch (SocketTimeoutException | SSLException ex) {
 			throw ex;
 		}
-		catch (IOException ex) {
-			requireAlive();
-			requireListening(address);
+		catch (ViolationException ex) {
 			throw new DeclinedException(ex);
 		}
-	}
-
-	/**
-	 * Checks that a member still listens. One that stops during the handshake has not
-	 * declined the wire, and is no reason to load the fallback transport.
-	 * @throws IOException if it does not
-	 */
-	private static void requireListening(InetSocketAddress address) throws IOException {
-		try (SocketChannel channel = SocketChannel.open(); SocketStream probe = new SocketStream(channel)) {
-			probe.connect(address);
+		catch (IOException ex) {
+			requireAlive();
+			boolean echoed = !echo.hasRemaining();
+			// No member declines with a reset. It resets handshakes when too many clients
+			// arrive at once, though, and those must be able to move to the fallback.
+			if (echoed && !(ex instanceof EOFException) && greeting.service() != Greeting.SESSION) {
+				throw ex;
+			}
+			hangUps.add(ex, echoed);
+			return null;
 		}
 	}
 
@@ -211,7 +220,7 @@ public final class Connection implements FrameSink, Backlog {
 			ByteStream stream = secure(plain, tls);
 			FrameReader reader = new FrameReader(stream);
 			Greeting greeting = readGreeting(reader);
-			this.handler = service.accept(greeting, this);
+			this.handler = admit(service, greeting, stream);
 			write(stream, greeting);
 			open(stream);
 			serveWithinBudget(plain, reader, greeting.service());
@@ -220,6 +229,19 @@ public final class Connection implements FrameSink, Backlog {
 			abort(ex);
 		}
 		end();
+	}
+
+	// Ends the stream in order if the service declines, so that the peer falls back at
+	// once instead of repeating the handshake.
+	private FrameHandler admit(WireService service, Greeting greeting, ByteStream stream) throws IOException {
+		try {
+			return service.accept(greeting, this);
+		}
+		catch (IOException ex) {
+			abort(ex);
+			stream.write(ByteBuffer.allocate(Integer.BYTES).putInt(FrameReader.END).flip());
+			throw ex;
+		}
 	}
 
 	private ByteStream secure(SocketStream plain, @Nullable SSLEngine engine) throws IOException {

@@ -19,10 +19,11 @@ package io.github.atomixspring.internal.net;
 import java.io.IOException;
 
 /**
- * Thrown when the TCP connection succeeded but the wire handshake did not, and TLS gave
- * no reason. The peer may be a member of an earlier release, a member that has reached
- * its connection limit or does not offer the service to this node, or an HTTP proxy. The
- * caller uses the fallback transport, which either works or reports the reason.
+ * Thrown when a peer declines the wire: it answers in another protocol, ends the stream
+ * instead of greeting, or {@linkplain HangUps keeps hanging up}. The peer may be a member
+ * of an earlier release, a member that has reached its connection limit or does not offer
+ * the service to this node, or an HTTP proxy. The caller uses the fallback transport,
+ * which either works or reports the reason.
  */
 public final class DeclinedException extends IOException {
 

@@ -230,13 +230,6 @@ class ConnectionTests {
 	}
 
 	@Test
-	void serverThatHangsUpHasDeclined() throws Exception {
-		dial(null);
-		this.accepted.close();
-		assertThat(this.near.end()).isInstanceOf(DeclinedException.class);
-	}
-
-	@Test
 	void serverThatSpeaksHttpHasDeclined() throws Exception {
 		dial(null);
 		write("HTTP/1.1 400".getBytes(StandardCharsets.US_ASCII));

@@ -29,26 +29,34 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.net.Connection;
 import io.github.atomixspring.internal.net.FrameHandler;
 import io.github.atomixspring.internal.net.Greeting;
+import io.github.atomixspring.internal.net.RecordingHandler;
 import io.github.atomixspring.internal.net.WireService;
 import io.github.atomixspring.internal.net.calls.CallFailedException;
 import io.github.atomixspring.internal.net.calls.CallFrame;
 import io.github.atomixspring.internal.net.calls.CallHandler;
 import io.github.atomixspring.internal.net.calls.NodeClient;
 import io.github.atomixspring.internal.net.calls.PeerMethod;
+import io.github.atomixspring.internal.net.tls.TlsEngines;
 import io.github.atomixspring.internal.ratis.Transports;
 import io.github.atomixspring.internal.ratis.grpc.TestGrpc;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.testing.Firewall;
 import io.github.atomixspring.testing.FreePorts;
+import io.github.atomixspring.testing.TestAuthority;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
@@ -64,6 +72,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -98,8 +109,13 @@ class PeerCallsIntegrationTests {
 	}
 
 	private Port openPort() throws IOException {
+		return openPort(UnaryOperator.identity());
+	}
+
+	private Port openPort(UnaryOperator<TestConfig> settings) throws IOException {
 		CallHandler current = (method, request) -> this.handler.call(method, request);
-		Port port = new Port(TestConfig.of("test", "n1", List.of(this.member), Path.of("unused")).build(), List::of,
+		Port port = new Port(
+				settings.apply(TestConfig.of("test", "n1", List.of(this.member), Path.of("unused"))).build(), List::of,
 				new PortServices(List.of(), current, this.firewall), mock(WireService.class), current,
 				(access, pending, refusals, loss) -> {
 					throw new AssertionError("The call has used gRPC");
@@ -265,6 +281,31 @@ class PeerCallsIntegrationTests {
 			stopping.close();
 		}
 		assertThat(failureOf(call)).isInstanceOf(ConnectException.class);
+	}
+
+	@Test
+	void handshakeThatTimesOutWhileTheCallerIsPausedIsRepeatedOverTheWire() throws IOException {
+		TlsConfig tls = TlsConfig.of(new TestAuthority("authority").issue("n1", "127.0.0.1"));
+		Deque<Runnable> timeouts = new ConcurrentLinkedDeque<>();
+		Scheduler scheduler = mock(Scheduler.class);
+		given(scheduler.schedule(anyLong(), any())).willAnswer((call) -> {
+			Runnable timeout = call.getArgument(1);
+			timeouts.add(timeout);
+			return (Registration) () -> timeouts.remove(timeout);
+		});
+		openPort((config) -> config.withTls(tls).withScheduler(scheduler));
+		AtomicBoolean paused = new AtomicBoolean(true);
+		RecordingHandler caller = new RecordingHandler();
+		// The engine is created in the middle of the handshake, after the port's echo.
+		Connection connection = Connection.to("test", this.member, () -> {
+			if (paused.getAndSet(false)) {
+				timeouts.removeLast().run();
+			}
+			return Objects.requireNonNull(TlsEngines.client(tls, this.member)).get();
+		}, new Greeting(Greeting.CALLS, 0, "n2"), caller);
+		this.opened.push(() -> Connection.abortAll(List.of(connection)));
+		connection.start();
+		assertThat(caller.wasAccepted()).isTrue();
 	}
 
 }
