@@ -160,6 +160,7 @@ public final class Connection implements FrameSink, Backlog {
 					this.socket = stream;
 					requireAlive();
 					stream.connect(address);
+					hangUps.connected();
 					reader = handshake(stream, hangUps, tls, greeting);
 					if (reader != null) {
 						serve(stream, reader, greeting.service());

@@ -55,7 +55,7 @@ final class HangUps {
 
 	private final InetSocketAddress address;
 
-	private long attemptAt = System.nanoTime();
+	private long attemptAt;
 
 	private boolean any;
 
@@ -65,6 +65,13 @@ final class HangUps {
 
 	HangUps(InetSocketAddress address) {
 		this.address = address;
+	}
+
+	/**
+	 * Starts the clock of an attempt, once its socket is connected.
+	 */
+	void connected() {
+		this.attemptAt = System.nanoTime();
 	}
 
 	/**
@@ -85,7 +92,6 @@ final class HangUps {
 		if (now - this.firstAt >= CONFIRMATION) {
 			throw new DeclinedException(failure);
 		}
-		this.attemptAt = System.nanoTime();
 	}
 
 	// The probe sends nothing, since HTTP/2 would make a member load the fallback
