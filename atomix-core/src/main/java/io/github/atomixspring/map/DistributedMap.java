@@ -57,9 +57,10 @@ import org.jspecify.annotations.Nullable;
  * <li>{@code keySet()}, {@code values()} and {@code entrySet()} are live views. Their
  * iterators read pages of up to 500 entries or about 1 MiB.
  * <li>{@code size()}, {@code containsValue()} and {@code clear()} are one operation each.
- * <li>{@code clear()} sends a {@code REMOVED} event for each entry, and the cluster does
- * nothing else meanwhile. With hundreds of thousands of entries, that can make sessions
- * expire. Use {@code destroy()} instead, which sends one {@code RESYNC}.
+ * <li>{@code clear()} sends a {@code REMOVED} event for each entry, unless many instances
+ * listen and get one {@code RESYNC}. The cluster does nothing else meanwhile. With
+ * hundreds of thousands of entries, that can make sessions expire. Use {@code destroy()}
+ * instead, which always sends one {@code RESYNC}.
  * </ul>
  *
  * <h2>Differences from the JDK</h2>

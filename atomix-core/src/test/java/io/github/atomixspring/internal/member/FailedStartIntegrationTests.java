@@ -34,11 +34,13 @@ import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.cluster.StorageLockedException;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.retry.RetryPolicies;
+import org.apache.ratis.util.TimeDuration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -188,8 +190,11 @@ class FailedStartIntegrationTests {
 		this.cluster.awaitLeader();
 		var division = TestMembers.division(this.cluster.member("n1"));
 		RaftPeer peer = division.getPeer();
+		RaftProperties properties = new RaftProperties();
+		// The first call waits until the member has loaded gRPC, which can take seconds.
+		RaftClientConfigKeys.Rpc.setRequestTimeout(properties, TimeDuration.ONE_MINUTE);
 		try (RaftClient client = RaftClient.newBuilder()
-			.setProperties(new RaftProperties())
+			.setProperties(properties)
 			.setRetryPolicy(RetryPolicies.noRetry())
 			.setRaftGroup(RaftGroup.valueOf(division.getGroup().getGroupId(), peer))
 			.build()) {
