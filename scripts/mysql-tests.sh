@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs MySQL from conda-forge into a temporary directory, and runs the tests of the registry, the
-# archive, the outbox, fencing and exactlyOnce on it. Most are those of MariaDB, which has the same SQL.
+# archive, the outbox, fencing, exactlyOnce and failover URLs on it. Most are those of MariaDB, which has
+# the same SQL.
 # It needs micromamba. The server listens on loopback, on MYSQL_TEST_PORT. TESTS names other test classes.
 # Usage: scripts/mysql-tests.sh [VERSION_OF_MYSQL]
 set -euo pipefail

@@ -38,8 +38,7 @@ import org.jspecify.annotations.Nullable;
  * {@code FenceDialect}. No other class compares a dialect with a constant.
  * <p>
  * Three classes of the Spring module depend on the driver instead, and leave an unknown
- * one alone: {@code OwnLoginTimeout}, {@code JdbcCalls} and
- * {@code StatementCancellation}.
+ * one alone: {@code OwnLoginTimeout}, {@code JdbcCalls} and {@code PhysicalConnection}.
  */
 public enum SqlDialect {
 

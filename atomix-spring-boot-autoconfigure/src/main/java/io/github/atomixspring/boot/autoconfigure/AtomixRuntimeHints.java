@@ -18,8 +18,8 @@ package io.github.atomixspring.boot.autoconfigure;
 
 import io.github.atomixspring.internal.spring.NonTransactionalEvents;
 import io.github.atomixspring.internal.spring.VirtualThreads;
+import io.github.atomixspring.internal.spring.jdbc.PhysicalConnection;
 import io.github.atomixspring.internal.spring.outbox.AfterCommitCalls;
-import io.github.atomixspring.internal.spring.work.StatementCancellation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.MemberCategory;
@@ -43,7 +43,7 @@ class AtomixRuntimeHints implements RuntimeHintsRegistrar {
 		hints.reflection().registerType(AfterCommitCalls.class, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
 		NonTransactionalEvents.registerHints(hints.reflection(), classLoader);
 		if (ClassUtils.isPresent("org.springframework.jdbc.datasource.ConnectionHolder", classLoader)) {
-			StatementCancellation.registerHints(hints.reflection(), classLoader);
+			PhysicalConnection.registerHints(hints.reflection(), classLoader);
 		}
 		for (Class<?> type : DeclaredPrimitive.class.getDeclaredClasses()) {
 			hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);

@@ -35,6 +35,8 @@ public final class Cable implements AutoCloseable {
 
 	private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
+	private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
+
 	private volatile boolean cut;
 
 	private volatile boolean frozen;
@@ -77,6 +79,14 @@ public final class Cable implements AutoCloseable {
 	}
 
 	/**
+	 * Drops all that the open connections send, even their end. New connections work, as
+	 * they do after a failover.
+	 */
+	public void freezeOpenConnections() {
+		this.silent.addAll(this.sockets);
+	}
+
+	/**
 	 * Lets connections through again.
 	 */
 	public void mend() {
@@ -114,12 +124,12 @@ public final class Cable implements AutoCloseable {
 	}
 
 	private void pump(Socket from, Socket to) {
-		try (from; to) {
+		try {
 			byte[] buffer = new byte[8192];
 			for (int length = from.getInputStream().read(buffer); length >= 0; length = from.getInputStream()
 				.read(buffer)) {
 				// A server may answer the end of its socket before the other is closed.
-				if (!this.frozen && !this.cut) {
+				if (!this.frozen && !this.cut && !this.silent.contains(from)) {
 					to.getOutputStream().write(buffer, 0, length);
 				}
 			}
@@ -128,8 +138,12 @@ public final class Cable implements AutoCloseable {
 			// Cut.
 		}
 		finally {
-			this.sockets.remove(from);
-			this.sockets.remove(to);
+			if (!this.silent.contains(from)) {
+				close(from);
+				close(to);
+				this.sockets.remove(from);
+				this.sockets.remove(to);
+			}
 		}
 	}
 

@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.spring.jdbc.PhysicalConnection;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -54,10 +55,11 @@ public final class NetworkTimeout implements AutoCloseable {
 	public static NetworkTimeout beyond(int queryTimeout, Connection connection) throws SQLException {
 		int millis = (int) Math.min(Integer.MAX_VALUE, TimeUnit.SECONDS.toMillis(queryTimeout + MARGIN_SECONDS));
 		try {
-			int previous = connection.getNetworkTimeout();
+			Connection host = PhysicalConnection.withoutBalancer(connection);
+			int previous = host.getNetworkTimeout();
 			if (previous == 0 || previous > millis) {
-				connection.setNetworkTimeout(Runnable::run, millis);
-				return new NetworkTimeout(connection, previous);
+				host.setNetworkTimeout(Runnable::run, millis);
+				return new NetworkTimeout(host, previous);
 			}
 		}
 		catch (SQLFeatureNotSupportedException | UnsupportedOperationException ex) {

@@ -15,8 +15,9 @@
  */
 
 /**
- * The connections through which the registry and the archive reach the database. Their
- * SQL is in the core, and the choice of the database is in the auto-configuration.
+ * The connections through which the registry and the archive reach the database, and the
+ * access to a driver's physical connection. The SQL is in the core, and the choice of the
+ * database is in the auto-configuration.
  */
 @NullMarked
 package io.github.atomixspring.internal.spring.jdbc;

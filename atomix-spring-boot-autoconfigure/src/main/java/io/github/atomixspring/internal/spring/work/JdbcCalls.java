@@ -45,8 +45,8 @@ final class JdbcCalls {
 	 */
 	static boolean isInStatement(Thread thread) {
 		List<String> methods = driverMethods(thread);
-		return (executes(methods) || methods.contains("fetch")) && !methods.contains("commit")
-				&& !methods.contains("rollback");
+		return (executes(methods) || methods.contains("prepareStatement") || methods.contains("fetch"))
+				&& !methods.contains("commit") && !methods.contains("rollback");
 	}
 
 	/**

@@ -49,7 +49,7 @@ final class OpenTransaction {
 
 	private final TransactionExecution execution;
 
-	private final List<StatementCancellation> cancellations;
+	private final List<ConnectionWatchdog> watchdogs;
 
 	/** Keeps a cancellation from reaching the next user of the connection. */
 	private final Mutex cancelLock = new Mutex();
@@ -66,13 +66,13 @@ final class OpenTransaction {
 
 	/**
 	 * Creates a transaction.
-	 * @param cancellations cancel the running statement of each of its connections
+	 * @param watchdogs one for each of its connections
 	 */
 	OpenTransaction(AbstractPlatformTransactionManager manager, TransactionExecution execution,
-			List<StatementCancellation> cancellations) {
+			List<ConnectionWatchdog> watchdogs) {
 		this.manager = manager;
 		this.execution = execution;
-		this.cancellations = cancellations;
+		this.watchdogs = watchdogs;
 	}
 
 	AbstractPlatformTransactionManager manager() {
@@ -153,7 +153,7 @@ final class OpenTransaction {
 	 * interrupt does not end a statement that waits on the server.
 	 */
 	void cancelStatements() {
-		if (!this.cancellations.isEmpty() && this.canceling.compareAndSet(false, true)) {
+		if (!this.watchdogs.isEmpty() && this.canceling.compareAndSet(false, true)) {
 			cancelAfter(FIRST_CANCEL_PAUSE);
 		}
 	}
@@ -161,13 +161,13 @@ final class OpenTransaction {
 	private void cancelAfter(Duration pause) {
 		DelayedTasks.schedule(Schedulers.fallback(), pause, () -> this.cancelLock.run(() -> {
 			if (isOpen() && this.thread.isAlive()) {
-				for (StatementCancellation cancellation : this.cancellations) {
+				for (ConnectionWatchdog watchdog : this.watchdogs) {
 					// The commit may have begun during the previous cancellation.
 					if (JdbcCalls.isInStatement(this.thread)) {
-						cancellation.cancel();
+						watchdog.cancel();
 					}
 					else if (JdbcCalls.isInPostgresRollback(this.thread)) {
-						cancellation.abortIfSilent();
+						watchdog.abortIfSilent();
 					}
 				}
 				cancelAfter(BackOff.doubled(pause, MAX_CANCEL_PAUSE));

@@ -124,7 +124,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		}
 		List<Grant> grants = WorkScope.currentGrants();
 		OpenTransaction transaction = new OpenTransaction(this.manager, execution,
-				(Libraries.JDBC && !grants.isEmpty()) ? StatementCancellation.ofCurrentThread() : List.of());
+				(Libraries.JDBC && !grants.isEmpty()) ? ConnectionWatchdog.ofCurrentThread() : List.of());
 		WorkThread thread = WorkThread.current();
 		DefaultTransactionStatus status = (DefaultTransactionStatus) execution;
 		try {

@@ -85,10 +85,15 @@ class BlockedStatementTests {
 	@BeforeParameterizedClassInvocation
 	void start(String product) throws Exception {
 		this.server = new DatabaseServer();
-		String url = product.equals("PostgreSQL") ? this.server.postgres() : this.server.mariaDb();
+		String url = product.equals("PostgreSQL") ? withTwoHosts(this.server.postgres()) : this.server.mariaDb();
 		this.application = new WorkApplication(url + "&socketFactory=" + LossySocketFactory.class.getName(), true);
 		WorkTransactions.of(this.application.manager());
 		this.application.jdbc().update("INSERT INTO price VALUES (1, 0)");
+	}
+
+	// The other drivers wrap such connections, which MariaDbFailoverUrlTests covers.
+	private static String withTwoHosts(String url) {
+		return url.replaceFirst("//([^/]+)", "//$1,$1") + "&targetServerType=primary&loadBalanceHosts=true";
 	}
 
 	@AfterParameterizedClassInvocation
