@@ -33,8 +33,9 @@ start_server() {
 	server=$!
 	deadline=$((SECONDS + 120))
 	until grep 'ready for connections' "$log"; do
-		kill -0 "$server" 2> /dev/null && [ $SECONDS -lt $deadline ] \
-			|| fail "MySQL has not started with MYSQL_TEST_PORT=$port: $(cat "$log")"
+		if ! kill -0 "$server" 2> /dev/null || [ $SECONDS -ge $deadline ]; then
+			fail "MySQL has not started with MYSQL_TEST_PORT=$port: $(cat "$log")"
+		fi
 		sleep 1
 	done
 }
@@ -53,6 +54,6 @@ mvn -B -Pquick -pl atomix-spring-boot-autoconfigure -am -Dtest="$tests" -Dsurefi
 # Maven also succeeds if a class is not found, or all its tests are skipped.
 IFS=, read -r -a classes <<< "$tests"
 for class in "${classes[@]}"; do
-	grep -qs '<testsuite .* tests="[1-9].* skipped="0"' ./*/target/surefire-reports/TEST-*.$class-mysql.xml \
+	grep -qs '<testsuite .* tests="[1-9].* skipped="0"' ./*/target/surefire-reports/TEST-*."$class"-mysql.xml \
 		|| fail "$class has not run in full."
 done
