@@ -101,6 +101,14 @@ class CacheBudgetTests {
 	}
 
 	@Test
+	void writeThatStartsACountIsNotLostInIt() {
+		for (int key = 0; key < 5; key++) {
+			this.cache.put(key, "x".repeat(30_000));
+		}
+		assertThat(this.cache.getNativeCache().size()).isBetween(1, 2);
+	}
+
+	@Test
 	void putIntoAFullCacheNeverLeavesTheOldValue() {
 		flood();
 		this.cache.put(0, "y".repeat(5_000));

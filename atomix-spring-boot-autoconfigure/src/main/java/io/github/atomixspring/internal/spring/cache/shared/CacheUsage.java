@@ -183,11 +183,10 @@ public final class CacheUsage {
 	}
 
 	private boolean decide(BooleanSupplier decision) {
+		// The count comes first, because its answer will lack the write that follows.
+		recountIfDue();
 		boolean room = this.lock.get(decision::getAsBoolean);
-		if (room) {
-			recountIfDue();
-		}
-		else {
+		if (!room) {
 			this.budget.recount();
 		}
 		return room;

@@ -54,6 +54,7 @@ class CacheUsageTests {
 	private final CacheUsage usage = new CacheBudget(mock(Atomix.class, Answers.RETURNS_DEEP_STUBS), 100_000)
 		.add("pages", this.map);
 
+	// The cluster is asked before this write, so its answer leaves the write out.
 	@BeforeEach
 	void writeOnce() {
 		given(((MeasurableMap) this.map).measure()).willReturn(this.answer).willReturn(new CompletableFuture<>());
@@ -68,14 +69,14 @@ class CacheUsageTests {
 
 	@Test
 	void valuesOfOthersCountWithTheirRealSize() {
-		this.answer.complete(new MeasurableMap.Exact(2, 59_000, 0, 0));
+		this.answer.complete(new MeasurableMap.Exact(2, 49_000, 0, 0));
 		assertThat(room()).isEqualTo(2);
 	}
 
 	@Test
 	void writesWhileTheClusterIsAskedCountToo() {
 		this.usage.admit(KEY, VALUE);
-		this.answer.complete(new MeasurableMap.Exact(2, 59_000, 0, 0));
+		this.answer.complete(new MeasurableMap.Exact(2, 49_000, 0, 0));
 		assertThat(room()).isOne();
 	}
 
@@ -84,12 +85,12 @@ class CacheUsageTests {
 		this.answer.complete(new MeasurableMap.Exact(0, 0, 300, 6_000));
 		assertThat(this.usage.hasManyClaims()).isTrue();
 		assertThat(this.usage.admitClaim(KEY, CacheValues.claim(1))).isFalse();
-		assertThat(room()).isEqualTo(8);
+		assertThat(room()).isEqualTo(7);
 	}
 
 	@Test
 	void entriesThatAnEarlierReleaseHasCountedAreTakenForUsualValues() {
-		this.answer.complete(new MeasurableMap.Count(5));
+		this.answer.complete(new MeasurableMap.Count(4));
 		assertThat(room()).isEqualTo(3);
 	}
 
