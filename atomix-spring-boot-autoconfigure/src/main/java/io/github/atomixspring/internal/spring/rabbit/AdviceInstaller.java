@@ -17,6 +17,9 @@
 package io.github.atomixspring.internal.spring.rabbit;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.List;
 
 import io.github.atomixspring.internal.spring.broker.ContainerInstaller;
@@ -30,6 +33,7 @@ import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aot.hint.ExecutableMode;
+import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -65,9 +69,8 @@ public final class AdviceInstaller extends ContainerInstaller {
 		singletons(AbstractRabbitListenerContainerFactory.class).forEach(this::installForLaterContainers);
 	}
 
-	@SuppressWarnings("unchecked")
-	private <C extends AbstractMessageListenerContainer> void installForLaterContainers(
-			AbstractRabbitListenerContainerFactory<C> factory) {
+	@SuppressWarnings({ "rawtypes", "unchecked" })
+	private void installForLaterContainers(AbstractRabbitListenerContainerFactory factory) {
 		Field field = ReflectionUtils.findField(AbstractRabbitListenerContainerFactory.class, CUSTOMIZER_FIELD);
 		// The fields of a proxy are empty, whatever its target has.
 		if (field == null || !field.trySetAccessible() || AopUtils.isAopProxy(factory)) {
@@ -75,25 +78,31 @@ public final class AdviceInstaller extends ContainerInstaller {
 					+ "now on need RabbitOutages.waitForCluster to wait for an unavailable cluster");
 			return;
 		}
-		ContainerCustomizer<C> own = (ContainerCustomizer<C>) ReflectionUtils.getField(field, factory);
-		if (!(own instanceof AddAdvice)) {
-			factory.setContainerCustomizer(new AddAdvice<>(own));
+		Object own = ReflectionUtils.getField(field, factory);
+		if (!(own instanceof Proxy && Proxy.getInvocationHandler(own) instanceof AddAdvice)) {
+			factory.setContainerCustomizer(
+					(ContainerCustomizer) Proxy.newProxyInstance(ContainerCustomizer.class.getClassLoader(),
+							new Class<?>[] { ContainerCustomizer.class }, new AddAdvice(own)));
 		}
 	}
 
 	/**
-	 * Adds the advice after the application's customizer, if any, has configured the
-	 * container.
+	 * A customizer that adds the advice after the application's own one, if any, has
+	 * configured the container. No class can implement that interface for all versions,
+	 * because Spring AMQP 4.1 has changed the signature of its method.
 	 */
-	private record AddAdvice<C extends AbstractMessageListenerContainer>(
-			@Nullable ContainerCustomizer<C> own) implements ContainerCustomizer<C> {
+	private record AddAdvice(@Nullable Object own) implements InvocationHandler {
 
 		@Override
-		public void configure(C container) {
-			if (this.own != null) {
-				this.own.configure(container);
+		public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+			if (ReflectionUtils.isObjectMethod(method)) {
+				return ReflectionUtils.isEqualsMethod(method) ? proxy == arguments[0] : method.invoke(this);
 			}
-			OutageAdvice.addByDefault(container);
+			if (this.own != null) {
+				AopUtils.invokeJoinpointUsingReflection(this.own, method, arguments);
+			}
+			OutageAdvice.addByDefault((AbstractMessageListenerContainer) arguments[0]);
+			return null;
 		}
 
 	}
@@ -106,7 +115,9 @@ public final class AdviceInstaller extends ContainerInstaller {
 
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+			hints.proxies().registerJdkProxy(ContainerCustomizer.class);
 			hints.reflection()
+				.registerType(ContainerCustomizer.class, MemberCategory.INVOKE_PUBLIC_METHODS)
 				.registerType(AbstractRabbitListenerContainerFactory.class, (type) -> type.withField(CUSTOMIZER_FIELD))
 				.registerType(AbstractMessageListenerContainer.class,
 						(type) -> type.withMethod(OutageAdvice.CHAIN_GETTER, List.of(), ExecutableMode.INVOKE));
