@@ -37,9 +37,10 @@ final class HangUps {
 	private static final long CONFIRMATION = TimeUnit.MILLISECONDS.toNanos(100);
 
 	/**
-	 * How much longer than the failed attempt the idle connection must stay open.
+	 * How long the idle connection must stay open. A longer time would lock out a proxy
+	 * that also closes connections which do not begin with HTTP/2 in time.
 	 */
-	private static final long PROBE = TimeUnit.MILLISECONDS.toNanos(25);
+	private static final long PROBE = TimeUnit.MILLISECONDS.toNanos(40);
 
 	/**
 	 * A peer that is silent for this long before it hangs up may be a slow proxy.
@@ -82,13 +83,13 @@ final class HangUps {
 	 */
 	void add(IOException failure, boolean echoed) throws IOException {
 		long now = System.nanoTime();
-		long silence = (echoed) ? 0 : now - this.attemptAt;
 		if (!this.any) {
+			long silence = (echoed) ? 0 : now - this.attemptAt;
 			this.any = true;
 			this.firstAt = now;
 			this.slow = silence > MIN_SILENCE && silence < MAX_SILENCE;
 		}
-		requireListening((this.slow || silence > MIN_SILENCE) ? PROBE : silence + PROBE);
+		requireListening();
 		if (now - this.firstAt >= CONFIRMATION) {
 			throw new DeclinedException(failure);
 		}
@@ -96,10 +97,10 @@ final class HangUps {
 
 	// The probe sends nothing, since HTTP/2 would make a member load the fallback
 	// transport.
-	private void requireListening(long nanos) throws IOException {
+	private void requireListening() throws IOException {
 		try (SocketChannel channel = SocketChannel.open(); SocketStream probe = new SocketStream(channel)) {
 			probe.connect(this.address);
-			probe.limitWait(nanos);
+			probe.limitWait(PROBE);
 			probe.read(ByteBuffer.allocate(1));
 		}
 	}

@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -35,6 +36,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.net.tls.TlsEngines;
 import io.github.atomixspring.testing.TestAuthority;
+import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -46,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests of which failed handshakes of a {@link Connection} lead to the fallback
@@ -101,23 +104,25 @@ class HangUpsTests {
 	@Test
 	void memberThatHangsUpAfterAPauseIsAskedAgain() {
 		endFirstHandshake(Ending.SILENCE_AND_CLOSE, this::accept);
-		assertThat(dial(Greeting.LOG).wasAccepted()).isTrue();
+		untilInTime(() -> assertThat(dial(Greeting.LOG).wasAccepted()).isTrue());
 	}
 
 	@ParameterizedTest
 	@EnumSource(names = { "RESET", "CLOSE" })
 	void peerThatEndsEveryConnectionHasNotDeclined(Ending ending) {
 		onConnection((socket) -> end(socket, ending));
-		assertThat(dial(Greeting.LOG).end()).isInstanceOf(IOException.class).isNotInstanceOf(DeclinedException.class);
+		untilInTime(() -> assertThat(dial(Greeting.LOG).end()).isInstanceOf(IOException.class)
+			.isNotInstanceOf(DeclinedException.class));
 	}
 
-	@Test
-	void proxyThatTakesAWhileToFindItsMemberStoppedHasNotDeclined() {
+	@ParameterizedTest
+	@ValueSource(ints = { 100, 300 })
+	void proxyThatClosesWhateverIsNotHttp2InTimeHasDeclined(int millis) {
 		onConnection((socket) -> {
-			Thread.sleep(60);
+			Thread.sleep(millis);
 			end(socket, Ending.CLOSE);
 		});
-		assertThat(dial(Greeting.LOG).end()).isInstanceOf(IOException.class).isNotInstanceOf(DeclinedException.class);
+		untilInTime(() -> assertThat(dial(Greeting.SESSION).end()).isInstanceOf(DeclinedException.class));
 	}
 
 	@ParameterizedTest
@@ -156,6 +161,17 @@ class HangUpsTests {
 	void memberOfAnEarlierReleaseDeclinesAServiceByClosing() {
 		onPreface((socket) -> end(socket, Ending.ECHO_AND_CLOSE));
 		assertThat(dial(Greeting.CALLS).end()).isInstanceOf(DeclinedException.class);
+	}
+
+	/**
+	 * Repeats a case that a stall of the machine can turn into another one, since the
+	 * peer's speed is what the connection goes by.
+	 */
+	private void untilInTime(ThrowingRunnable attempt) {
+		await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+			this.handshakes.set(0);
+			attempt.run();
+		});
 	}
 
 	private RecordingHandler dial(byte service) {

@@ -40,7 +40,6 @@ public final class RabbitOutages {
 	 * the container stops. If the container has transactions, it instead delays the
 	 * rollback by 15 seconds. It only acts with the acknowledge mode {@code AUTO}, and
 	 * not on a failure that asks to reject or acknowledge the message.
-	 * @throws IllegalStateException if the container is running
 	 */
 	public static void waitForCluster(AbstractMessageListenerContainer container) {
 		OutageAdvice.addOnRequest(container);

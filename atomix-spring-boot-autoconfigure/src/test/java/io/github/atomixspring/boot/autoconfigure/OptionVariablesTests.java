@@ -73,6 +73,13 @@ class OptionVariablesTests {
 	}
 
 	@Test
+	void textThatCannotReachAKeyInBracketsKeepsItsOwnEntry() {
+		runner("ATOMIX_RAFT_PROPERTIES_AB", "9").withPropertyValues("atomix.raft.properties[a.b]=3")
+			.run((context) -> assertThat(context.getBean(AtomixProperties.class).getRaft().getProperties())
+				.isEqualTo(Map.of("a.b", "3", "ab", "9")));
+	}
+
+	@Test
 	void everyKindWarnsOfAVariableWithoutEffect(CapturedOutput output) {
 		Map<String, Object> variables = Stream
 			.concat(PrimitiveKinds.ALL.stream().map(PrimitiveKind::group), Stream.of("cache_caches"))

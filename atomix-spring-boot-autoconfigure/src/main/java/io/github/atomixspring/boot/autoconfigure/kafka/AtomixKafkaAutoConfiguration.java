@@ -20,7 +20,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.internal.spring.kafka.ErrorHandlerInstaller;
 
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -47,7 +47,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 public final class AtomixKafkaAutoConfiguration {
 
 	@Bean
-	ErrorHandlerInstaller atomixKafkaErrorHandlerInstaller(ListableBeanFactory beans) {
+	static ErrorHandlerInstaller atomixKafkaErrorHandlerInstaller(ConfigurableListableBeanFactory beans) {
 		return new ErrorHandlerInstaller(beans);
 	}
 

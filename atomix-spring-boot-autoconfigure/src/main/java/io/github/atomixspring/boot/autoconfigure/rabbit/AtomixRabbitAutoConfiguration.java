@@ -21,8 +21,9 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.internal.spring.rabbit.AdviceInstaller;
 
+import org.springframework.amqp.core.AcknowledgeMode;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -39,7 +40,7 @@ import org.springframework.context.annotation.ImportRuntimeHints;
  * @since 0.1.0
  */
 @AutoConfiguration(after = AtomixAutoConfiguration.class)
-@ConditionalOnClass({ RabbitListenerEndpointRegistry.class, Channel.class })
+@ConditionalOnClass({ RabbitListenerEndpointRegistry.class, AcknowledgeMode.class, Channel.class })
 @ConditionalOnBooleanProperty(name = "atomix.rabbitmq.enabled", matchIfMissing = true)
 @ConditionalOnBean(Atomix.class)
 @EnableConfigurationProperties(AtomixRabbitProperties.class)
@@ -47,7 +48,7 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 public final class AtomixRabbitAutoConfiguration {
 
 	@Bean
-	AdviceInstaller atomixRabbitAdviceInstaller(ListableBeanFactory beans) {
+	static AdviceInstaller atomixRabbitAdviceInstaller(ConfigurableListableBeanFactory beans) {
 		return new AdviceInstaller(beans);
 	}
 

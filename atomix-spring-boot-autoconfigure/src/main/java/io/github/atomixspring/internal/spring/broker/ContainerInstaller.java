@@ -19,27 +19,40 @@ package io.github.atomixspring.internal.spring.broker;
 import java.util.Collection;
 
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Changes the listener containers of a broker after the application has configured them,
- * and before they start.
+ * Changes the listener containers of a broker and their factories, after the application
+ * has configured them, and before the containers start. A lazy factory is changed once
+ * the application has it created.
+ *
+ * @param <F> the type of the factories
  */
-public abstract class ContainerInstaller implements SmartLifecycle {
+public abstract class ContainerInstaller<F> implements SmartLifecycle, BeanPostProcessor {
 
-	private final ListableBeanFactory beans;
+	private final ConfigurableListableBeanFactory beans;
+
+	private final Class<F> factoryType;
 
 	private volatile boolean running;
 
-	protected ContainerInstaller(ListableBeanFactory beans) {
+	protected ContainerInstaller(ConfigurableListableBeanFactory beans, Class<F> factoryType) {
 		this.beans = beans;
+		this.factoryType = factoryType;
 	}
 
 	/**
-	 * Changes the containers and their factories. This is called again when the context
-	 * restarts.
+	 * Changes the existing containers. This is called again when the context restarts.
 	 */
-	protected abstract void install();
+	protected abstract void installInContainers();
+
+	/**
+	 * Changes a factory, for the containers that it creates from now on. This is called
+	 * again when the context restarts.
+	 */
+	protected abstract void installInFactory(F factory);
 
 	protected final ListableBeanFactory beans() {
 		return this.beans;
@@ -51,8 +64,21 @@ public abstract class ContainerInstaller implements SmartLifecycle {
 
 	@Override
 	public void start() {
-		install();
 		this.running = true;
+		installInContainers();
+		for (String name : this.beans.getBeanNamesForType(this.factoryType, false, false)) {
+			if (this.beans.containsSingleton(name)) {
+				installInFactory(this.beans.getBean(name, this.factoryType));
+			}
+		}
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String name) {
+		if (this.running && this.factoryType.isInstance(bean)) {
+			installInFactory(this.factoryType.cast(bean));
+		}
+		return bean;
 	}
 
 	@Override

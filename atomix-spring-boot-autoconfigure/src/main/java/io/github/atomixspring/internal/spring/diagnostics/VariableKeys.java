@@ -52,7 +52,10 @@ public final class VariableKeys {
 			return false;
 		}
 		List<String> own = spelling(name);
+		boolean text = target.getType().resolve() == String.class;
 		List<List<String>> inFiles = names(context, false)
+			// A variable does not apply to a key in brackets, so its text would be lost.
+			.filter((other) -> !(text && other.isLastElementIndexed()))
 			.filter((other) -> other.getNumberOfElements() >= own.size() && PropertyNames.ROOT.isAncestorOf(other))
 			.map((other) -> spelling(other).subList(0, own.size()))
 			.toList();

@@ -28,7 +28,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.CommonErrorHandler;
@@ -45,7 +45,8 @@ import org.springframework.util.ReflectionUtils;
  * The handler is not a bean, because a bean would miss the application's own container
  * factories, and would compete with its own handlers for injection.
  */
-public final class ErrorHandlerInstaller extends ContainerInstaller {
+@SuppressWarnings("rawtypes")
+public final class ErrorHandlerInstaller extends ContainerInstaller<AbstractKafkaListenerContainerFactory> {
 
 	private static final Log logger = LogFactory.getLog(ErrorHandlerInstaller.class);
 
@@ -56,19 +57,23 @@ public final class ErrorHandlerInstaller extends ContainerInstaller {
 
 	private final CommonErrorHandler handler = new OutageErrorHandler(Schedulers.fallback()::nanoTime);
 
-	public ErrorHandlerInstaller(ListableBeanFactory beans) {
-		super(beans);
+	public ErrorHandlerInstaller(ConfigurableListableBeanFactory beans) {
+		super(beans, AbstractKafkaListenerContainerFactory.class);
 	}
 
 	@Override
-	protected void install() {
+	protected void installInContainers() {
 		singletons(ListenerContainerRegistry.class)
 			.forEach((registry) -> registry.getListenerContainers().forEach(this::install));
 		singletons(MessageListenerContainer.class).forEach(this::install);
+	}
+
+	@Override
+	protected void installInFactory(AbstractKafkaListenerContainerFactory factory) {
 		// A container could get the transaction manager after its factory has made it.
 		if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans(), KafkaAwareTransactionManager.class, true,
 				false).length == 0) {
-			singletons(AbstractKafkaListenerContainerFactory.class).forEach(this::installForLaterContainers);
+			installForLaterContainers(factory);
 		}
 	}
 

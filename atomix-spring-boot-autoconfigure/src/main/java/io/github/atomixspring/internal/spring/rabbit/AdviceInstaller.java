@@ -20,7 +20,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.List;
 
 import io.github.atomixspring.internal.spring.broker.ContainerInstaller;
 import org.apache.commons.logging.Log;
@@ -32,18 +31,18 @@ import org.springframework.amqp.rabbit.config.ContainerCustomizer;
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * Gives an {@link OutageAdvice} to the listener containers of the application, and to
  * those that its factories create later.
  */
-public final class AdviceInstaller extends ContainerInstaller {
+@SuppressWarnings("rawtypes")
+public final class AdviceInstaller extends ContainerInstaller<AbstractRabbitListenerContainerFactory> {
 
 	private static final Log logger = LogFactory.getLog(AdviceInstaller.class);
 
@@ -52,12 +51,12 @@ public final class AdviceInstaller extends ContainerInstaller {
 	 */
 	private static final String CUSTOMIZER_FIELD = "containerCustomizer";
 
-	public AdviceInstaller(ListableBeanFactory beans) {
-		super(beans);
+	public AdviceInstaller(ConfigurableListableBeanFactory beans) {
+		super(beans, AbstractRabbitListenerContainerFactory.class);
 	}
 
 	@Override
-	protected void install() {
+	protected void installInContainers() {
 		singletons(RabbitListenerEndpointRegistry.class).forEach((registry) -> {
 			for (Object container : registry.getListenerContainers()) {
 				if (container instanceof AbstractMessageListenerContainer supported) {
@@ -66,11 +65,10 @@ public final class AdviceInstaller extends ContainerInstaller {
 			}
 		});
 		singletons(AbstractMessageListenerContainer.class).forEach(OutageAdvice::addByDefault);
-		singletons(AbstractRabbitListenerContainerFactory.class).forEach(this::installForLaterContainers);
 	}
 
-	@SuppressWarnings({ "rawtypes", "unchecked" })
-	private void installForLaterContainers(AbstractRabbitListenerContainerFactory factory) {
+	@Override
+	protected void installInFactory(AbstractRabbitListenerContainerFactory factory) {
 		Field field = ReflectionUtils.findField(AbstractRabbitListenerContainerFactory.class, CUSTOMIZER_FIELD);
 		// The fields of a proxy are empty, whatever its target has.
 		if (field == null || !field.trySetAccessible() || AopUtils.isAopProxy(factory)) {
@@ -80,9 +78,8 @@ public final class AdviceInstaller extends ContainerInstaller {
 		}
 		Object own = ReflectionUtils.getField(field, factory);
 		if (!(own instanceof Proxy && Proxy.getInvocationHandler(own) instanceof AddAdvice)) {
-			factory.setContainerCustomizer(
-					(ContainerCustomizer) Proxy.newProxyInstance(ContainerCustomizer.class.getClassLoader(),
-							new Class<?>[] { ContainerCustomizer.class }, new AddAdvice(own)));
+			ReflectionUtils.setField(field, factory, Proxy.newProxyInstance(ContainerCustomizer.class.getClassLoader(),
+					new Class<?>[] { ContainerCustomizer.class }, new AddAdvice(own)));
 		}
 	}
 
@@ -118,9 +115,8 @@ public final class AdviceInstaller extends ContainerInstaller {
 			hints.proxies().registerJdkProxy(ContainerCustomizer.class);
 			hints.reflection()
 				.registerType(ContainerCustomizer.class, MemberCategory.INVOKE_PUBLIC_METHODS)
-				.registerType(AbstractRabbitListenerContainerFactory.class, (type) -> type.withField(CUSTOMIZER_FIELD))
-				.registerType(AbstractMessageListenerContainer.class,
-						(type) -> type.withMethod(OutageAdvice.CHAIN_GETTER, List.of(), ExecutableMode.INVOKE));
+				.registerType(AbstractRabbitListenerContainerFactory.class, (type) -> type.withField(CUSTOMIZER_FIELD));
+			AdviceChain.registerHints(hints.reflection());
 		}
 
 	}

@@ -16,9 +16,9 @@
 
 package io.github.atomixspring.internal.spring.rabbit;
 
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -28,7 +28,6 @@ import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.broker.ListenerOutages;
 import io.github.atomixspring.spring.messaging.ClusterOutage;
-import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;
@@ -41,8 +40,6 @@ import org.springframework.amqp.ImmediateRequeueAmqpException;
 import org.springframework.amqp.core.AcknowledgeMode;
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
 import org.springframework.aop.ProxyMethodInvocation;
-import org.springframework.util.Assert;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Calls a listener again for as long as it fails because the cluster is unavailable. The
@@ -65,11 +62,6 @@ public final class OutageAdvice implements MethodInterceptor {
 	 */
 	private static final long POLL_MILLIS = 100;
 
-	/**
-	 * The getter of a container's advice, which is protected.
-	 */
-	static final String CHAIN_GETTER = "getAdviceChain";
-
 	private final ListenerOutages outages = new ListenerOutages(Schedulers.fallback()::nanoTime);
 
 	private final AbstractMessageListenerContainer container;
@@ -86,43 +78,22 @@ public final class OutageAdvice implements MethodInterceptor {
 	}
 
 	/**
-	 * Gives this advice to a container that has neither advice nor transactions, unless
-	 * it is running already.
+	 * Gives this advice to a container that has neither advice nor transactions.
 	 */
 	static void addByDefault(AbstractMessageListenerContainer container) {
-		Advice[] chain = chainOf(container);
-		if (chain != null && chain.length == 0 && !container.isChannelTransacted() && !container.isActive()) {
-			setChain(container, new OutageAdvice(container, false));
-		}
+		AdviceChain.change(container, (present) -> (present.isEmpty() && !container.isChannelTransacted())
+				? List.of(new OutageAdvice(container, false)) : present);
 	}
 
 	/**
 	 * Puts this advice around the other advice of a container.
 	 */
 	public static void addOnRequest(AbstractMessageListenerContainer container) {
-		Assert.state(!container.isActive(), () -> "The RabbitMQ listener container '" + container.getListenerId()
-				+ "' is running, and would ignore new advice. Call RabbitOutages.waitForCluster before it starts");
-		Stream<Advice> others = Stream.ofNullable(chainOf(container))
-			.flatMap(Stream::of)
-			.filter((advice) -> !(advice instanceof OutageAdvice));
-		setChain(container, Stream.concat(Stream.of(new OutageAdvice(container, true)), others).toArray(Advice[]::new));
-	}
-
-	/**
-	 * Returns the advice of a container, or null for a mock.
-	 */
-	private static Advice @Nullable [] chainOf(AbstractMessageListenerContainer container) {
-		Method getter = Objects
-			.requireNonNull(ReflectionUtils.findMethod(AbstractMessageListenerContainer.class, CHAIN_GETTER));
-		ReflectionUtils.makeAccessible(getter);
-		return (Advice[]) ReflectionUtils.invokeMethod(getter, container);
-	}
-
-	private static void setChain(AbstractMessageListenerContainer container, Advice... chain) {
-		container.setAdviceChain(chain);
-		// A container reads its advice when it is initialized. This call has no other
-		// effect on a stopped container than to repeat that at the next start.
-		container.shutdown();
+		AdviceChain.change(container,
+				(present) -> Stream
+					.concat(Stream.of(new OutageAdvice(container, true)),
+							present.stream().filter((advice) -> !(advice instanceof OutageAdvice)))
+					.toList());
 	}
 
 	@Override

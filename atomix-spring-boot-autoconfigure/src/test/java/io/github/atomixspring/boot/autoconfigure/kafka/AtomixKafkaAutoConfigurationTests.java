@@ -72,6 +72,18 @@ class AtomixKafkaAutoConfigurationTests {
 	}
 
 	@Test
+	void lazyFactoryIsChangedOnlyWhenItIsCreated() {
+		this.contextRunner
+			.withBean("lazy", ConcurrentKafkaListenerContainerFactory.class, () -> this.factory,
+					(definition) -> definition.setLazyInit(true))
+			.run((context) -> {
+				assertThat(context.getBeanFactory().containsSingleton("lazy")).isFalse();
+				context.getBean("lazy");
+				assertThat(this.factory.createContainer("later").getCommonErrorHandler()).isNotNull();
+			});
+	}
+
+	@Test
 	void ownHandlerStays() {
 		CommonErrorHandler own = new DefaultErrorHandler();
 		this.factory.setCommonErrorHandler(own);

@@ -54,9 +54,9 @@ import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -102,6 +102,31 @@ class AtomixRabbitAutoConfigurationTests {
 				.allSatisfy((chain) -> assertThat(chain).singleElement().isInstanceOf(OutageAdvice.class));
 			assertThat(customized).hasSize(2);
 		});
+	}
+
+	@Test
+	void lazyFactoryIsChangedOnlyWhenItIsCreated() {
+		this.contextRunner
+			.withBean("lazy", SimpleRabbitListenerContainerFactory.class, () -> this.factory,
+					(definition) -> definition.setLazyInit(true))
+			.run((context) -> {
+				assertThat(context.getBeanFactory().containsSingleton("lazy")).isFalse();
+				context.getBean("lazy");
+				assertThat(chainOf(this.factory.createListenerContainer())).singleElement()
+					.isInstanceOf(OutageAdvice.class);
+			});
+	}
+
+	@Test
+	void containerIsInitializedOnlyOnce() {
+		this.withContainer.run((context) -> assertThat(this.container.initializations).isOne());
+	}
+
+	@Test
+	void mocksAreNotCalled() {
+		SimpleRabbitListenerContainerFactory mocked = mock();
+		this.contextRunner.withInitializer((context) -> context.getBeanFactory().registerSingleton("mocked", mocked))
+			.run((context) -> then(mocked).shouldHaveNoInteractions());
 	}
 
 	@Test
@@ -185,8 +210,6 @@ class AtomixRabbitAutoConfigurationTests {
 		this.withContainer.run((context) -> {
 			this.container.deliver(OUTAGE);
 			assertThat(own.getCount()).isEqualTo(2);
-			assertThatIllegalStateException().isThrownBy(() -> RabbitOutages.waitForCluster(this.container))
-				.withMessageContaining("before it starts");
 		});
 	}
 
@@ -207,8 +230,12 @@ class AtomixRabbitAutoConfigurationTests {
 		return Stream
 			.<Object>of(context.getBean(RabbitListenerEndpointRegistry.class).getListenerContainer("orders"),
 					this.factory.createListenerContainer())
-			.map((created) -> List.of((Advice[]) ReflectionTestUtils.getField(created, "adviceChain")))
+			.map(AtomixRabbitAutoConfigurationTests::chainOf)
 			.toList();
+	}
+
+	private static List<Advice> chainOf(Object container) {
+		return List.of((Advice[]) ReflectionTestUtils.getField(container, "adviceChain"));
 	}
 
 	@EnableRabbit
@@ -227,6 +254,8 @@ class AtomixRabbitAutoConfigurationTests {
 
 		private int calls;
 
+		private int initializations;
+
 		private Container() {
 			setConnectionFactory(mock());
 			setAutoDeclare(false);
@@ -241,6 +270,7 @@ class AtomixRabbitAutoConfigurationTests {
 
 		@Override
 		protected void doInitialize() {
+			this.initializations++;
 		}
 
 		/**
