@@ -8,4 +8,6 @@
 	<suppress files="[\\/]src[\\/]test[\\/]java[\\/]" id="api" />
 	<suppress files="[\\/]atomix-(benchmarks|faults|spring-sample)[\\/]" id="api" />
 	<suppress files="[\\/]io[\\/]github[\\/]atomixspring[\\/]internal[\\/]" id="api" />
+	<!-- Spring instantiates an auto-configuration even if all its bean methods are static. -->
+	<suppress files="AutoConfiguration\.java$" checks="HideUtilityClassConstructor" />
 </suppressions>
