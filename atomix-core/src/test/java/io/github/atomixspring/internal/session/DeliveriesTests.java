@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.gateway.TestArchive;
@@ -34,6 +35,7 @@ import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -70,6 +72,16 @@ class DeliveriesTests {
 
 	private final List<Event> events = new ArrayList<>();
 
+	/**
+	 * How many events had arrived each time that a listener's thread was woken.
+	 */
+	private final List<Integer> wakeUps = new ArrayList<>();
+
+	private final SerialExecutor listener = SerialExecutor.forCallbacks((calls) -> {
+		this.wakeUps.add(this.events.size());
+		calls.run();
+	});
+
 	private long acquisitions;
 
 	@BeforeEach
@@ -78,6 +90,8 @@ class DeliveriesTests {
 
 			@Override
 			public void onEvent(Event event) {
+				DeliveriesTests.this.listener.execute(() -> {
+				});
 				DeliveriesTests.this.events.add(event);
 			}
 
@@ -100,6 +114,16 @@ class DeliveriesTests {
 		assertThat(this.events).isEmpty();
 		store();
 		assertThat(shown).containsExactly("result after 1 event", "read");
+	}
+
+	@Test
+	void listenerIsWokenOnceForEachBatchOfChangesAndAtOnceForOtherEvents() {
+		List<NumberedEvent> burst = LongStream.rangeClosed(1, 600)
+			.mapToObj((number) -> new NumberedEvent(number, (number != 301) ? changed(number) : new Event.Destroyed(X)))
+			.toList();
+		this.network.inject(new ServerFrame.Applied(1000, burst, List.of(), null));
+		this.time.runDueTasks();
+		assertThat(this.wakeUps).containsExactly(256, 300, 300, 557, 600);
 	}
 
 	@Test
