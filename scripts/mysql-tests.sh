@@ -54,6 +54,7 @@ mvn -B -Pquick -pl atomix-spring-boot-autoconfigure -am -Dtest="$tests" -Dsurefi
 # Maven also succeeds if a class is not found, or all its tests are skipped.
 IFS=, read -r -a classes <<< "$tests"
 for class in "${classes[@]}"; do
-	grep -qs '<testsuite .* tests="[1-9].* skipped="0"' ./*/target/surefire-reports/TEST-*."$class"-mysql.xml \
+	# shellcheck disable=SC2086 # The name of a class may be a pattern.
+	grep -qs '<testsuite .* tests="[1-9].* skipped="0"' ./*/target/surefire-reports/TEST-*.$class-mysql.xml \
 		|| fail "$class has not run in full."
 done
