@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -32,13 +31,17 @@ import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Compares a value with what has come back, by the JSON of both with the type of each
- * part. Earlier releases choose the form of a value by this comparison alone, so a change
- * here can change the bytes of keys.
+ * Checks whether a value survives serialization. It writes the original and the
+ * deserialized copy as JSON in which each part is tagged with its type, or <em>kind</em>
+ * ({@link KindTyping}), and compares the two. Earlier releases choose the form of a value
+ * by this comparison alone, so a change here can change the bytes of keys.
  */
 final class RoundTrip {
 
 	private static final Pattern PROPERTY_NAME = Pattern.compile("[A-Za-z][A-Za-z_-]{0,30}\\d?");
+
+	private static final List<StateModule.Scope> SCOPES = List.of(StateModule.Scope.COMPARED, StateModule.Scope.WHOLE,
+			StateModule.Scope.SHOWN);
 
 	private final JsonMappers mappers;
 
@@ -58,8 +61,9 @@ final class RoundTrip {
 	private List<ObjectWriter> writers() {
 		List<ObjectWriter> writers = this.writers;
 		if (writers == null) {
-			// Not everything can be written with its kinds, or with its hidden fields.
-			writers = Stream.of(StateModule.Scope.COMPARED, StateModule.Scope.WHOLE, StateModule.Scope.SHOWN)
+			// The most exact writer comes first. The others serve values that Jackson
+			// cannot write with type tags, or with their hidden fields.
+			writers = SCOPES.stream()
 				.map((scope) -> OrderedContainerSerializer.writer(this.mappers.get(scope), this.type, false))
 				.toList();
 			this.writers = writers;
@@ -69,8 +73,9 @@ final class RoundTrip {
 
 	/**
 	 * Returns what a value would lose.
-	 * @param read what has come back
-	 * @return where and what, without its content, or null if nothing
+	 * @param read the deserialized copy
+	 * @return the first property that differs and how it differs, or null if none does.
+	 * The description leaves out the value, which may be secret
 	 */
 	@Nullable Loss findLoss(Object value, Object read) {
 		for (ObjectWriter writer : writers()) {
@@ -103,30 +108,33 @@ final class RoundTrip {
 	}
 
 	/**
-	 * Returns whether a value of another kind, or of a subclass, is as good as the one
-	 * that was written, or differs only in what its class remembers of earlier calls.
-	 * @param read what came back
-	 * @param writer writes what they are compared by
+	 * Returns whether the copy is as good as the original, although their tagged JSON
+	 * differs. That is so if the two are equal and only their types differ, or if they
+	 * only differed in a cached result of {@code hashCode} or {@code toString}.
+	 * @param read the deserialized copy
+	 * @param writer the writer whose output has differed
 	 */
 	private boolean isSame(Object value, Object read, ObjectWriter writer) {
 		try {
-			if (value.equals(read) && read.equals(value) && Arrays.equals(writers().get(1).writeValueAsBytes(value),
-					writers().get(1).writeValueAsBytes(read))) {
+			ObjectWriter untagged = writers().get(SCOPES.indexOf(StateModule.Scope.WHOLE));
+			if (value.equals(read) && read.equals(value)
+					&& Arrays.equals(untagged.writeValueAsBytes(value), untagged.writeValueAsBytes(read))) {
 				return true;
 			}
 			return value.hashCode() == read.hashCode() && value.toString().equals(read.toString())
 					&& Arrays.equals(writer.writeValueAsBytes(value), writer.writeValueAsBytes(read));
 		}
 		catch (RuntimeException ex) {
-			return false; // its own methods fail on what came back
+			return false; // A copy whose own methods fail is damaged.
 		}
 	}
 
 	/**
-	 * Returns the first difference between two values that were written with their kinds.
+	 * Returns the first difference between two JSON trees, whose parts may have type
+	 * tags.
 	 * @param before what was to be stored
 	 * @param after what would come back
-	 * @param path the way to them
+	 * @param path the property path of both nodes, which is empty at the root
 	 */
 	private static Loss findDifference(JsonNode before, JsonNode after, String path) {
 		String kind = kind(before);

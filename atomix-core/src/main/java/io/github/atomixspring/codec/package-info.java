@@ -17,6 +17,21 @@
 /**
  * Codecs, which serialize the keys and values of primitives. The default JSON codec
  * belongs here too, with its checks that a value comes back as it was written.
+ * <p>
+ * Most applications need nothing from this package. These types are the entry points:
+ * <ul>
+ * <li>{@link io.github.atomixspring.codec.Codecs} returns the built-in codecs.
+ * <li>{@link io.github.atomixspring.codec.OrderedCodecs} returns those for the keys of
+ * navigable maps.
+ * <li>{@link io.github.atomixspring.codec.JsonCodecs} adds Jackson modules, and describes
+ * the rules for JSON.
+ * <li>{@link io.github.atomixspring.codec.Stored} stores a field that is hidden from
+ * Jackson.
+ * <li>{@link io.github.atomixspring.codec.Codec} is the interface for a format of your
+ * own.
+ * </ul>
+ * <p>
+ * To read the implementation, begin with {@code JsonCodec}.
  */
 @NullMarked
 package io.github.atomixspring.codec;

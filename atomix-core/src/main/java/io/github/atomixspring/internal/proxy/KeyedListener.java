@@ -45,6 +45,8 @@ public record KeyedListener<L>(L listener, @Nullable EncodedKey key, @Nullable E
 	 */
 	public boolean concerns(Event.EntryChanged changed) {
 		KeyForm stored = KeyForms.at(changed.forms(), 0, changed.key());
+		// An earlier release stored the hidden properties of a key instead of their
+		// digest, and the events of such an entry carry that revealed form.
 		EncodedKey.Earlier earlier = (this.key != null) ? this.key.earlier() : null;
 		return this.key == null || matches(this.key, stored) || matches(this.located, stored)
 				|| (earlier != null && matches(earlier.revealed(), stored));

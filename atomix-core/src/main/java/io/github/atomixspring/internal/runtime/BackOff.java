@@ -21,8 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Pauses that double. An instance has those between the restarts of a server that keeps
- * failing, and is not thread-safe.
+ * Exponential backoff. The static methods compute a single pause. An instance keeps track
+ * of repeated failures, such as those of a server that has to be restarted, and is not
+ * thread-safe.
  */
 public final class BackOff {
 
@@ -30,7 +31,7 @@ public final class BackOff {
 
 	private static final long MAX_MILLIS = 30_000;
 
-	private static final long FORGET = TimeUnit.MINUTES.toNanos(2);
+	private static final long RESET_AFTER_NANOS = TimeUnit.MINUTES.toNanos(2);
 
 	private final LongSupplier nanoClock;
 
@@ -43,7 +44,8 @@ public final class BackOff {
 	}
 
 	/**
-	 * Returns the pause after a failed attempt, which doubles with each further one.
+	 * Returns the pause after a failed attempt. It begins at {@code first}, and doubles
+	 * with each attempt until it reaches {@code longest}.
 	 * @param attempt the number of that attempt, starting at 1
 	 */
 	public static Duration after(int attempt, Duration first, Duration longest) {
@@ -59,7 +61,9 @@ public final class BackOff {
 	}
 
 	/**
-	 * Takes note of a failure. The pause doubles unless the last one was long ago.
+	 * Records a failure, and starts a pause that is twice as long as the previous one, up
+	 * to the maximum. If the previous pause ended over two minutes ago, the backoff
+	 * starts again at the minimum.
 	 * @return the pause in milliseconds
 	 */
 	public long failed() {
@@ -67,13 +71,13 @@ public final class BackOff {
 	}
 
 	/**
-	 * Takes note of a failure after which to wait for a time at least.
-	 * @param least the least pause in milliseconds
+	 * Records a failure like {@link #failed()}, but pauses for at least the given time.
+	 * @param least the shortest pause in milliseconds, which may exceed the usual maximum
 	 * @return the pause in milliseconds
 	 */
 	public long failed(long least) {
 		long now = this.nanoClock.getAsLong();
-		if (this.pause == 0 || now - this.end > FORGET) {
+		if (this.pause == 0 || now - this.end > RESET_AFTER_NANOS) {
 			this.pause = MIN_MILLIS;
 		}
 		else {
@@ -85,7 +89,7 @@ public final class BackOff {
 	}
 
 	/**
-	 * Returns whether the pause is over.
+	 * Returns whether the next attempt may begin.
 	 */
 	public boolean isOver() {
 		return this.pause == 0 || this.nanoClock.getAsLong() - this.end >= 0;

@@ -115,7 +115,8 @@ final class SessionRecord {
 	}
 
 	/**
-	 * Has what this session keeps counted in other totals from now on.
+	 * Moves the size of this session's events and results from its present totals to the
+	 * given ones, which also count all later changes.
 	 */
 	void countIn(SessionTotals next) {
 		this.totals.add(-outboxSize(), -this.resultBytes);

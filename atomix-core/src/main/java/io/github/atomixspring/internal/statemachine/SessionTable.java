@@ -50,7 +50,8 @@ final class SessionTable {
 
 	/**
 	 * Creates an empty table.
-	 * @param timers where to note when sessions expire
+	 * @param timers the timers of the state, to which the deadline of each session is
+	 * added
 	 */
 	SessionTable(TreeSet<Timer> timers) {
 		this.timers = timers;
@@ -73,7 +74,7 @@ final class SessionTable {
 	}
 
 	/**
-	 * Adds a session that was opened elsewhere or before.
+	 * Adds a session that is new or comes from a snapshot, and starts its timer.
 	 */
 	void add(SessionRecord session) {
 		session.countIn(this.totals);
@@ -99,6 +100,7 @@ final class SessionTable {
 	@Nullable SessionRecord remove(long id) {
 		SessionRecord session = this.sessions.remove(id);
 		if (session != null) {
+			// Moving it to totals that nobody reads subtracts its bytes from ours.
 			session.countIn(new SessionTotals());
 			this.tokens.remove(session.token());
 			this.timers.remove(Timer.ofSession(id, session.deadline()));
@@ -123,7 +125,7 @@ final class SessionTable {
 	}
 
 	/**
-	 * Returns the id that was given last.
+	 * Returns the highest ID that has been assigned or skipped.
 	 * @return the id, or zero
 	 */
 	long lastId() {
@@ -131,8 +133,9 @@ final class SessionTable {
 	}
 
 	/**
-	 * Gives greater ids than another state has given.
-	 * @param id the last one there
+	 * Makes sure that all new sessions get a greater ID than the given one, so that no ID
+	 * from a snapshot or from an earlier cluster is used again.
+	 * @param id the highest ID that may have been used
 	 */
 	void skip(long id) {
 		this.lastId = Math.max(this.lastId, id);

@@ -147,7 +147,7 @@ class MultimapServiceTests {
 	}
 
 	@Test
-	void defectOf108ContainsEntryAndContainsValueWork() {
+	void containsMatchesByKeyByValueOrByBoth() {
 		put(1, 0, 5);
 		put(2, 0, 6);
 		assertThat(contains(bytes(1), null)).isTrue();
@@ -161,7 +161,7 @@ class MultimapServiceTests {
 	}
 
 	@Test
-	void defectOf108ExpiryRemovesAnEmptyKey() {
+	void keyIsRemovedWhenItsLastValueExpires() {
 		put(1, 20, 5);
 		put(1, 30, 6);
 		put(2, 0, 7);

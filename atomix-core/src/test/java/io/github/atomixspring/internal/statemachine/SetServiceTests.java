@@ -79,7 +79,7 @@ class SetServiceTests {
 	}
 
 	@Test
-	void defectOf108AddReturnsTrueWhenItAdded() {
+	void addReturnsWhetherAnyElementWasNew() {
 		assertThat(submit(add(1))).isTrue();
 		assertThat(submit(add(1))).isFalse();
 		assertThat(submit(add(1, 2))).isTrue();

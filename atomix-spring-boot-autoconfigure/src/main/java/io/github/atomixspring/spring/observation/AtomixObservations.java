@@ -26,9 +26,9 @@ import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes the operations that the application starts on its own threads. The current
- * observation of that thread becomes the parent. Internal operations of the library never
- * begin a trace.
+ * Creates a Micrometer observation for each call that the application makes to the
+ * cluster. Its parent is the current observation of the calling thread. The calls that
+ * Atomix makes for its own purposes never begin a trace.
  *
  * @since 0.1.0
  */
@@ -37,12 +37,15 @@ public class AtomixObservations implements OperationObserver {
 	private static final AtomixCallConvention DEFAULT_CONVENTION = new DefaultAtomixCallConvention();
 
 	/**
-	 * The primitives of scheduled jobs, each look at which would begin a trace.
+	 * The prefix of the primitives that hold the state of scheduled jobs. Calls to them
+	 * are never observed, because the scheduler makes so many that they would flood the
+	 * traces.
 	 */
 	private static final String JOBS = "atomix:{jobs}:";
 
 	/**
-	 * The prefix of the primitives that the library creates for itself.
+	 * The prefix of the primitives that Atomix creates for itself, such as those of rate
+	 * limits. Calls to them are only observed within another observation.
 	 */
 	private static final String RESERVED = "atomix:";
 
@@ -52,7 +55,8 @@ public class AtomixObservations implements OperationObserver {
 
 	/**
 	 * Creates an observer.
-	 * @param convention the convention, or null for the global or the default one
+	 * @param convention names and tags the observations. If it is null, the registry's
+	 * global convention applies, or else the default one
 	 */
 	public AtomixObservations(ObservationRegistry registry, @Nullable AtomixCallConvention convention) {
 		this.registry = registry;

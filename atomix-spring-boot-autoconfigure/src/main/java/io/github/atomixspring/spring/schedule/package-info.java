@@ -17,6 +17,22 @@
 /**
  * Scheduled jobs that run on only one instance of the cluster each time they are due.
  * Their declaration, their stored state, their runs and their monitoring belong here.
+ * <p>
+ * These types are the entry points:
+ * <ul>
+ * <li>{@link io.github.atomixspring.spring.schedule.ClusterScheduled} makes a method a
+ * job.
+ * <li>{@link io.github.atomixspring.spring.schedule.ClusterJobs} is the bean that
+ * registers, stores, pauses and triggers jobs.
+ * <li>{@link io.github.atomixspring.spring.schedule.JobSchedule} says when a job from
+ * code or a stored schedule runs.
+ * <li>{@link io.github.atomixspring.spring.schedule.JobHandler} does the work of a stored
+ * schedule.
+ * <li>{@link io.github.atomixspring.spring.schedule.JobRun} describes the current run to
+ * its method.
+ * </ul>
+ * <p>
+ * To read the implementation, begin with {@code JobScheduler} and {@code JobRunner}.
  */
 @NullMarked
 package io.github.atomixspring.spring.schedule;

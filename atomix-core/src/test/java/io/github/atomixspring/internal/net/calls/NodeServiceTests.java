@@ -40,19 +40,16 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class NodeServiceTests {
 
 	@Test
-	void descriptionsSurviveTheWire() {
+	void descriptionIsEqualAfterEncodingAndDecoding() {
 		List<Member> members = List.of(new Member("n1", "127.0.0.1", 5001), new Member("n2", "127.0.0.1", 5002));
-		NodeDescription description = new NodeDescription(1, "c", "id", "n1", "n1@1", NodeMetadata.Phase.FORMED.name(),
-				List.of(new PeerInfo("n1@1", "127.0.0.1:5001")), NodeDescription.describe(members),
-				NodeState.RUNNING.name(), null, Role.FOLLOWER.name(), null, 1, 1, 1, 1, -1, -1, null, 1, null, 0, -1, 0,
-				null, 0, 0, null, null);
+		NodeDescription description = runningFollower(members);
 		MessageCodec<NodeDescription> wire = NodeService.DESCRIPTION;
 		assertThat(wire.decode(wire.encode(description))).isEqualTo(description);
 		assertThat(description.toStatus(members).state()).isEqualTo(NodeState.RUNNING);
 	}
 
 	@Test
-	void malformedMessagesOfOthersAreRefused() {
+	void malformedMessagesAreRefused() {
 		record Forged(int version, @Nullable String cluster, @Nullable String clusterId, @Nullable String node,
 				@Nullable List<String> members) {
 		}
@@ -67,6 +64,21 @@ class NodeServiceTests {
 			.isThrownBy(() -> NodeService.DESCRIPTION.decode(asArray(1, "c")));
 		assertThatExceptionOfType(ProtocolException.class)
 			.isThrownBy(() -> NodeService.JOIN_REQUEST.decode(asArray(1, "c")));
+	}
+
+	/**
+	 * Describes a follower that has applied one entry. It has no snapshot, no digest and
+	 * no problem, and knows nothing about its disk or its heap.
+	 */
+	private static NodeDescription runningFollower(List<Member> members) {
+		long term = 1;
+		long index = 1;
+		long none = -1;
+		int partitions = 1;
+		return new NodeDescription(NodeDescription.VERSION, "c", "id", "n1", "n1@1", NodeMetadata.Phase.FORMED.name(),
+				List.of(new PeerInfo("n1@1", "127.0.0.1:5001")), NodeDescription.describe(members),
+				NodeState.RUNNING.name(), null, Role.FOLLOWER.name(), null, term, index, index, index, none, none, null,
+				partitions, null, 0, none, 0, null, 0, 0, null, null);
 	}
 
 	private static byte[] asArray(@Nullable Object... components) {
