@@ -48,7 +48,7 @@ class RatisPage implements TestExecutionExceptionHandler {
 		return Stream.of(Files.readString(Path.of("..", "docs", "internals", "ratis.md")).split("\n### "))
 			.skip(1)
 			.map((text) -> new Entry(text.lines().findFirst().orElseThrow(), names(text, "Workaround"),
-					names(text, "Tripwire"), text))
+					names(text, "Tripwire")))
 			.toList();
 	}
 
@@ -64,7 +64,7 @@ class RatisPage implements TestExecutionExceptionHandler {
 	 * A defect of Ratis. Its workarounds and tripwires have the form {@code Class} or
 	 * {@code Class.member}.
 	 */
-	record Entry(String title, List<String> workarounds, List<String> tripwires, String text) {
+	record Entry(String title, List<String> workarounds, List<String> tripwires) {
 	}
 
 }

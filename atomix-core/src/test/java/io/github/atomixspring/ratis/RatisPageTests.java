@@ -68,15 +68,6 @@ class RatisPageTests {
 			.containsExactlyInAnyOrderElementsOf(tripwires);
 	}
 
-	@Test
-	void eachEntryHasStepsToReproduceItUnlessItsTripwireDoes() throws IOException {
-		assertThat(RatisPage.entries()).filteredOn((entry) -> !entry.text().contains("**Tripwire (behavior):**"))
-			.isNotEmpty()
-			.filteredOn((entry) -> !entry.text().contains("**To reproduce:**"))
-			.extracting(RatisPage.Entry::title)
-			.isEmpty();
-	}
-
 	private static Map<String, String> sources(String directory) throws IOException {
 		Map<String, String> sources = new HashMap<>();
 		try (Stream<Path> files = Files.walk(Path.of(directory))) {

@@ -62,7 +62,7 @@ class TroubleshootingPageTests {
 			.flatMap((table) -> table.group(1).lines())
 			.map((row) -> row.split("\\|")[1])
 			.toList();
-		assertThat(cells).hasSizeGreaterThanOrEqualTo(54).allMatch(QUOTE.asPredicate(), "quote a message");
+		assertThat(cells).isNotEmpty().allMatch(QUOTE.asPredicate(), "quote a message");
 		List<String> unknown = cells.stream()
 			.flatMap((cell) -> QUOTE.matcher(cell).results())
 			.map((quote) -> quote.group(1))

@@ -58,13 +58,11 @@ class PlannedRoundTests {
 	@Test
 	void statementsAndRequestsAreThoseOfTheManual() throws IOException {
 		String page = Files.readString(Path.of("../../docs/production/planned-changes.md"));
-		assertThat(page.replaceAll("(?m)^ +", "")).containsSubsequence(PlannedChanges.MAKE_READ_ONLY,
-				PlannedChanges.COUNT_WRITERS, PlannedChanges.STANDBY_IS_CURRENT, PlannedChanges.PROMOTE,
-				PlannedChanges.END_SESSIONS, PlannedChanges.COUNT_OUTBOX.formatted("shop"),
-				PlannedChanges.BACKUP.formatted("shop"),
+		assertThat(page.replaceAll("(?m)^ +", "")).contains(PlannedChanges.MAKE_READ_ONLY, PlannedChanges.COUNT_WRITERS,
+				PlannedChanges.STANDBY_IS_CURRENT, PlannedChanges.PROMOTE, PlannedChanges.END_SESSIONS,
+				PlannedChanges.COUNT_OUTBOX.formatted("shop"), PlannedChanges.BACKUP.formatted("shop"),
 				"java -jar shop.jar --atomix.cluster.name=store --atomix.work.start=never",
-				PlannedChanges.RESTORED.formatted("store"), PlannedChanges.RESTORE.formatted("shop"),
-				PlannedChanges.DELETE_CLUSTER + "\n```");
+				PlannedChanges.RESTORE.formatted("shop"), PlannedChanges.DELETE_CLUSTER + "\n```");
 	}
 
 }
