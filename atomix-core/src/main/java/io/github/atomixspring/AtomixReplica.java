@@ -787,10 +787,23 @@ public final class AtomixReplica extends AbstractNode {
 		/**
 		 * Keeps a node with a registry from becoming a voter until its application has
 		 * started, so that a crash during the start does not pause the other nodes. The
-		 * node can use the cluster meanwhile. It still becomes a voter earlier if no
-		 * voter that has finished its own start stays in the cluster, or if the cluster
-		 * has only one voter and no archive. By default, a node does not wait. Fixed
+		 * node can use the cluster meanwhile. By default, a node does not wait. Fixed
 		 * members ignore this setting.
+		 * <p>
+		 * The node still becomes a voter earlier in two cases:
+		 * <ul>
+		 * <li>The cluster has only one voter and no archive, so that its data needs a
+		 * second copy. A failed start can then pause that voter.
+		 * <li>No voter that has finished its own start stays in the cluster, such as when
+		 * all nodes start together, or when the last old one stops.
+		 * </ul>
+		 * <p>
+		 * The starter calls this method unless {@code atomix.registry.vote-when-ready} is
+		 * false, or you build the replica yourself. It ends the wait when the application
+		 * is ready. If the runners and listeners have not returned 45 seconds after the
+		 * context was refreshed, it logs that and ends the wait too. There is no such
+		 * limit for a start that hangs in a bean. A context without
+		 * {@code SpringApplication} is ready when it has been refreshed.
 		 * @param newStarted completes normally when the application has started
 		 * @return this builder
 		 */

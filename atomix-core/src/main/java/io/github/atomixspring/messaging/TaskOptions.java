@@ -59,6 +59,23 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 
 	/**
 	 * Returns options for a task that is due after a delay.
+	 * <p>
+	 * The time during which the cluster was down counts toward the delay. With the JDBC
+	 * registry and persistence, it is measured as follows:
+	 * <ul>
+	 * <li>If all instances were stopped, the database's clock measures the downtime.
+	 * <li>If the only instance is killed and restarts on its machine, the clock of that
+	 * machine measures it. The task can be one second late.
+	 * <li>If the cluster has no Raft leader for a while, each instance that connects
+	 * again corrects the due times of the tasks that it has delayed, by its own clock.
+	 * They can still be one second late. The instance must have the same
+	 * {@code atomix.node.id} as before, and must have obtained the queue, for example by
+	 * injection. Otherwise the election adds its duration to the delay.
+	 * </ul>
+	 * <p>
+	 * A task can only be early if a clock jumps ahead: that of the submitting instance by
+	 * more than a second, or that of the database or the restarting machine during a
+	 * downtime.
 	 * @param delay the least time before the task is delivered. If it is not positive,
 	 * the task is due at once
 	 * @return the options

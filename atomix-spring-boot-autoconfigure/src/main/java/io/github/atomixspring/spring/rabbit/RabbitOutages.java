@@ -24,6 +24,23 @@ import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer
 /**
  * Lets RabbitMQ listeners wait for an unavailable cluster although their containers have
  * advice, retries or transactions. The auto-configuration covers all other containers.
+ * <p>
+ * The following applies to all listeners that wait:
+ * <ul>
+ * <li>A listener does not wait if it wraps the outage in an
+ * {@code AmqpRejectAndDontRequeueException} or an
+ * {@code ImmediateAcknowledgeAmqpException}.
+ * <li>During the first 25 seconds or so of a database outage, before the cluster pauses,
+ * a listener gets the errors of the database, for which it does not wait. With HikariCP's
+ * default {@code connection-timeout} of 30 seconds, they cost one or two deliveries. A
+ * timeout of a few seconds can use up the deliveries or retries of a message.
+ * <li>After its consumer timeout of 30 minutes, RabbitMQ up to 4.2 takes back all
+ * unacknowledged messages of the listener. That counts as one delivery of each.
+ * <li>Direct containers call their listeners on threads of the RabbitMQ client, which has
+ * one for each processor. If all of those wait, no listener on that connection gets a
+ * message, and no {@code RabbitTemplate} gets a reply. To avoid that, call
+ * {@code CachingConnectionFactory.setExecutor} with more threads than you have consumers.
+ * </ul>
  *
  * @since 0.1.0
  */

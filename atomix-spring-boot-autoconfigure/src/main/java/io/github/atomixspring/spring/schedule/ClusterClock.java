@@ -56,11 +56,12 @@ import org.jspecify.annotations.Nullable;
  * their monotonic clocks. A reading that is delayed makes ticks late, never early. The
  * readings also tell which nodes are alive, and what each of them can run.
  * <p>
- * Each reading goes to all nodes, so only the first ten nodes by name write regularly and
- * answer a node that starts. The others are <em>quiet</em>: they write when they have
- * news, and otherwise about once a second among them all. A node that starts finds their
- * offers in the map, but not the age of their readings. Until a quiet node writes again,
- * its clock is assumed to show the cluster's time, as the regular writers report it.
+ * Each reading goes to all nodes, so only the first ten nodes by name write regularly,
+ * every ten seconds, and answer a node that starts. The others are <em>quiet</em>: their
+ * clocks still count, but they only write when their clock is set or their jobs change,
+ * and otherwise about once a second among them all. A node that starts finds their offers
+ * in the map, but not the age of their readings. Until a quiet node writes again, its
+ * clock is assumed to show the cluster's time, as the regular writers report it.
  */
 final class ClusterClock extends AbstractLoop {
 

@@ -18,6 +18,10 @@ package io.github.atomixspring.spring.schedule;
 
 /**
  * The outcome of a run, or the reason why a scheduled run did not happen.
+ * <p>
+ * If an instance claims a tick, but the cluster's answer is lost, the instance does not
+ * call the method. It gives the tick back when it reaches the cluster again, and only the
+ * run that follows is recorded.
  *
  * @since 0.1.0
  */
@@ -45,12 +49,25 @@ public enum JobOutcome {
 
 	/**
 	 * The instance crashed, became unreachable or shut down. It may have done all, some
-	 * or none of the work.
+	 * or none of the work. If it was only frozen or unreachable, and later reports
+	 * success, the outcome becomes {@link #SUCCEEDED}.
+	 * <p>
+	 * A run is also abandoned if its instance dies in the milliseconds between its claim
+	 * and the call of the method. The same happens if the database fails at that moment,
+	 * and the instance stops before it is back. Nobody can then tell whether the run has
+	 * begun, so it is repeated only if {@code reruns} or {@code maxAttempts} allows it.
 	 */
 	ABANDONED,
 
 	/**
-	 * No instance started the scheduled runs in time.
+	 * No instance started the scheduled runs in time. For example, no run starts while
+	 * the cluster or its database is unavailable. Afterward, {@link MissedTicks} decides
+	 * which ticks still run, even if instances have restarted meanwhile.
+	 * <p>
+	 * A frequent job misses ticks in each restart of the only instance. If the job then
+	 * catches up with a later tick, no warning is logged. This exception only lasts for
+	 * the first 30 seconds of an instance, and only covers the ticks of the five minutes
+	 * before its start.
 	 */
 	MISSED,
 

@@ -30,6 +30,22 @@ import org.springframework.beans.factory.annotation.Qualifier;
  * Qualifies the {@link DataSource} of the registry and the archive, if they should not
  * use one that is derived from the primary data source of the application. The qualified
  * data source is used unchanged.
+ * <p>
+ * Without such a bean, Atomix copies the application's HikariCP pool, even from behind a
+ * wrapper. Before its first call and then every few seconds, the registry checks that the
+ * copy of a wrapped pool has the same database, schema and user, and that no row policy
+ * of PostgreSQL applies to its table.
+ * <p>
+ * If a pool cannot be copied, Atomix keeps some of its connections:
+ * <ul>
+ * <li>The archive keeps one if the pool has at least three, or an unknown size.
+ * <li>The outbox keeps one if the pool has at least four.
+ * <li>The registry keeps one if the pool has at least eight, and is not behind an
+ * {@code AbstractRoutingDataSource}.
+ * </ul>
+ * <p>
+ * Otherwise the registry and the outbox compete with the application for connections, and
+ * log a warning.
  *
  * @since 0.1.0
  */
