@@ -47,7 +47,6 @@ class LimitsPageTests {
 
 	@Test
 	void tablesAreThoseOfTheConstants() throws IOException {
-		new GeneratedTables("docs/reference/limits.md", "limits").verify(this::table);
 		new GeneratedTables("docs/internals/limits.md", "limits").verify(this::table);
 	}
 

@@ -75,7 +75,8 @@ final class EventFanout {
 	static final int MAX_EVENTS = 250_000;
 
 	/**
-	 * A change of data or a message counts once more for each time that it has this size.
+	 * The bytes that count as one further event. A change of data or a message of 2 KiB
+	 * thus counts as five events for each recipient.
 	 */
 	static final int BYTES_PER_EVENT = 512;
 
