@@ -175,7 +175,7 @@ final class QueueWaitLists {
 	 * @return the future; ending it early ends the wait
 	 */
 	<R> CompletableFuture<R> exposeTake(Wait<byte[]> wait, Function<Optional<byte[]>, R> mapping) {
-		return this.takes.handOut(wait, mapping, (element) -> true, () -> settle(wait));
+		return this.takes.handOut(wait, mapping, () -> settle(wait));
 	}
 
 	/**

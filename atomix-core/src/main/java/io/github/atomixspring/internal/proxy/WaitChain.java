@@ -20,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -45,16 +46,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class WaitChain<R> {
 
-	private final @Nullable Runnable withdrawal;
-
-	private final Link root = new Link();
-
-	private final CompletableFuture<R> future;
-
 	/**
-	 * Whether the call has been granted or has ended. Guarded by this.
+	 * Null once the call has been granted or has ended, because a stage that is kept must
+	 * not keep the grant and the results of other stages. Guarded by this.
 	 */
-	private boolean decided;
+	private @Nullable Call<R> call;
 
 	private volatile boolean abandoned;
 
@@ -66,9 +62,10 @@ final class WaitChain<R> {
 	 * @param executor the default executor of the first future, or null for the JDK's
 	 */
 	WaitChain(@Nullable Runnable withdrawal, @Nullable Executor executor) {
-		this.withdrawal = withdrawal;
-		this.future = new WaitStage<>(this, this.root, executor);
-		this.root.stage = this.future;
+		Link root = new Link();
+		CompletableFuture<R> future = new WaitStage<>(this, root, executor);
+		root.stage = future;
+		this.call = new Call<>(future, root, withdrawal);
 	}
 
 	/**
@@ -78,16 +75,20 @@ final class WaitChain<R> {
 	 */
 	static <R> CompletableFuture<R> irrevocable(CompletableFuture<R> call, Predicate<R> granted, Executor callbacks) {
 		WaitChain<R> chain = new WaitChain<>(null, callbacks);
+		CompletableFuture<R> future = chain.future();
 		call.whenCompleteAsync((result, ex) -> {
 			boolean used = ex == null && granted.test(result);
 			chain.accepts(() -> used);
-			Futures.complete(chain.future, result, (ex != null) ? AtomixException.unwrap(ex) : null);
+			Futures.complete(future, result, (ex != null) ? AtomixException.unwrap(ex) : null);
 		}, callbacks);
-		return chain.future;
+		return future;
 	}
 
-	CompletableFuture<R> future() {
-		return this.future;
+	/**
+	 * Returns the first future. Must be called before the call can have an outcome.
+	 */
+	synchronized CompletableFuture<R> future() {
+		return Objects.requireNonNull(this.call).future();
 	}
 
 	<U> WaitStage<U> newStage(Link parent) {
@@ -95,7 +96,7 @@ final class WaitChain<R> {
 		WaitStage<U> stage = new WaitStage<>(this, link, null);
 		link.stage = stage;
 		synchronized (this) {
-			if (!this.decided) {
+			if (this.call != null) {
 				parent.dependents.removeIf(parent::forgets);
 				parent.dependents.add(link);
 			}
@@ -106,21 +107,24 @@ final class WaitChain<R> {
 	/**
 	 * Decides whether the chain takes the outcome of the call. If so, the caller
 	 * completes the first future.
-	 * @param used whether something was granted and has not been released yet
+	 * @param used whether something was granted and has not been released yet. All stages
+	 * keep this check, so it must not keep the grant
 	 */
 	boolean accepts(BooleanSupplier used) {
+		Call<R> open;
 		synchronized (this) {
-			if (this.decided) {
+			open = this.call;
+			if (open == null) {
 				return false;
 			}
-			this.decided = true;
-			this.abandoned = !isAwaited();
-			if (!this.abandoned || this.withdrawal == null) {
+			this.abandoned = !isAwaited(open.root());
+			forget(open);
+			if (!this.abandoned || open.withdrawal() == null) {
 				this.inUse = used;
 				return true;
 			}
 		}
-		this.future.cancel(false);
+		open.future().cancel(false);
 		return false;
 	}
 
@@ -129,14 +133,26 @@ final class WaitChain<R> {
 	 * handler of the timeout has had its chance to wait for the first future again.
 	 */
 	void onEnded() {
+		Call<R> open;
 		synchronized (this) {
-			if (this.withdrawal == null || this.decided || (!this.future.isDone() && isAwaited())) {
+			open = this.call;
+			if (open == null || open.withdrawal() == null || (!open.future().isDone() && isAwaited(open.root()))) {
 				return;
 			}
-			this.decided = true;
+			forget(open);
 		}
-		this.withdrawal.run();
-		this.future.cancel(false);
+		open.withdrawal().run();
+		open.future().cancel(false);
+	}
+
+	private void forget(Call<R> decided) {
+		this.call = null;
+		Deque<Link> links = new ArrayDeque<>(List.of(decided.root()));
+		while (!links.isEmpty()) {
+			Link link = links.pop();
+			links.addAll(link.dependents);
+			link.dependents.clear();
+		}
 	}
 
 	/**
@@ -148,9 +164,9 @@ final class WaitChain<R> {
 
 	// Visits all waiting stages even once the result is known, because it also marks
 	// those that have ended.
-	private boolean isAwaited() {
+	private static boolean isAwaited(Link root) {
 		boolean awaited = false;
-		Deque<Link> waiting = new ArrayDeque<>(List.of(this.root));
+		Deque<Link> waiting = new ArrayDeque<>(List.of(root));
 		while (!waiting.isEmpty()) {
 			Link link = waiting.pop();
 			link.dependents.removeIf(link::forgets);
@@ -166,6 +182,9 @@ final class WaitChain<R> {
 			awaited |= last || link.lostRace || link.stage.getNumberOfDependents() > link.dependents.size();
 		}
 		return awaited;
+	}
+
+	private record Call<R>(CompletableFuture<R> future, Link root, @Nullable Runnable withdrawal) {
 	}
 
 	/**

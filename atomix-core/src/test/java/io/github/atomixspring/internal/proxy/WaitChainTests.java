@@ -17,6 +17,9 @@
 package io.github.atomixspring.internal.proxy;
 
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,7 +27,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -228,8 +233,52 @@ class WaitChainTests {
 		CompletableFuture<?> last = this.request.thenAcceptAsync(LockHandle::unlock, executor::add);
 		this.other.unlock();
 		assertThat(last.cancel(false)).isTrue();
+		System.gc();
 		executor.remove().run();
 		assertThat(this.other.isLocked()).isFalse();
+	}
+
+	/**
+	 * Returns the methods of the running JDK that attach a function. An "either" is left
+	 * out, because its function is not sure to get the grant, and {@code completeAsync}
+	 * adds no stage.
+	 */
+	static Stream<Method> methodsWithAFunction() {
+		return Stream.of(CompletableFuture.class.getMethods())
+			.filter((method) -> !method.isBridge() && !Modifier.isStatic(method.getModifiers()))
+			.filter((method) -> !method.getName().matches(".*Either(Async)?|completeAsync"))
+			.filter((method) -> Stream.of(method.getParameterTypes())
+				.anyMatch((type) -> type.isAnnotationPresent(FunctionalInterface.class)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("methodsWithAFunction")
+	void functionOfAnEndedStageRunsWhileTheLockIsHeld(Method method) throws Exception {
+		CompletableFuture<String> work = new CompletableFuture<>();
+		CompletableFuture<?> last = (CompletableFuture<?>) method.invoke(this.request.thenCompose((handle) -> work),
+				Stream.of(method.getParameterTypes()).map(this::argument).toArray());
+		this.other.unlock();
+		assertThat(last.cancel(false)).isTrue();
+		if (method.getName().startsWith("exceptionally")) {
+			work.completeExceptionally(new IllegalStateException());
+		}
+		else {
+			work.complete("done");
+		}
+		await().pollDelay(Duration.ZERO).untilAsserted(() -> assertThat(this.ran).hasSize(1));
+	}
+
+	private Object argument(Class<?> type) {
+		if (type == Executor.class) {
+			return (Executor) Runnable::run;
+		}
+		if (type == CompletionStage.class) {
+			return CompletableFuture.completedFuture("other");
+		}
+		return Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { type }, (proxy, called, args) -> {
+			this.ran.add(called.getName());
+			return CompletableFuture.completedFuture("result");
+		});
 	}
 
 	@Test
