@@ -125,7 +125,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 */
 	MapCalls(MapCalls<K, V> calls, OperationChannel operations) {
 		this.operations = operations;
-		this.updates = calls.updates;
+		this.updates = new UpdateQueues<>(operations.session(), operations.id());
 		this.feed = calls.feed;
 		this.keys = calls.keys;
 		this.values = calls.values;
@@ -579,6 +579,12 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 			.expose(this.updates.run(encoded.identity(), () -> encoded.size() + this.values.sizeOf(argument),
 					() -> findInCluster(key, encoded, ReadConsistency.LINEARIZABLE).thenApply(StoredValue::of),
 					(old) -> attempt(encoded, old, function)));
+	}
+
+	final @Nullable V retryBlocking(K key, EncodedKey encoded, Updated conflict, MapFunction<V> function) {
+		return this.updates.retryBlocking(encoded.identity(), StoredValue.foundBy(conflict),
+				() -> findInCluster(key, encoded, ReadConsistency.LINEARIZABLE).thenApply(StoredValue::of),
+				(old) -> attempt(encoded, old, function));
 	}
 
 	private CompletableFuture<Outcome<StoredValue, @Nullable V>> attempt(EncodedKey key, StoredValue old,

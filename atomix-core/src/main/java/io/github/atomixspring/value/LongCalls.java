@@ -153,6 +153,11 @@ final class LongCalls implements AsyncDistributedLong {
 		return this.operations.expose(change.thenApply(result));
 	}
 
+	Updated retryBlocking(Updated conflict, LongUnaryOperator function) {
+		return Objects.requireNonNull(this.updates.retryBlocking(this, conflict.old(),
+				() -> read(ReadConsistency.LINEARIZABLE), (old) -> attempt(old, function)));
+	}
+
 	private CompletableFuture<Outcome<Long, Updated>> attempt(long old, LongUnaryOperator function) {
 		return replace(old, function.applyAsLong(old)).thenApply((answer) -> new Outcome<>(answer.updated(), answer,
 				(answer.updated()) ? answer.value() : answer.old()));

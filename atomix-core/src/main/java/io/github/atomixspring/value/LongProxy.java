@@ -125,13 +125,8 @@ final class LongProxy extends AbstractPrimitive implements DistributedLong {
 	private LongMessages.Updated update(LongUnaryOperator function) {
 		Objects.requireNonNull(function, "'function' must not be null");
 		long old = get(ReadConsistency.LINEARIZABLE);
-		while (true) {
-			LongMessages.Updated outcome = await(this.calls.replace(old, function.applyAsLong(old)));
-			if (outcome.updated()) {
-				return outcome;
-			}
-			old = outcome.old();
-		}
+		LongMessages.Updated outcome = await(this.calls.replace(old, function.applyAsLong(old)));
+		return (outcome.updated()) ? outcome : this.calls.retryBlocking(outcome, function);
 	}
 
 	@Override

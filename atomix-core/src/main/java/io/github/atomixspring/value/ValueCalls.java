@@ -195,6 +195,11 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 		return this.operations.expose(change.thenApply(result));
 	}
 
+	Change<V> retryBlocking(Updated conflict, UnaryOperator<@Nullable V> function) {
+		return Objects.requireNonNull(this.updates.retryBlocking(this, StoredValue.foundBy(conflict),
+				() -> find(ReadConsistency.LINEARIZABLE).thenApply(StoredValue::of), (old) -> attempt(old, function)));
+	}
+
 	private CompletableFuture<Outcome<StoredValue, Change<V>>> attempt(StoredValue stored,
 			UnaryOperator<@Nullable V> function) {
 		V old = this.encoding.decodeNullable(stored.bytes());

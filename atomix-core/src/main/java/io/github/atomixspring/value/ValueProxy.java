@@ -154,18 +154,12 @@ final class ValueProxy<V> extends AbstractPrimitive implements DistributedValue<
 		Optional<Versioned<V>> current = getVersioned(ReadConsistency.LINEARIZABLE);
 		V old = current.map(Versioned::value).orElse(null);
 		long version = current.map(Versioned::version).orElse(0L);
-		while (true) {
-			V value = function.apply(old);
-			if (old == null && value == null) {
-				return new Change<>(null, null);
-			}
-			Result.Updated outcome = await(this.calls.write(value, version));
-			if (outcome.updated()) {
-				return new Change<>(old, value);
-			}
-			old = this.encoding.decodeOld(outcome);
-			version = outcome.oldVersion();
+		V value = function.apply(old);
+		if (old == null && value == null) {
+			return new Change<>(null, null);
 		}
+		Result.Updated outcome = await(this.calls.write(value, version));
+		return (outcome.updated()) ? new Change<>(old, value) : this.calls.retryBlocking(outcome, function);
 	}
 
 	@Override

@@ -39,6 +39,13 @@ public record StoredValue(byte @Nullable [] bytes, long version) {
 	}
 
 	/**
+	 * Returns what a conditional write has found in place of what it expected.
+	 */
+	public static StoredValue foundBy(Updated conflict) {
+		return new StoredValue(conflict.old(), conflict.oldVersion());
+	}
+
+	/**
 	 * Returns the outcome of an attempt that has made a conditional write.
 	 * @param written the bytes that it has tried to write, or null for a removal
 	 * @param result the result of the update if the write has succeeded

@@ -31,6 +31,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -42,8 +43,8 @@ import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the asynchronous functional updates of each key in turn. If they ran at once, only
- * one conditional write would succeed in each round, and all others would be repeated.
+ * Runs the functional updates of each key in turn. If they ran at once, only one
+ * conditional write would succeed in each round, and all others would be repeated.
  * <p>
  * The answer to a read or a write serves as the linearizable read of all updates that
  * were called before it was requested. An update in a long queue therefore takes only one
@@ -51,6 +52,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The turns only save work: the conditions of the writes keep updates atomic. Later
  * updates may therefore overtake a function that is slow, or that waits for one of them.
+ * <p>
+ * The blocking and the async API each have their own queues, so that a blocked thread
+ * never depends on the callback executor.
  *
  * @param <S> the type of what is stored under a key
  */
@@ -59,10 +63,11 @@ public final class UpdateQueues<S> {
 	private static final long MAX_REVIEW_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
 	/**
-	 * If a function runs this long without a write, further functions may start beside
-	 * it.
+	 * Once functions have run this long in total without a write, further functions may
+	 * start beside them. A few hits of {@code computeIfAbsent} take less, so the writes
+	 * behind them stay in turn.
 	 */
-	private static final long SLOW_FUNCTION = TimeUnit.MILLISECONDS.toNanos(100);
+	private static final long MAX_TIME_WITHOUT_WRITE = TimeUnit.MILLISECONDS.toNanos(10);
 
 	/**
 	 * The number of turns doubles with each review, so this many reviews get past
@@ -92,7 +97,7 @@ public final class UpdateQueues<S> {
 	 */
 	public <R extends @Nullable Object> CompletableFuture<R> run(Object key, LongSupplier size,
 			Supplier<CompletableFuture<S>> read, Function<S, CompletableFuture<Outcome<S, R>>> attempt) {
-		Update<R> update = new Update<>(read, attempt);
+		Update<R> update = new Update<>(read, attempt, null);
 		try {
 			update.room = (this.queues.containsKey(key)) ? this.session.reserve(this.primitive, size.getAsLong())
 					: null;
@@ -100,13 +105,61 @@ public final class UpdateQueues<S> {
 		catch (LimitExceededException ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
+		enqueue(key, update);
+		return update.result;
+	}
+
+	/**
+	 * Repeats a blocking update whose first write has met a conflict. Each attempt runs
+	 * on the calling thread, and joins the end of the queue, so that a function that
+	 * keeps losing does not hold up the others for good.
+	 * @param found what the first write has found under the key
+	 * @see #run
+	 */
+	public <R extends @Nullable Object> @Nullable R retryBlocking(Object key, S found,
+			Supplier<CompletableFuture<S>> read, Function<S, CompletableFuture<Outcome<S, R>>> attempt) {
+		Outcome<S, R> outcome = attemptBlocking(key, found, read, attempt);
+		while (!outcome.done()) {
+			outcome = attemptBlocking(key, Objects.requireNonNull(outcome.stored()), read, attempt);
+		}
+		return outcome.result();
+	}
+
+	private <R extends @Nullable Object> Outcome<S, R> attemptBlocking(Object key, S found,
+			Supplier<CompletableFuture<S>> read, Function<S, CompletableFuture<Outcome<S, R>>> attempt) {
+		CompletableFuture<S> turn = new CompletableFuture<>();
+		CompletableFuture<Outcome<S, R>> end = new CompletableFuture<>();
+		Update<R> update = new Update<>(read, (stored) -> {
+			turn.complete(stored);
+			return end;
+		}, found);
+		update.result.exceptionally((failure) -> {
+			turn.completeExceptionally(failure);
+			return null;
+		});
+		enqueue(key, update);
+		try {
+			if (!turn.isDone()) {
+				this.session.addTurn(this.primitive, turn);
+			}
+			CompletableFuture<Outcome<S, R>> write = attempt.apply(this.session.await(turn));
+			update.writing = true;
+			return this.session
+				.await(write.whenComplete((outcome, failure) -> Futures.complete(end, outcome, failure)));
+		}
+		finally {
+			// Ends the turn if the wait has failed, or the function has thrown.
+			end.complete(new Outcome<>(true, null, null));
+		}
+	}
+
+	private void enqueue(Object key, Update<?> update) {
 		KeyQueue queue = this.queues.compute(key, (same, existing) -> {
 			KeyQueue joined = (existing != null) ? existing : new KeyQueue(key);
 			joined.unfinished++;
 			return joined;
 		});
 		queue.execute(() -> queue.add(update));
-		return update.result;
 	}
 
 	/**
@@ -135,7 +188,15 @@ public final class UpdateQueues<S> {
 
 		private final CompletableFuture<R> result = new CompletableFuture<>();
 
+		/**
+		 * What the last write of a blocking update has found, or null for an asynchronous
+		 * one.
+		 */
+		private final @Nullable S found;
+
 		private @Nullable Registration room;
+
+		private boolean hadConflict;
 
 		private long number;
 
@@ -144,12 +205,24 @@ public final class UpdateQueues<S> {
 		 */
 		private volatile boolean writing;
 
-		Update(Supplier<CompletableFuture<S>> read, Function<S, CompletableFuture<Outcome<S, R>>> attempt) {
+		Update(Supplier<CompletableFuture<S>> read, Function<S, CompletableFuture<Outcome<S, R>>> attempt,
+				@Nullable S found) {
 			this.read = read;
 			this.attempt = attempt;
+			this.found = found;
 		}
 
-		CompletableFuture<Outcome<S, R>> apply(S stored) {
+		boolean isBlocking() {
+			return this.found != null;
+		}
+
+		CompletableFuture<Outcome<S, R>> start(@Nullable S stored) {
+			S current = Objects.requireNonNull((stored != null) ? stored : this.found);
+			return (isBlocking()) ? this.attempt.apply(current) : CompletableFuture.completedFuture(current)
+				.thenComposeAsync(this::apply, UpdateQueues.this.session.callbackExecutor());
+		}
+
+		private CompletableFuture<Outcome<S, R>> apply(S stored) {
 			CompletableFuture<Outcome<S, R>> outcome = this.attempt.apply(stored);
 			this.writing = true;
 			return outcome;
@@ -194,6 +267,8 @@ public final class UpdateQueues<S> {
 		 */
 		private int stalls;
 
+		private long timeWithoutWrite;
+
 		private @Nullable Registration review;
 
 		KeyQueue(Object key) {
@@ -219,7 +294,7 @@ public final class UpdateQueues<S> {
 				if (next.result.isCancelled()) {
 					remove(this.waiting.remove());
 				}
-				else if (next.number > this.storedFor) {
+				else if (needsRead(next)) {
 					read(next);
 				}
 				else {
@@ -232,6 +307,11 @@ public final class UpdateQueues<S> {
 						session.operationTimeout().toNanos() / REVIEWS_PER_TIMEOUT);
 				this.review = session.scheduler().schedule(interval, () -> execute(this::review));
 			}
+		}
+
+		// What a blocking update has found is probably current until this queue writes.
+		private boolean needsRead(Update<?> update) {
+			return update.number > this.storedFor && (!update.isBlocking() || this.stored != null);
 		}
 
 		private void read(Update<?> update) {
@@ -258,24 +338,34 @@ public final class UpdateQueues<S> {
 			long began = UpdateQueues.this.session.scheduler().nanoTime();
 			update.writing = false;
 			this.running.add(update);
-			CompletableFuture.completedFuture(Objects.requireNonNull(this.stored))
-				.thenComposeAsync(update::apply, UpdateQueues.this.session.callbackExecutor())
-				.whenComplete((outcome, failure) -> execute(() -> {
-					this.running.remove(update);
-					boolean wrote = (failure != null) ? update.writing : outcome.stored() != null;
-					if (!wrote && UpdateQueues.this.session.scheduler().nanoTime() - began >= SLOW_FUNCTION) {
+			update.start(this.stored).whenComplete((outcome, failure) -> execute(() -> {
+				this.running.remove(update);
+				boolean wrote = (failure != null) ? update.writing : outcome.stored() != null;
+				if (!wrote && mayAddTurns(update)) {
+					this.timeWithoutWrite += UpdateQueues.this.session.scheduler().nanoTime() - began;
+					if (this.timeWithoutWrite >= MAX_TIME_WITHOUT_WRITE) {
 						widen();
 					}
-					if (failure == null) {
-						attempted(update, outcome, last);
+				}
+				if (failure == null) {
+					attempted(update, outcome, last);
+				}
+				else {
+					fail(update, failure);
+					if (update.writing) {
+						failInOutage(last, failure);
 					}
-					else {
-						fail(update, failure);
-						if (update.writing) {
-							failInOutage(last, failure);
-						}
-					}
-				}));
+				}
+			}));
+		}
+
+		/**
+		 * Returns whether an attempt without a write suggests that the waiting updates
+		 * will not write either. Those that have had a conflict would only have another
+		 * one.
+		 */
+		private boolean mayAddTurns(Update<?> ended) {
+			return ended.hadConflict || this.waiting.isEmpty() || !this.waiting.element().hadConflict;
 		}
 
 		private <R extends @Nullable Object> void attempted(Update<R> update, Outcome<S, R> outcome, long last) {
@@ -284,12 +374,14 @@ public final class UpdateQueues<S> {
 				remember(written, last);
 				this.wroteSinceReview = true;
 				this.stalls = 0;
+				this.timeWithoutWrite = 0;
 			}
-			if (outcome.done()) {
+			if (outcome.done() || update.isBlocking()) {
 				remove(update);
 				update.result.complete(outcome.result());
 			}
 			else {
+				update.hadConflict = true;
 				this.waiting.addFirst(update);
 			}
 		}

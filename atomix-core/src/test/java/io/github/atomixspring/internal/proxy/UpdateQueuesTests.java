@@ -50,6 +50,7 @@ import io.github.atomixspring.value.Values;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,6 +58,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link UpdateQueues} behind maps, values and numbers.
  */
+@SuppressWarnings("deprecation")
 class UpdateQueuesTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -150,15 +152,61 @@ class UpdateQueuesTests {
 		assertThat(this.callbacks).hasSize(1000);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "1, false", "50, false", "50, true" })
+	void quickLookupsOfAMissingKeySoonRunAtOnce(int millis, boolean failing) {
+		AsyncDistributedMap<String, Long> map = map(this.session).async();
+		List<CompletableFuture<Long>> calls = repeat(1000, () -> map.computeIfAbsent("k", (key) -> {
+			if (failing) {
+				throw new IllegalStateException("There is no such product");
+			}
+			return null;
+		}));
+		for (int elapsed = 0; elapsed < 20 + 6 * millis; elapsed += millis) {
+			this.time.runFor(Duration.ofMillis(millis));
+			takeCallbacks().forEach(Runnable::run);
+		}
+		assertThat(calls).allMatch(CompletableFuture::isDone);
+	}
+
+	@Test
+	void hitsBetweenMergesCauseNoFurtherWrites() {
+		AsyncDistributedMap<String, Long> map = map(this.session).async();
+		for (int i = 0; i < 20; i++) {
+			map.merge("k", 1L, Long::sum);
+			repeat(20, () -> map.computeIfAbsent("k", (key) -> 0L));
+		}
+		runCallbacks();
+		assertThat(this.session.submitted(MapMessages.Update.class)).hasSize(20);
+	}
+
+	@Test
+	void lookupsThatEndDuringABurstDoNotMultiplyItsWrites() {
+		AsyncDistributedMap<String, Long> map = map(this.session).async();
+		repeat(200, () -> map.computeIfAbsent("k", (key) -> null));
+		List<CompletableFuture<Long>> merges = repeat(100, () -> map.merge("k", 1L, Long::sum));
+		this.time.runFor(this.session.operationTimeout().dividedBy(3));
+		while (this.callbacks.size() < 250) {
+			this.callbacks.remove().run();
+		}
+		List<Runnable> lookups = Stream.generate(this.callbacks::remove).limit(150).toList();
+		for (Runnable lookup : lookups) {
+			runCallbacks();
+			this.time.runFor(Duration.ofMillis(20));
+			lookup.run();
+		}
+		runCallbacks();
+		assertThat(merges).allSatisfy((merge) -> assertThat(merge).isCompleted());
+		assertThat(this.session.submitted(MapMessages.Update.class).size()).isLessThanOrEqualTo(300);
+	}
+
 	@Test
 	void slowFunctionsThatWriteNothingSoonRunAtOnce() {
 		AsyncDistributedMap<String, Long> map = map(this.session).async();
 		List<CompletableFuture<Long>> calls = repeat(100, () -> map.computeIfAbsent("k", (key) -> null));
 		for (int round = 0; round < 4; round++) {
 			this.time.runFor(Duration.ofMillis(200));
-			for (int running = this.callbacks.size(); running > 0; running--) {
-				this.callbacks.remove().run();
-			}
+			takeCallbacks().forEach(Runnable::run);
 		}
 		this.time.runFor(Duration.ofMillis(100));
 		assertThat(this.callbacks.size() + calls.stream().filter(CompletableFuture::isDone).count()).isGreaterThan(50);
@@ -308,6 +356,12 @@ class UpdateQueuesTests {
 		return this.cluster.connect(node)
 			.withCallbackExecutor(this.callbacks::add)
 			.withScheduler(this.time.newProcess(node));
+	}
+
+	private List<Runnable> takeCallbacks() {
+		List<Runnable> taken = List.copyOf(this.callbacks);
+		this.callbacks.clear();
+		return taken;
 	}
 
 	private void runCallbacks() {
