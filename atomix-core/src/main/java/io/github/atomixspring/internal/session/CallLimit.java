@@ -99,8 +99,9 @@ public final class CallLimit {
 		AtomicLong ofKind = counter(target, true);
 		requireRoom(node, ofKind);
 		if (this.reservedBytes.get() + bytes > maxBytes) {
-			throw new LimitExceededException("The calls that wait for their turn in instance '" + node
-					+ "' exceed the limit of " + maxBytes + " bytes. Start fewer asynchronous calls at a time");
+			throw new LimitExceededException(
+					"The calls that wait for their turn in instance '" + node + "' exceed the limit of " + maxBytes
+							+ " bytes. Make fewer calls at a time, or use smaller values");
 		}
 		count(ofKind, 1);
 		this.reservedBytes.addAndGet(bytes);

@@ -35,6 +35,7 @@ import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.PrimitiveType;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.testing.SessionConfigs;
 import io.github.atomixspring.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
@@ -42,10 +43,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link CallLimit} in a real session, in virtual time.
  */
+@SuppressWarnings("deprecation")
 class CallLimitTests {
 
 	private static final long HEAP = 3 << 20;
@@ -149,6 +152,27 @@ class CallLimitTests {
 		AsyncDistributedMap<String, String> map = map(
 				connect(SessionConfigs.withByteLimits(this.config, 10_000, 2000)));
 		assertThat(fill(() -> map.merge("k", "x".repeat(1000), (old, given) -> given))).hasSize(10);
+	}
+
+	@Test
+	void reservationGivesItsBytesBackOnce() {
+		CallLimit limit = new CallLimit(HEAP);
+		Registration first = limit.reserve("n1", X, 100, 100);
+		first.close();
+		first.close();
+		limit.reserve("n1", X, 100, 100);
+		assertThatExceptionOfType(LimitExceededException.class).isThrownBy(() -> limit.reserve("n1", X, 1, 100))
+			.withMessageContainingAll("'n1'", "100 bytes");
+	}
+
+	@Test
+	void refusalOfABlockingCallDoesNotBlameAsynchronousOnes() {
+		SessionClient session = connect(SessionConfigs.withByteLimits(this.config, 2000, 1000));
+		fill(() -> session.submitAwaited(INCREMENT, null));
+		assertThat(session.submitAwaited(INCREMENT, null)).failsWithin(Duration.ZERO)
+			.withThrowableThat()
+			.withMessageContaining("2000 bytes")
+			.withMessageNotContaining("asynchronous");
 	}
 
 	@Test
