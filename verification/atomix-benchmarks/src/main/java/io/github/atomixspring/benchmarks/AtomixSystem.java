@@ -214,6 +214,11 @@ final class AtomixSystem implements CrowdClient {
 	}
 
 	@Override
+	public void merge(String key, byte[] value) {
+		map(key).merge(key, value, (old, given) -> given);
+	}
+
+	@Override
 	public CompletableFuture<?> mergeAsync(String key, byte[] value) {
 		return map(key).async().merge(key, value, (old, given) -> given);
 	}

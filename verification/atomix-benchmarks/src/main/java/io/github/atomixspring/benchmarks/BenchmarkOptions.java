@@ -71,7 +71,8 @@ final class BenchmarkOptions {
 			                           annotations, redisson-replicated or jdbc-locks;
 			                           an OPTION is one of the JVM, or core=JAR for another build
 			  --steps A,B,...          some of the loads: put_1 put_32 put_async_256 get_1 get_32
-			                           get_async_256 merge_async_256 mixed_1 mixed_32 lock_1 lock_32
+			                           get_async_256 merge_1 merge_200 merge_async_256
+			                           mixed_1 mixed_32 lock_1 lock_32
 			                           handover_8 publish_1 publish_50 queue_8 insert_1, and of: start idle heap
 			                           snapshot_none snapshot_leader snapshot_all failover, and of:
 			                           tasks_24 tasks_outbox tasks_submit tasks_delayed tasks_backlog

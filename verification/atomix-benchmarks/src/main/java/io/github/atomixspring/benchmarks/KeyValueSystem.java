@@ -60,6 +60,13 @@ interface KeyValueSystem extends Node, AutoCloseable {
 	CompletableFuture<?> getAsync(String key);
 
 	/**
+	 * Replaces a value by means of a function, which runs on the calling thread.
+	 */
+	default void merge(String key, byte[] value) {
+		throw new UnsupportedOperationException("There are no merges");
+	}
+
+	/**
 	 * Replaces a value by means of a function, which runs in this process.
 	 * @return completes when it is committed
 	 */

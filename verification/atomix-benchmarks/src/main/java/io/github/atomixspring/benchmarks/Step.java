@@ -39,6 +39,12 @@ enum Step {
 	/** Linearizable get, 256 in flight from one thread. */
 	GET_ASYNC_256(Kind.GET_ASYNC, 256, "get, 256 in flight"),
 
+	/** Merges of one key, one thread. */
+	MERGE_1(Kind.MERGE, 1, "merge of one key, 1 thread"),
+
+	/** Merges of one key, with as many threads as Tomcat has. */
+	MERGE_200(Kind.MERGE, 200, "merge of one key, 200 threads"),
+
 	/** Merges of one key, 256 in flight from one thread. */
 	MERGE_ASYNC_256(Kind.MERGE_ASYNC, 256, "merge of one key, 256 in flight"),
 
@@ -316,6 +322,9 @@ enum Step {
 
 		/** Gets by one thread that does not wait. */
 		GET_ASYNC,
+
+		/** Merges of one key by blocking threads. */
+		MERGE,
 
 		/** Merges of one key by one thread that does not wait. */
 		MERGE_ASYNC,

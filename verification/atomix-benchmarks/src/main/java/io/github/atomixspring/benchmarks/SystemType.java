@@ -87,7 +87,7 @@ enum SystemType {
 		}
 		return switch (step.kind()) {
 			case PUT, PUT_ASYNC, GET, GET_ASYNC, MIXED -> true;
-			case MERGE_ASYNC -> this == ATOMIX || this == REGISTRY || this == PERSISTENT;
+			case MERGE, MERGE_ASYNC -> this == ATOMIX || this == REGISTRY || this == PERSISTENT;
 			case LOCK_PAIR, HANDOVER -> this != JGROUPS;
 			case TASKS -> this != JOBRUNR || step != Step.TASKS_OUTBOX;
 			case METHOD -> this != JDBC_LOCKS

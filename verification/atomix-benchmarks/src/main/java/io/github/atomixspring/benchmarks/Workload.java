@@ -81,6 +81,7 @@ final class Workload {
 		return switch (step.kind()) {
 			case PUT -> threads(step, duration, (thread, run) -> () -> this.system.put(key(), this.value));
 			case GET -> threads(step, duration, (thread, run) -> () -> this.system.get(key()));
+			case MERGE -> threads(step, duration, (thread, run) -> () -> this.system.merge(key(0), this.value));
 			case MIXED -> threads(step, duration, (thread, run) -> this::getOrPut);
 			case LOCK_PAIR -> threads(step, duration, (thread, run) -> {
 				BenchmarkLock lock = this.system.lock(this.prefix + "-own-" + thread);

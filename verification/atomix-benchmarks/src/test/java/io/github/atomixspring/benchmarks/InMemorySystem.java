@@ -57,6 +57,11 @@ class InMemorySystem implements KeyValueSystem {
 	}
 
 	@Override
+	public void merge(String key, byte[] value) {
+		this.entries.merge(key, value, (old, given) -> given);
+	}
+
+	@Override
 	public CompletableFuture<?> mergeAsync(String key, byte[] value) {
 		return CompletableFuture.runAsync(() -> this.entries.merge(key, value, (old, given) -> given));
 	}
