@@ -50,6 +50,9 @@ import java.util.concurrent.CompletableFuture;
  * <li>The ended stage belongs to another chain, as after {@code allOf}, {@code anyOf} or
  * {@code other.thenCompose((value) -> lock.async().lock())}. Attach the function that
  * releases the handle directly to the future of {@code lock()} instead.
+ * <li>Two acquisitions are joined by {@code thenCombine}, and only one is granted.
+ * <li>A call of {@code get} with a timeout gives up, which ends no stage.
+ * <li>The executor of the function that releases the handle rejects it.
  * <li>The acquisition loses the race of {@code anyOf} or {@code applyToEither}.
  * <li>Another stage still waits, but does not release the handle, such as one that only
  * logs.

@@ -29,6 +29,8 @@ import io.github.atomixspring.collection.DistributedQueue;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.AsyncDistributedMap;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -46,6 +48,8 @@ import static org.awaitility.Awaitility.await;
  */
 @ExtendWith(SingleMember.class)
 class AsyncSnippetsTests {
+
+	private static final Log logger = LogFactory.getLog(AsyncSnippetsTests.class);
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -68,6 +72,53 @@ class AsyncSnippetsTests {
 		// end::chain[]
 		return report;
 	}
+
+	@Test
+	void limitedWaitReleasesTheLock() {
+		DistributedLock lock = this.atomix.lock("report");
+		// tag::try[]
+		CompletableFuture<String> report = lock.async().tryLock(Duration.ofSeconds(5)).thenApply((acquired) -> {
+			try (LockHandle handle = acquired.orElseThrow()) {
+				return createReport();
+			}
+		});
+		// end::try[]
+		assertThat(report).succeedsWithin(TIMEOUT).isEqualTo("report");
+		assertThat(lock.isLocked()).isFalse();
+	}
+
+	@Test
+	void callerThatEndsItsCopyLeavesTheSharedFutureAlone() {
+		DistributedLock lock = this.atomix.lock("report");
+		LockHandle held = lock.async().lock().join();
+		CompletableFuture<Void> migration = lock.async().lock().thenAccept(LockHandle::close);
+		// tag::copy[]
+		CompletableFuture<String> report = migration.copy()
+			.thenApply((done) -> createReport())
+			.orTimeout(5, TimeUnit.SECONDS);
+		// end::copy[]
+		report.cancel(false);
+		held.close();
+		assertThat(migration).succeedsWithin(TIMEOUT);
+	}
+
+	@Test
+	void loopTakesAllElements() {
+		try (DistributedQueue<String> orders = this.atomix.queue("looped-orders", String.class)) {
+			consume(orders);
+			orders.addAll(List.of("tea", "coffee"));
+			await().until(orders::isEmpty);
+		}
+	}
+
+	// tag::loop[]
+	void consume(DistributedQueue<String> orders) {
+		orders.async().take().thenAccept(this::process).thenRun(() -> consume(orders)).exceptionally((ex) -> {
+			logger.warn("Orders are no longer consumed", ex);
+			return null;
+		});
+	}
+	// end::loop[]
 
 	private String createReport() {
 		return "report";

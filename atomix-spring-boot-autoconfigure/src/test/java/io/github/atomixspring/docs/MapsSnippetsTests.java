@@ -18,12 +18,16 @@ package io.github.atomixspring.docs;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
@@ -89,6 +93,39 @@ class MapsSnippetsTests {
 		prices.put("coffee", TEN);
 		prices.remove("coffee");
 		await().untilAsserted(() -> assertThat(cache.log).containsExactly("+tea", "+coffee", "-coffee"));
+		registration.close();
+	}
+
+	@Test
+	void failedReloadKeepsTheOldCopy() {
+		Codec<String> codec = new Codec<>() {
+
+			@Override
+			public byte[] encode(String value) {
+				return Codecs.strings().encode(value);
+			}
+
+			@Override
+			public String decode(byte[] bytes) {
+				return Currency.getInstance(Codecs.strings().decode(bytes)).getCurrencyCode();
+			}
+
+		};
+		DistributedMap<String, String> currencies = this.atomix.map("reload", MapOptions.of(Codecs.strings(), codec));
+		AtomicReference<Map<String, String>> copy = new AtomicReference<>(new ConcurrentHashMap<>());
+		// tag::reload[]
+		Registration registration = currencies.addListener((event) -> {
+			switch (event.type()) {
+				case ADDED, UPDATED -> copy.get().put(event.key(), event.newValue());
+				case REMOVED, EXPIRED -> copy.get().remove(event.key());
+				case RESYNC -> copy.set(new ConcurrentHashMap<>(currencies));
+			}
+		});
+		// end::reload[]
+		currencies.put("France", "EUR");
+		currencies.put("Atlantis", "unknown");
+		currencies.put("Japan", "JPY");
+		await().untilAsserted(() -> assertThat(copy.get()).containsOnlyKeys("France", "Japan"));
 		registration.close();
 	}
 

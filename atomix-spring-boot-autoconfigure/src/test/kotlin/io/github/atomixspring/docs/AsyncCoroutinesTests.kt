@@ -17,6 +17,7 @@
 package io.github.atomixspring.docs
 
 import io.github.atomixspring.lock.DistributedLock
+import io.github.atomixspring.lock.LockLostException
 import java.io.File
 import java.util.concurrent.Executor
 import java.util.concurrent.LinkedBlockingQueue
@@ -34,6 +35,7 @@ import org.assertj.core.api.Assertions.assertThat
 import org.awaitility.Awaitility.await
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.assertThrows
 import org.junit.jupiter.api.extension.ExtendWith
 
 /**
@@ -49,10 +51,11 @@ class AsyncCoroutinesTests {
 	suspend fun <T> DistributedLock.locked(work: suspend () -> T): T {
 		val request = async().lock()
 		try {
-			request.await()
-			return withContext(NonCancellable) { work() }
-		} finally {
+			val handle = request.await()
+			return withContext(NonCancellable) { work().also { handle.unlock().await() } }
+		} catch (ex: Throwable) {
 			request.thenAccept { it.unlock() }
+			throw ex
 		}
 	}
 	// end::locked[]
@@ -67,6 +70,19 @@ class AsyncCoroutinesTests {
 	@Test
 	fun workRunsUnderTheLock() {
 		assertThat(runBlocking { lock.locked { lock.isLocked } }).isTrue()
+		await().until { !lock.isLocked }
+	}
+
+	@Test
+	fun lostLockFailsTheCall() {
+		assertThrows<LockLostException> {
+			runBlocking { lock.locked { lock.forceUnlock(lock.holder().get().fencingToken()) } }
+		}
+	}
+
+	@Test
+	fun failedWorkReleasesTheLock() {
+		assertThrows<IllegalStateException> { runBlocking { lock.locked<Unit> { error("The work has failed") } } }
 		await().until { !lock.isLocked }
 	}
 
