@@ -317,6 +317,11 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	}
 
 	@Override
+	protected boolean mayHaveWorkers() {
+		return true;
+	}
+
+	@Override
 	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.waits.close(reason);
 	}

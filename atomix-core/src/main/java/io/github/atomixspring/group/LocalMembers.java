@@ -389,4 +389,8 @@ final class LocalMembers {
 		List.copyOf(this.members.values()).forEach(this::takeOut);
 	}
 
+	boolean isEmpty() {
+		return this.members.isEmpty();
+	}
+
 }

@@ -153,4 +153,8 @@ final class LocalConsumers {
 		this.localConsumers.clear();
 	}
 
+	boolean isEmpty() {
+		return this.localConsumers.isEmpty();
+	}
+
 }

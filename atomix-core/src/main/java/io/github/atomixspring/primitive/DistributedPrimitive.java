@@ -35,7 +35,15 @@ package io.github.atomixspring.primitive;
  * even if it does not wait for them. A method that reads before it writes, such as
  * {@code merge}, can be overtaken by later calls. An asynchronous read may also see
  * writes that were called after it, so wait for its result before you overwrite the
- * value.
+ * value. A read sees the writes that were called before it, except that a near cache or a
+ * sequential read may miss one whose future has not completed. A write with an expected
+ * value can be overtaken too, and so can a call that waits, such as {@code lock}, or
+ * {@code put} on a full queue.
+ * <li>An instance runs the asynchronous calls of {@code merge}, {@code compute},
+ * {@code updateAndGet} and the like for one key in turn. A blocking call only waits for
+ * its turn after a conflict, and always runs its function on the calling thread. Later
+ * calls overtake a function that blocks, and functions that write nothing soon run side
+ * by side.
  * <li>A method waits for the cluster for at most the operation timeout of the node. A
  * method that also waits for other callers, such as {@code lock} and {@code take}, has
  * its own timeout or waits indefinitely. A blocking method that declares
@@ -72,6 +80,9 @@ package io.github.atomixspring.primitive;
  * <li>In the async API, functions such as the one that you pass to {@code merge} run on
  * the callback executor too, and may block there. Only low-level hooks, such as an
  * {@code OperationObserver}, can run on an internal thread.
+ * <li>Each callback that blocks occupies a thread. If the JVM cannot start another one, a
+ * warning is logged, and the callbacks wait for the threads that already exist. They
+ * stall if all of those wait for other callbacks.
  * </ul>
  *
  * <h2>Changing a limit</h2>
@@ -151,7 +162,12 @@ public interface DistributedPrimitive extends AutoCloseable {
 	 * its name. That covers injected primitives, singleton beans, and the primitives of
 	 * annotated listeners and of the starter's own features. Closing such a lock,
 	 * semaphore or election only gives up the calling thread's own part: its holds,
-	 * waits, handles, candidates and listeners. Closing any other kind has no effect.
+	 * waits, handles, candidates and listeners. Closing any other kind has no effect,
+	 * unless the thread that closes the application context does it, as in a
+	 * {@code @PreDestroy} method. That thread can close a queue, a latch or a barrier,
+	 * and also a task queue, topic, message bus or group that has consumers, subscribers,
+	 * members or waiting calls on this instance. This does not apply after a failed
+	 * start, so give the wait for a worker a timeout.
 	 * <li><b>A thread that has ever tried to acquire a lock or a semaphore, or has
 	 * campaigned in an election, only gives up its own part.</b> So does a thread that
 	 * has got a lock by its name, as other code has, and closes it without trying to

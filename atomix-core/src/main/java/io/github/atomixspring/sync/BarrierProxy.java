@@ -228,6 +228,11 @@ final class BarrierProxy extends AbstractPrimitive
 	}
 
 	@Override
+	protected boolean mayHaveWorkers() {
+		return true;
+	}
+
+	@Override
 	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.waits.close(reason);
 	}

@@ -115,6 +115,11 @@ final class LatchProxy extends AbstractPrimitive implements DistributedCountDown
 	}
 
 	@Override
+	protected boolean mayHaveWorkers() {
+		return true;
+	}
+
+	@Override
 	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.waits.close(reason);
 	}

@@ -41,7 +41,8 @@ public interface Declarable {
 	/**
 	 * Keeps this object open until the result or the node is closed. Meanwhile,
 	 * {@code close()} only gives up the caller's part of a lock, a semaphore or an
-	 * election, and has no effect on other primitives.
+	 * election, and has no effect on other primitives, except that the thread of the
+	 * shutdown can end their waits and consumers.
 	 */
 	Registration keepOpen();
 

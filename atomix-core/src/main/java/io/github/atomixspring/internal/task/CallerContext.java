@@ -46,7 +46,7 @@ public final class CallerContext {
 
 	private final CallerLocks locks = new CallerLocks();
 
-	private volatile boolean shuttingDown;
+	private volatile @Nullable Thread shutdownThread;
 
 	/**
 	 * Returns the context of the node that a session belongs to, or a new one for a mock.
@@ -91,11 +91,18 @@ public final class CallerContext {
 	 * to close their primitives.
 	 */
 	public void beginShutdown() {
-		this.shuttingDown = true;
+		this.shutdownThread = Thread.currentThread();
 	}
 
 	public boolean isShuttingDown() {
-		return this.shuttingDown;
+		return this.shutdownThread != null;
+	}
+
+	/**
+	 * Returns whether the calling thread is stopping and destroying the beans.
+	 */
+	public boolean isShutdownThread() {
+		return this.shutdownThread == Thread.currentThread();
 	}
 
 	/**

@@ -17,19 +17,25 @@
 package io.github.atomixspring.boot.autoconfigure;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.boot.autoconfigure.limit.AtomixLimitsAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
+import io.github.atomixspring.collection.DistributedQueue;
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.cache.local.Evictions;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
@@ -59,6 +65,7 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -200,6 +207,85 @@ class OpenPrimitivesTests {
 				.succeedsWithin(Duration.ofSeconds(30)));
 		assertThat(cluster.node().election("injected").leadership().candidates()).isEmpty();
 		assertThat(output).doesNotContain("has closed the election");
+	}
+
+	@Test
+	void beanEndsItsWorkerByClosingAnInjectedQueue() {
+		this.runner.withUserConfiguration(Worker.class).run((context) -> {
+			Worker worker = context.getBean(Worker.class);
+			context.close();
+			assertThat(worker.endedInTime).isTrue();
+		});
+	}
+
+	@Test
+	void shutdownThreadClosesWhatHasWaitsOrConsumers() {
+		assertThat(closedInShutdown(Runnable::run, (atomix) -> {
+			atomix.topic("used", String.class).subscribe(String::length);
+			atomix.taskQueue("used", String.class).consume(Object::toString);
+			atomix.messageBus("used").register("echo", String.class, Object::toString);
+			atomix.group("used").join();
+			atomix.taskQueue("awaited", String.class).async().submitAndAwait("mail");
+			await().until(() -> atomix.taskQueue("awaited", String.class).statistics().pending() == 1);
+			return List.of(atomix.queue("used", String.class), atomix.countDownLatch("used", 1),
+					atomix.cyclicBarrier("used", 2), atomix.topic("used", String.class),
+					atomix.taskQueue("used", String.class), atomix.messageBus("used"), atomix.group("used"),
+					atomix.taskQueue("awaited", String.class));
+		})).containsOnly(true);
+	}
+
+	@Test
+	void otherPrimitivesStayOpenForBeansThatStopLater() {
+		assertThat(closedInShutdown(Runnable::run,
+				(atomix) -> List.of(atomix.map("idle", String.class, String.class), atomix.set("idle", String.class),
+						atomix.idGenerator("idle"), atomix.lock("idle"), atomix.semaphore("idle", 1),
+						atomix.election("idle"), atomix.topic("idle", String.class),
+						atomix.taskQueue("idle", String.class), atomix.messageBus("idle"), atomix.group("idle"))))
+			.containsOnly(false);
+	}
+
+	@Test
+	void requestDuringTheShutdownLeavesAQueueOpen() {
+		assertThat(closedInShutdown(
+				(close) -> CompletableFuture.runAsync(close, (task) -> new Thread(task).start()).join(),
+				(atomix) -> List.of(atomix.queue("requests", String.class))))
+			.containsOnly(false);
+	}
+
+	private List<Boolean> closedInShutdown(Executor closer, Function<Atomix, List<DistributedPrimitive>> obtain) {
+		List<Boolean> closed = new ArrayList<>();
+		this.runner.run((context) -> {
+			List<DistributedPrimitive> primitives = obtain.apply(context.getBean(Atomix.class));
+			primitives.forEach(Declarations::keepOpen);
+			((DefaultListableBeanFactory) context.getBeanFactory()).registerDisposableBean("closer", () -> {
+				primitives.forEach((primitive) -> closer.execute(primitive::close));
+				primitives.forEach((primitive) -> closed.add(((AbstractPrimitive) primitive).isClosed()));
+			});
+		});
+		return closed;
+	}
+
+	static class Worker implements DisposableBean {
+
+		private final DistributedQueue<String> orders;
+
+		private final Thread thread;
+
+		private boolean endedInTime;
+
+		Worker(@Primitive("orders") DistributedQueue<String> orders) {
+			this.orders = orders;
+			this.thread = new Thread(new FutureTask<>(orders::take));
+			this.thread.start();
+		}
+
+		@Override
+		public void destroy() throws InterruptedException {
+			this.orders.close();
+			this.thread.join(20_000);
+			this.endedInTime = !this.thread.isAlive();
+		}
+
 	}
 
 	record Shop(@Primitive("stock") DistributedMap<String, Integer> stock, @Primitive("till") DistributedLock till) {
