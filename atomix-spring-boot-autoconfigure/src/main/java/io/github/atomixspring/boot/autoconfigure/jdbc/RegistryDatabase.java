@@ -30,6 +30,7 @@ import io.github.atomixspring.boot.autoconfigure.SingleNode;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
 import io.github.atomixspring.internal.spring.jdbc.HikariPools;
+import io.github.atomixspring.internal.spring.jdbc.NoDefaultConnectionException;
 import io.github.atomixspring.internal.spring.jdbc.OwnConnections;
 import io.github.atomixspring.internal.spring.jdbc.PoolCopies;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
@@ -42,6 +43,7 @@ import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
@@ -152,7 +154,34 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 			return reserves;
 		}, IDLE_TIMEOUT);
 		OwnConnections archive = new OwnConnections(copies, () -> size >= MIN_POOL_SIZE_FOR_ARCHIVE, IDLE_TIMEOUT);
-		return new RegistryDatabase(dataSource, registry, archive, registry::close, archive::close);
+		return new RegistryDatabase(explainingRefusals(dataSource), explainingRefusals(registry), archive,
+				registry::close, archive::close);
+	}
+
+	private static DataSource explainingRefusals(DataSource dataSource) {
+		return new DelegatingDataSource(dataSource) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				try {
+					return super.getConnection();
+				}
+				catch (RuntimeException ex) {
+					if (!NoDefaultConnectionException.isRefusal(ex)) {
+						throw ex;
+					}
+					InvalidConfigurationException failure = new InvalidConfigurationException(
+							"atomix.registry.jdbc.url", null,
+							"the registry uses the connections of the application. "
+									+ new NoDefaultConnectionException(ex).getMessage(),
+							NoDefaultConnectionException.ADVICE
+									+ ", or set atomix.registry.jdbc.url, user and password to a database that all instances share");
+					failure.initCause(ex);
+					throw failure;
+				}
+			}
+
+		};
 	}
 
 	private static RegistryDatabase of(HikariPools.Copy copy) {

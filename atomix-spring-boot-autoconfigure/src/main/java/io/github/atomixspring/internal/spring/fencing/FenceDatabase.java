@@ -21,11 +21,13 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -38,6 +40,7 @@ import io.github.atomixspring.internal.jdbc.SqlFailures;
 import io.github.atomixspring.internal.jdbc.StatementRunner;
 import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.jdbc.NoDefaultConnectionException;
 import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.WorkScope;
 import org.jspecify.annotations.Nullable;
@@ -109,8 +112,7 @@ public final class FenceDatabase {
 					.anyMatch((candidate) -> candidate.sql().isTimeout(failure)));
 		this.table = table;
 		this.cluster = cluster;
-		this.dialect = SingletonSupplier
-			.of(() -> callWithoutLimit("Looking for the table " + table, (connection) -> setUp(connection, create)));
+		this.dialect = SingletonSupplier.of(() -> setUp(create));
 	}
 
 	/**
@@ -161,6 +163,20 @@ public final class FenceDatabase {
 	public String digest(String name) {
 		return HexFormat.of()
 			.formatHex(Sha256.of((this.cluster + "\n" + name).getBytes(StandardCharsets.UTF_8)), 0, DIGEST_BYTES);
+	}
+
+	private FenceDialect setUp(BooleanSupplier create) {
+		AtomicBoolean connected = new AtomicBoolean();
+		try {
+			return callWithoutLimit("Looking for the table " + this.table, (connection) -> {
+				connected.set(true);
+				return setUp(connection, create);
+			});
+		}
+		catch (RuntimeException ex) {
+			throw (!connected.get() && NoDefaultConnectionException.isRefusal(ex))
+					? new NoDefaultConnectionException(ex) : ex;
+		}
 	}
 
 	private FenceDialect setUp(Connection connection, BooleanSupplier create) throws SQLException {
@@ -258,6 +274,22 @@ public final class FenceDatabase {
 			return this.table;
 		}
 		return schema.resolveFor(connection).qualifiedTable();
+	}
+
+	/**
+	 * Fails unless a transaction can lock rows of the table, without harm to that
+	 * transaction.
+	 */
+	public void checkAccess(Connection connection) throws SQLException {
+		Savepoint savepoint = connection.setSavepoint();
+		try {
+			execute(connection, MAX_WAIT_SECONDS,
+					"SELECT TOKEN FROM " + nameFor(connection) + " WHERE 1 = 0 FOR UPDATE");
+		}
+		finally {
+			connection.rollback(savepoint);
+			connection.releaseSavepoint(savepoint);
+		}
 	}
 
 	public String locate(Connection connection) {
