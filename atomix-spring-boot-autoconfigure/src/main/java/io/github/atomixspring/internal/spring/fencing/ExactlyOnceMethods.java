@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.jdbc.SqlFailures;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
+import io.github.atomixspring.internal.spring.jdbc.NoDefaultConnectionException;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import org.apache.commons.logging.Log;
@@ -39,7 +40,10 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.scheduling.annotation.Async;
@@ -99,15 +103,21 @@ public final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableB
 			throw refusal.apply("is asynchronous or returns a value, so its work can outlast its transaction",
 					"Make it a blocking method that returns void, without @Async");
 		}
-		TransactionAttribute attribute = new AnnotationTransactionAttributeSource(false).getTransactionAttribute(method,
-				type);
+		AnnotationTransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
+		if (this.beans instanceof ConfigurableBeanFactory configurable) {
+			attributes.setEmbeddedValueResolver(new EmbeddedValueResolver(configurable));
+		}
+		TransactionAttribute attribute = attributes.getTransactionAttribute(method, type);
 		if (attribute != null && (attribute.isReadOnly()
 				|| attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED
 				|| attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NEVER)) {
 			throw refusal.apply("its @Transactional allows no transaction that writes",
 					"Annotate the method with a plain @Transactional");
 		}
-		AbstractPlatformTransactionManager manager = findManager((attribute != null) ? attribute.getQualifier() : null);
+		boolean beginsNone = attribute == null
+				|| attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_SUPPORTS;
+		AbstractPlatformTransactionManager manager = findManager((attribute != null) ? attribute.getQualifier() : null,
+				beginsNone ? null : BeanFactoryAnnotationUtils.getQualifierValue(type));
 		DataSource dataSource = (manager != null) ? FenceDatabase.dataSourceOf(manager) : null;
 		if (manager == null || dataSource == null) {
 			throw refusal.apply("has no unique transaction manager for JDBC or JPA",
@@ -121,8 +131,6 @@ public final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableB
 			}
 		}
 		String name = ClassUtils.getQualifiedMethodName(method, type);
-		boolean beginsNone = attribute == null
-				|| attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_SUPPORTS;
 		if (beginsNone && this.warned.add(name)) {
 			logger.warn(name
 					+ " has exactlyOnce, but no @Transactional that begins a transaction, so Atomix begins one "
@@ -135,7 +143,16 @@ public final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableB
 						() -> this.cleaner.repeat(CLEANUP_INTERVAL.toNanos(), cleanup)));
 	}
 
-	private @Nullable AbstractPlatformTransactionManager findManager(@Nullable String qualifier) {
+	private @Nullable AbstractPlatformTransactionManager findManager(@Nullable String qualifier,
+			@Nullable String ofClass) {
+		if (!StringUtils.hasText(qualifier) && StringUtils.hasText(ofClass)) {
+			try {
+				return findManager(ofClass, null);
+			}
+			catch (NoSuchBeanDefinitionException ex) {
+				logger.trace("Like Spring, exactlyOnce ignores a qualifier of the class that names no manager", ex);
+			}
+		}
 		TransactionManagementConfigurer configurer = this.beans.getBeanProvider(TransactionManagementConfigurer.class)
 			.getIfUnique();
 		Object bean;
@@ -160,7 +177,8 @@ public final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableB
 		}
 		catch (SQLException | IllegalStateException ex) {
 			RuntimeException failure = refusal.apply("its database is not ready for that. " + ex.getMessage(),
-					"Create the table, set atomix.fencing.initialize-schema=always");
+					(ex instanceof NoDefaultConnectionException) ? NoDefaultConnectionException.ADVICE
+							: "Create the table, set atomix.fencing.initialize-schema=always");
 			failure.addSuppressed(ex);
 			throw failure;
 		}

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
@@ -37,11 +38,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -50,9 +53,11 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.annotation.Transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
- * Tests that the start refuses {@code exactlyOnce} where it cannot hold.
+ * Tests that the start refuses {@code exactlyOnce} where it cannot hold, and finds its
+ * transaction manager.
  */
 @Tag("full-length")
 class ExactlyOnceStartTests {
@@ -114,6 +119,55 @@ class ExactlyOnceStartTests {
 		assertThat(output.getAll().lines().filter((line) -> line.contains("isolation"))).singleElement()
 			.asString()
 			.contains("Plain.handle", "tenant");
+	}
+
+	static Stream<Arguments> managers() {
+		return Stream.of(Arguments.of(QualifiedClass.class, "billing"), Arguments.of(Placeholders.class, "billing"),
+				Arguments.of(OtherQualifier.class, "shop"), Arguments.of(QualifiedWithoutTransaction.class, "shop"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("managers")
+	void recordIsWrittenWithTheManagerThatSpringChooses(Class<?> listener, String manager) {
+		DataSource billing = new DriverManagerDataSource(WorkApplication.h2() + ";DB_CLOSE_DELAY=-1");
+		this.runner.withUserConfiguration(WorkApplication.Transactions.class)
+			.withPropertyValues("shop.manager=billing", "shop.timeout=60")
+			.withBean("shop", DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(this.database),
+					(definition) -> definition.setPrimary(true))
+			.withBean("billing", DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(billing))
+			.withBean("listener", listener)
+			.run((context) -> {
+				context.getBean(Atomix.class).taskQueue("q", String.class).submit("task");
+				JdbcTemplate jdbc = new JdbcTemplate(
+						context.getBean(manager, DataSourceTransactionManager.class).getDataSource());
+				await().until(
+						() -> jdbc.queryForList("SELECT NAME FROM ATOMIX_FENCE WHERE NAME LIKE 'done:%'").size() == 1);
+			});
+	}
+
+	@Qualifier("billing")
+	static class QualifiedClass extends Annotated {
+
+	}
+
+	@Qualifier("listener")
+	static class OtherQualifier extends Annotated {
+
+	}
+
+	@Qualifier("billing")
+	static class QualifiedWithoutTransaction extends Plain {
+
+	}
+
+	@Qualifier("shop")
+	static class Placeholders {
+
+		@Transactional(transactionManager = "${shop.manager}", timeoutString = "${shop.timeout}")
+		@TaskListener(queue = "q", exactlyOnce = true)
+		void handle(String task) {
+		}
+
 	}
 
 	static class Annotated {
