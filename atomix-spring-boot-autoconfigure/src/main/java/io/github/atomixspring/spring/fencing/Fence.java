@@ -45,7 +45,8 @@ import org.springframework.util.Assert;
  * may be stale.
  * <li>A {@code REQUIRES_NEW} transaction inside a fenced transaction, or one on a second
  * pool of the same database, is fenced through the outer transaction. The inner
- * transaction commits only if the outer one is still open.
+ * transaction commits only if the outer one is still open. If it is routed to another
+ * database that has the table, it is fenced there instead.
  * <li>With several data sources, each database needs the table. To fence only some of the
  * transaction managers, list them in {@code atomix.fencing.transaction-managers}.
  * <li>A transaction on a routing data source is fenced, but Atomix only manages the table

@@ -134,7 +134,7 @@ final class FencedTransaction {
 	}
 
 	private boolean sharesTableWith(FencedTransaction other) {
-		if (other.database.source() == this.database.source()) {
+		if (other.database.source() == this.database.source() && !this.database.isRoutedApartFrom(other.database)) {
 			return true;
 		}
 		String own = location();
@@ -229,6 +229,12 @@ final class FencedTransaction {
 		 * @return a text that is equal for all transactions that reach the same table
 		 */
 		String locate();
+
+		/**
+		 * Returns whether an outer transaction of the same source may reach another
+		 * table.
+		 */
+		boolean isRoutedApartFrom(Rows outer);
 
 		boolean isSuspended();
 

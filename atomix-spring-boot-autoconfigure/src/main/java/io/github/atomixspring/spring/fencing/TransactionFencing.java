@@ -20,11 +20,13 @@ import java.util.List;
 
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
+import io.github.atomixspring.internal.spring.jpa.TenantConnections;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.internal.task.CallerLocks;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -84,6 +86,15 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, @Null
 		@Override
 		public String locate() {
 			return this.table.locate(holder().getConnection());
+		}
+
+		@Override
+		public boolean isRoutedApartFrom(FencedTransaction.Rows outer) {
+			// The question would make a lazy proxy of one pool fetch its connection.
+			boolean mayRoute = this.routing != null || !(source() instanceof LazyConnectionDataSourceProxy)
+					|| TenantConnections.areUsedByCurrentTransaction();
+			return mayRoute && outer instanceof JdbcRows rows
+					&& this.table.isRoutedApart(holder().getConnection(), rows.holder().getConnection());
 		}
 
 		@Override

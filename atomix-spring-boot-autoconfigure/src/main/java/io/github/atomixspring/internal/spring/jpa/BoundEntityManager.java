@@ -25,13 +25,18 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.internal.spring.Libraries;
+import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
+import io.github.atomixspring.internal.spring.jdbc.HikariPools;
 import jakarta.persistence.CacheRetrieveMode;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -97,7 +102,7 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 	void releaseConnection() {
 		if (isHibernate() && !isInTransaction() && !isRouted()) {
 			try {
-				new HibernateSession(this.manager).releaseConnection();
+				new HibernateSession(this.manager).releaseConnection(mayChooseTenant());
 			}
 			catch (LinkageError | RuntimeException ex) {
 				// The refresh that follows warns of an unsupported version or a broken
@@ -108,8 +113,8 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 	}
 
 	// The next connection could lead to another database than the entities are from.
-	private boolean isRouted() {
-		DataSource source = (this.factory instanceof EntityManagerFactoryInfo info) ? info.getDataSource() : null;
+	boolean isRouted() {
+		DataSource source = dataSource();
 		try {
 			return source != null && source.isWrapperFor(AbstractRoutingDataSource.class);
 		}
@@ -117,6 +122,23 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 			logger.debug("The DataSource does not tell whether it routes", ex);
 			return true;
 		}
+	}
+
+	// Applications extend these classes. Plain pools and tracing proxies are spared the
+	// queries that compare two connections.
+	boolean mayChooseTenant() {
+		DataSource source = dataSource();
+		DataSource target = (source != null) ? DataSourceProxies.targetOf(source) : null;
+		return target instanceof DelegatingDataSource || target instanceof AbstractDataSource
+				|| (target != null && target.getClass().getSuperclass().getName().equals(HikariPools.POOL_CLASS));
+	}
+
+	private @Nullable DataSource dataSource() {
+		return (this.factory instanceof EntityManagerFactoryInfo info) ? info.getDataSource() : null;
+	}
+
+	boolean hasTenantConnections() {
+		return isHibernate() && new HibernateSession(this.manager).hasTenantConnections();
 	}
 
 	void refresh(StaleEntityWarnings warnings) {

@@ -18,8 +18,11 @@ package io.github.atomixspring.internal.spring.jpa;
 
 import java.sql.Connection;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 
 import jakarta.persistence.EntityManager;
 import org.hibernate.engine.spi.PersistenceContext;
@@ -35,6 +38,10 @@ final class HibernateSession {
 
 	private static final int MANY_ENTITIES = 1000;
 
+	/** The target of the connection that each session has last returned. */
+	private static final Map<SessionImplementor, String> releasedTargets = Collections
+		.synchronizedMap(new WeakHashMap<>());
+
 	private final SessionImplementor session;
 
 	private final PersistenceContext context;
@@ -48,18 +55,26 @@ final class HibernateSession {
 		return manager.getDelegate() instanceof SessionImplementor;
 	}
 
+	boolean hasTenantConnections() {
+		return this.session.getFactory().getSessionFactoryOptions().isMultiTenancyEnabled();
+	}
+
 	boolean hasEntities() {
 		return this.context.getNumberOfManagedEntities() > 0;
 	}
 
 	/**
 	 * Returns an idle connection to its pool. The session gets another when it needs one.
+	 * @param mayChange whether that one may be of another tenant
 	 */
-	void releaseConnection() {
+	void releaseConnection(boolean mayChange) {
 		LogicalConnectionImplementor connection = this.session.getJdbcCoordinator().getLogicalConnection();
 		if (connection.getConnectionHandlingMode() == PhysicalConnectionHandlingMode.DELAYED_ACQUISITION_AND_HOLD
 				&& !this.session.isTransactionInProgress() && !connection.getResourceRegistry().hasRegisteredResources()
 				&& !hasLocators()) {
+			if (mayChange && connection.isPhysicallyConnected() && hasEntities()) {
+				releasedTargets.put(this.session, SessionTarget.of(this.session));
+			}
 			connection.manualDisconnect();
 		}
 	}
@@ -87,7 +102,22 @@ final class HibernateSession {
 		if (entities.size() > MANY_ENTITIES) {
 			warnings.manyEntities(entities.size());
 		}
-		new SessionRefresh(this.session, warnings).refreshReadable(entities);
+		SessionRefresh refresh = new SessionRefresh(this.session, warnings);
+		if (reconnectsToOtherTarget()) {
+			// The session would keep this connection after an aspect has set the tenant.
+			releaseConnection(false);
+			warnings.otherTenant();
+			refresh.postpone(entities);
+		}
+		else {
+			refresh.refreshReadable(entities);
+		}
+	}
+
+	private boolean reconnectsToOtherTarget() {
+		String released = releasedTargets.getOrDefault(this.session, SessionTarget.UNKNOWN);
+		return !released.equals(SessionTarget.UNKNOWN) && heldConnection().isEmpty()
+				&& !released.equals(SessionTarget.of(this.session));
 	}
 
 	void afterBegin() {

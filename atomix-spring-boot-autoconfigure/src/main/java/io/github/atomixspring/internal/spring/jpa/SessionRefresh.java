@@ -26,12 +26,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.internal.spring.jpa.StaleEntities.Reason;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Brings entities of a Hibernate session up to date, and marks those for which it cannot
@@ -52,7 +55,7 @@ final class SessionRefresh {
 
 	private final StaleEntityWarnings warnings;
 
-	private final boolean inTransaction;
+	private final Supplier<UnreadableTypes.Reader> identity;
 
 	private final List<EntityUpdate> updates = new ArrayList<>();
 
@@ -63,7 +66,9 @@ final class SessionRefresh {
 	SessionRefresh(SessionImplementor session, StaleEntityWarnings warnings) {
 		this.session = session;
 		this.warnings = warnings;
-		this.inTransaction = session.isTransactionInProgress();
+		boolean inTransaction = session.isTransactionInProgress();
+		this.identity = SingletonSupplier
+			.of(() -> new UnreadableTypes.Reader(SessionTarget.of(session), inTransaction));
 	}
 
 	/**
@@ -71,10 +76,17 @@ final class SessionRefresh {
 	 */
 	void refreshReadable(List<LoadedEntity> entities) {
 		Map<Boolean, List<LoadedEntity>> unreadable = entities.stream()
-			.collect(Collectors
-				.partitioningBy((entity) -> UnreadableTypes.contains(entity.persister(), this.inTransaction)));
-		unreadable.getOrDefault(true, List.of()).forEach((entity) -> mark(entity, Reason.UNREADABLE));
+			.collect(
+					Collectors.partitioningBy((entity) -> UnreadableTypes.contains(entity.persister(), this.identity)));
+		postpone(unreadable.getOrDefault(true, List.of()));
 		refresh(unreadable.getOrDefault(false, List.of()));
+	}
+
+	/**
+	 * Leaves entities to the next transaction, or to the next query that asks for them.
+	 */
+	void postpone(List<LoadedEntity> entities) {
+		entities.forEach((entity) -> mark(entity, Reason.UNREADABLE));
 	}
 
 	void refresh(List<LoadedEntity> entities) {
@@ -83,7 +95,7 @@ final class SessionRefresh {
 		}
 		if (!HibernateSession.canRead(this.session)) {
 			this.warnings.inCallback();
-			entities.forEach((entity) -> mark(entity, Reason.UNREADABLE));
+			postpone(entities);
 			return;
 		}
 		StaleEntities.ifPresent(this.session, (marks) -> marks.forget(entities));
@@ -119,7 +131,7 @@ final class SessionRefresh {
 			compare(ofType.subList(ofType.size() / 2, ofType.size()), reader);
 		}
 		else {
-			UnreadableTypes.add(ofType.get(0).persister(), this.inTransaction, failure);
+			UnreadableTypes.add(ofType.get(0).persister(), this.identity, failure);
 			ofType.forEach((entity) -> fail(entity, failure));
 		}
 	}

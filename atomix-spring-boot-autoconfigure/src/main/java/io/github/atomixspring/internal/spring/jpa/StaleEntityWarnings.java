@@ -62,6 +62,13 @@ final class StaleEntityWarnings {
 				+ "a change to them is rejected if their rows have changed. Acquire the lock outside of the callback");
 	}
 
+	void otherTenant() {
+		warn(Kind.TENANT,
+				"cannot refresh JPA entities yet, because the DataSource gives no connection to the schema or database "
+						+ "that they came from. They may be stale until a transaction begins. If you have tenants, set the "
+						+ "tenant before the lock is acquired, as in a servlet filter");
+	}
+
 	void detached(String entity) {
 		warn(Kind.DETACHED, "cannot refresh its argument " + entity + ", a detached JPA entity. Unless it is new, "
 				+ "saving it can overwrite the work of another holder. Pass its ID, and load it under the lock");
@@ -104,7 +111,7 @@ final class StaleEntityWarnings {
 	 */
 	enum Kind {
 
-		UNREADABLE, DATABASE, CALLBACK, DETACHED, UNSUPPORTED, MANY, SNAPSHOT, SHALLOW
+		UNREADABLE, DATABASE, CALLBACK, DETACHED, UNSUPPORTED, MANY, SNAPSHOT, SHALLOW, TENANT
 
 	}
 

@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -36,22 +38,30 @@ final class UnreadableTypes {
 
 	private static final Duration MEMORY = Duration.ofMinutes(1);
 
-	// A transaction may choose the schema or the role, so the two are kept apart.
-	private static final Map<EntityPersister, Long> inside = Collections.synchronizedMap(new WeakHashMap<>());
+	private static final int MAX_READERS_PER_TYPE = 1000;
 
-	private static final Map<EntityPersister, Long> outside = Collections.synchronizedMap(new WeakHashMap<>());
+	private static final Map<EntityPersister, Map<Reader, Long>> failures = Collections
+		.synchronizedMap(new WeakHashMap<>());
 
 	private UnreadableTypes() {
 	}
 
-	static boolean contains(EntityPersister type, boolean inTransaction) {
-		Long since = failures(inTransaction).get(type);
-		return since != null && Schedulers.fallback().nanoTime() - since < MEMORY.toNanos();
+	static boolean contains(EntityPersister type, Supplier<Reader> reader) {
+		Map<Reader, Long> readers = failures.get(type);
+		if (readers == null) {
+			return false;
+		}
+		long now = Schedulers.fallback().nanoTime();
+		readers.values().removeIf((since) -> now - since >= MEMORY.toNanos());
+		return !readers.isEmpty() && readers.containsKey(reader.get());
 	}
 
-	static void add(EntityPersister type, boolean inTransaction, RuntimeException failure) {
+	static void add(EntityPersister type, Supplier<Reader> reader, RuntimeException failure) {
 		if (isRefused(failure)) {
-			failures(inTransaction).put(type, Schedulers.fallback().nanoTime());
+			Map<Reader, Long> readers = failures.computeIfAbsent(type, (key) -> new ConcurrentHashMap<>());
+			if (readers.size() < MAX_READERS_PER_TYPE) {
+				readers.put(reader.get(), Schedulers.fallback().nanoTime());
+			}
 		}
 	}
 
@@ -71,8 +81,13 @@ final class UnreadableTypes {
 		return Causes.of(failure).anyMatch(JDBCException.class::isInstance);
 	}
 
-	private static Map<EntityPersister, Long> failures(boolean inTransaction) {
-		return (inTransaction) ? inside : outside;
+	/**
+	 * Those for whom a refusal counts.
+	 *
+	 * @param target the {@link SessionTarget}, since another tenant may have the table
+	 * @param inTransaction matters because a transaction may choose the role
+	 */
+	record Reader(String target, boolean inTransaction) {
 	}
 
 }

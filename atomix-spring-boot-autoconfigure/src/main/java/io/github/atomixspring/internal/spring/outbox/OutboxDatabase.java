@@ -20,6 +20,7 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 import javax.sql.DataSource;
@@ -50,6 +51,8 @@ final class OutboxDatabase {
 
 	private final String product;
 
+	private final @Nullable String catalog;
+
 	private final @Nullable String schema;
 
 	private final @Nullable StatementIsolation isolation;
@@ -72,8 +75,8 @@ final class OutboxDatabase {
 			this.url = String.valueOf(metaData.getURL());
 			this.product = metaData.getDatabaseProductName();
 			SqlDialect dialect = SqlDialect.find(this.product).orElse(null);
-			String name = (dialect != null && dialect.reportsSchemaAsCatalog()) ? connection.getCatalog()
-					: connection.getSchema();
+			this.catalog = connection.getCatalog();
+			String name = (dialect != null && dialect.reportsSchemaAsCatalog()) ? this.catalog : connection.getSchema();
 			String quote = metaData.getIdentifierQuoteString();
 			this.schema = (name != null) ? quote + name.replace(quote, quote + quote) + quote : null;
 			this.isolation = (dialect != null) ? new StatementIsolation(dialect, connection.getTransactionIsolation())
@@ -83,6 +86,14 @@ final class OutboxDatabase {
 
 	String url() {
 		return this.url;
+	}
+
+	/**
+	 * Returns whether a connection to the same server reaches the schemas of this
+	 * database.
+	 */
+	boolean isInCatalogOf(Connection connection) throws SQLException {
+		return dialect().reportsSchemaAsCatalog() || Objects.equals(this.catalog, connection.getCatalog());
 	}
 
 	SqlDialect dialect() {

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 
 import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.jpa.TenantConnections;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -66,13 +67,18 @@ final class RoutingCheck {
 	 * @param table the table as the outbox's own connections have found it, if they have
 	 */
 	boolean isSameDatabase(String firstUrl, String url, @Nullable OutboxTable table) {
-		if (url.equals(firstUrl) || url.equals(this.confirmedUrl) || this.connections.isPlainPool()
-				|| withoutLogin(url).equals(withoutLogin(firstUrl))) {
+		if (url.equals(firstUrl) || url.equals(this.confirmedUrl) || withoutLogin(url).equals(withoutLogin(firstUrl))) {
+			return true;
+		}
+		// Hibernate can bypass the pool. RowWriter then compares the databases of a
+		// server.
+		boolean plain = this.connections.isPlainPool();
+		if (plain && (serverOf(url).equals(serverOf(firstUrl)) || !TenantConnections.areUsedByCurrentTransaction())) {
 			return true;
 		}
 		// A wrapper may route although it unwraps to one pool. So another server only
 		// counts if the outbox's own connections have moved there too.
-		boolean moved = table != null && withoutServer(url).equals(withoutServer(firstUrl))
+		boolean moved = table != null && (plain || withoutServer(url).equals(withoutServer(firstUrl)))
 				&& serverOf(url).equals(serverOf(lookUpOwnUrl(table).join()));
 		if (moved) {
 			this.confirmedUrl = url;

@@ -31,6 +31,7 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
+import io.github.atomixspring.internal.spring.jpa.TenantConnections;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.internal.task.OutboxCall;
 import org.jspecify.annotations.Nullable;
@@ -110,15 +111,20 @@ final class RowWriter {
 		}
 		String url = this.transaction
 			.execute((ConnectionCallback<String>) (connection) -> connection.getMetaData().getURL());
-		if (!isSameDatabase.test(this.database.url(), String.valueOf(url))) {
+		if (!isSameDatabase.test(this.database.url(), String.valueOf(url)) || isInDatabaseOfTenant(url)) {
 			throw new NoRowException(
-					"the DataSource has routed the transaction to another database, where no instance would find a row");
+					"the transaction was routed to another database, where no instance would find a row");
 		}
 		// Hibernate restores auto-commit before the callbacks of a commit.
 		if (Boolean.TRUE.equals(this.transaction.execute(Connection::getAutoCommit))
 				&& !isCommitting(this.dataSource)) {
 			throw new NoRowException(OTHER_RESOURCE);
 		}
+	}
+
+	private boolean isInDatabaseOfTenant(@Nullable String url) {
+		return !this.database.url().equals(url) && TenantConnections.areUsedByCurrentTransaction()
+				&& !this.transaction.execute(this.database::isInCatalogOf);
 	}
 
 	/**

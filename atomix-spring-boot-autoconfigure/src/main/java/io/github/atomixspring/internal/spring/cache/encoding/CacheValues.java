@@ -203,7 +203,8 @@ public final class CacheValues {
 		if (!(this.codec instanceof SimpleTypeCodec)) {
 			return failure.getMessage() + ". Or declare a Codec bean for the type, and name that type in " + property;
 		}
-		return failure.getMessage() + ". Set " + property + ", for instance to " + suggestType(value);
+		return failure.getMessage() + ". Set " + property + ", for instance to " + suggestType(value)
+				+ ". If each tenant has such a cache, use one cache, and add the tenant with a KeyGenerator";
 	}
 
 	private static String suggestType(@Nullable Object value) {
