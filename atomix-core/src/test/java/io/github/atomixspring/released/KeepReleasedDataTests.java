@@ -59,6 +59,10 @@ class KeepReleasedDataTests {
 		run(ReleasedNode.class, "read", node.toString(), partitions, data.answersFile(false).toString());
 		run(ReleasedNode.class, "read", written.resolve(ReleasedNode.BACKUP).toString(), partitions,
 				data.answersFile(true).toString());
+		if (name.equals("partitions")) {
+			run(ReleasedScheduledBackup.class, data.directory().getParent().toString(),
+					this.directory.resolve("scheduled").toString());
+		}
 	}
 
 	@Test

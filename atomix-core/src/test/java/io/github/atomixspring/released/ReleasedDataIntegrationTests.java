@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests that what earlier releases have stored is all there for this one.
@@ -76,6 +78,24 @@ class ReleasedDataIntegrationTests {
 	@MethodSource("io.github.atomixspring.released.ReleasedArchive#all")
 	void aClusterStartsFromItsArchive(ReleasedArchive archive) throws IOException, SQLException {
 		assertAnswers(archive.read(this.directory), Files.readAllLines(archive.answersFile()));
+	}
+
+	@ParameterizedTest
+	@MethodSource("io.github.atomixspring.released.ReleasedScheduledBackup#all")
+	void aScheduledBackupIsRestored(ReleasedScheduledBackup backup) throws IOException {
+		assertAnswers(ReleasedNode.read(backup.copyTo(this.directory), ReleasedScheduledBackup.PARTITIONS),
+				Files.readAllLines(backup.answersFile()));
+	}
+
+	@ParameterizedTest
+	@MethodSource("io.github.atomixspring.released.ReleasedScheduledBackup#all")
+	void aMemberRecognizesItsScheduledBackupAndReplacesIt(ReleasedScheduledBackup backup, @TempDir Path backups)
+			throws IOException {
+		Path file = backup.copyTo(backups);
+		try (ReleasedNode node = backup.startMember(this.directory, backups, Duration.ofSeconds(1))) {
+			await().atMost(Duration.ofMinutes(1)).until(() -> Files.notExists(file));
+			assertThat(node.replica().scheduledBackupStatus().orElseThrow().newestFile()).isGreaterThan(file);
+		}
 	}
 
 	/**

@@ -65,10 +65,13 @@ public final class ReleasedNode implements AutoCloseable {
 	 * @param partitions the number of partitions
 	 */
 	ReleasedNode(Path directory, int partitions) {
+		this(directory, partitions, AtomixReplica.builder());
+	}
+
+	ReleasedNode(Path directory, int partitions, AtomixReplica.Builder builder) {
 		this.partitions = partitions;
 		this.member = new Member("n1", "127.0.0.1", FreePorts.find(1).get(0));
-		this.replica = AtomixReplica.builder()
-			.clusterName("released")
+		this.replica = builder.clusterName("released")
 			.members(List.of(this.member))
 			.partitions(partitions)
 			.storageDirectory(directory)
@@ -171,6 +174,10 @@ public final class ReleasedNode implements AutoCloseable {
 		}
 		Files.write(target.resolve(DIGESTS),
 				digests.stream().map((digest) -> digest.index() + " " + digest.value()).toList());
+	}
+
+	AtomixReplica replica() {
+		return this.replica;
 	}
 
 	@Override
