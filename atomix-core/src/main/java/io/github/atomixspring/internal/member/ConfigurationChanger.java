@@ -39,6 +39,7 @@ import io.github.atomixspring.internal.peer.JoinRole;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.AtomixException;
@@ -188,8 +189,8 @@ final class ConfigurationChanger {
 	private CompletableFuture<ChangeReply> withListeners(int partition,
 			Supplier<CompletableFuture<ChangeReply>> change) {
 		return this.levels.require(partition, FeatureLevel.LISTENERS)
-			.handle((done, failure) -> (failure != null)
-					? reply(ChangeReply.again(FeatureLevelUpgrader.message(failure))) : change.get())
+			.handle((done, failure) -> (failure != null) ? reply(ChangeReply.again(Causes.message(failure)))
+					: change.get())
 			.thenCompose((reply) -> reply);
 	}
 
@@ -393,7 +394,7 @@ final class ConfigurationChanger {
 			.thenApply((done) -> ChangeReply.done())
 			.exceptionally((ex) -> {
 				if (ex.getCause() instanceof UnavailableException) {
-					return ChangeReply.again(FeatureLevelUpgrader.message(ex));
+					return ChangeReply.again(Causes.message(ex));
 				}
 				logger.warn("Instance '{}' {}, but the change is not known to be committed", this.config.self().id(),
 						what, ex);

@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.net.calls.ReturnRequest;
 import io.github.atomixspring.internal.peer.JoinRole;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 
@@ -182,7 +183,7 @@ final class JoinHandler {
 									new PeerInfo(request.peer(), member.address(), listener))
 							.thenApply((changed) -> JoinReply.yes()),
 						JoinReply.no("the change of members is still in progress"), JOIN_TIMEOUT);
-		}).exceptionally((ex) -> JoinReply.no(FeatureLevelUpgrader.message(ex)));
+		}).exceptionally((ex) -> JoinReply.no(Causes.message(ex)));
 	}
 
 	ChangeReply rejoin(ReturnRequest request) {

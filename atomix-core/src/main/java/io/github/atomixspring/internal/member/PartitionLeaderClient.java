@@ -37,6 +37,7 @@ import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.ratis.Engine;
+import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.AtomixException;
@@ -163,8 +164,7 @@ final class PartitionLeaderClient implements PartitionLeaders {
 			.awaitBootstrap()
 			.thenComposeAsync((level) -> this.levels.require(partition, FeatureLevel.RESTORE))
 			.exceptionally((failure) -> {
-				throw new BackupException("The backup cannot be restored yet: " + FeatureLevelUpgrader.message(failure),
-						failure);
+				throw new BackupException("The backup cannot be restored yet: " + Causes.message(failure), failure);
 			});
 	}
 
@@ -177,8 +177,8 @@ final class PartitionLeaderClient implements PartitionLeaders {
 				Objects.requireNonNull(this.storage.metadata().clusterId()), partition, piece);
 		return this.client.backup(leader, request, CALL_TIMEOUT)
 			.exceptionally((failure) -> new BackupReply((piece != null) ? BackupReply.UNKNOWN : BackupReply.AGAIN,
-					ChangeReply.printable("Instance '" + leader.id() + "' has not answered: "
-							+ FeatureLevelUpgrader.message(failure)),
+					ChangeReply.printable(
+							"Instance '" + leader.id() + "' has not answered: " + Causes.message(failure)),
 					0, 0, 0))
 			.thenApply(BackupReply::orThrow);
 	}

@@ -40,6 +40,7 @@ import io.github.atomixspring.cluster.RestoreStatus;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.ratis.log.LogReplay;
+import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Interval;
@@ -304,7 +305,7 @@ public final class Restores {
 			catch (RuntimeException | Error ex) {
 				// The caller may have stopped waiting.
 				boolean unknown = AtomixException.unwrap(ex) instanceof UnknownOutcomeException;
-				String reason = FeatureLevelUpgrader.message(ex);
+				String reason = Causes.message(ex);
 				logger.warn("The restore of {} {}: {}", this.source,
 						(unknown) ? "has an unknown outcome" : "has failed", reason);
 				end((unknown) ? RestoreStatus.State.UNKNOWN : RestoreStatus.State.FAILED, reason);

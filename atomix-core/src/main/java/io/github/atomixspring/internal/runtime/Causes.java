@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.runtime;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,13 @@ public final class Causes {
 	 */
 	public static Stream<Throwable> of(@Nullable Throwable failure) {
 		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_LENGTH);
+	}
+
+	/**
+	 * Returns the message of a failure, without the wrappers of futures.
+	 */
+	public static String message(Throwable failure) {
+		return String.valueOf(AtomixException.unwrap(failure).getMessage());
 	}
 
 }
