@@ -36,6 +36,10 @@ package io.github.atomixspring.primitive;
  * exception is kept.
  * </ul>
  * <p>
+ * Existing ID generators, atomic longs and keys of counter maps keep counting. An atomic
+ * long at zero may not be stored, and then counts as new. New longs and generators share
+ * a further 256 KB, which is room for some hundred of them.
+ * <p>
  * Everything works that {@linkplain InsufficientStorageException works on a full disk}.
  * The value of a map entry can be replaced by one that is no larger. Data can also be
  * removed:

@@ -53,6 +53,11 @@ final class HeapAdmission {
 
 	private static final long MAX_RESERVE = 8 << 20;
 
+	/**
+	 * Has room for some hundred counters that leave zero, or new generators of ids.
+	 */
+	private static final long NUMBER_RESERVE = 256 << 10;
+
 	private static final int RESERVES_PER_LIMIT = 50;
 
 	/**
@@ -154,9 +159,11 @@ final class HeapAdmission {
 				&& state.footprint(target) > Math.max(this.reserveSize, this.gateway.info().taskFootprint() / 2)) {
 			return false;
 		}
+		long size = (demand.purpose() == Purpose.NUMBERS) ? NUMBER_RESERVE / this.gateway.info().partitions()
+				: this.reserveSize;
 		Runnable taken = this.gateway.heapReserves()
 			.computeIfAbsent(demand.purpose(), (purpose) -> new HeapReserve())
-			.take(target, demand.bytes(), this.reserveSize, state, index);
+			.take(target, demand.bytes(), size, state, index);
 		return taken != null && this.inFlight.add(taken);
 	}
 

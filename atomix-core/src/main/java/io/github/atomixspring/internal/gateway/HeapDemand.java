@@ -24,8 +24,11 @@ import java.util.regex.Pattern;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Condition;
+import io.github.atomixspring.internal.protocol.CounterMapMessages;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.GroupMessages;
+import io.github.atomixspring.internal.protocol.IdMessages;
+import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.OutboxMessages;
 import io.github.atomixspring.internal.protocol.OutboxMessages.Call;
@@ -64,6 +67,12 @@ record HeapDemand(Purpose purpose, long bytes) {
 			ElectionMessages.Anoint.class, ElectionMessages.Promote.class, ReceiptMessages.Check.class);
 
 	/**
+	 * The writes to the primitives that store only one number.
+	 */
+	private static final Set<Class<?>> NUMBER_WRITES = Set.of(IdMessages.Reserve.class, LongMessages.Add.class,
+			LongMessages.Set.class, LongMessages.CompareAndSet.class);
+
+	/**
 	 * Returns the demand of a command that is no transaction.
 	 * @return null if it has to wait for the end of the shortage
 	 */
@@ -79,9 +88,19 @@ record HeapDemand(Purpose purpose, long bytes) {
 			boolean isNew = storedLength(target, BigInteger.valueOf(take.key()).toByteArray(), state) < 0;
 			return isNew ? new HeapDemand(Purpose.JOBS_AND_LIMITS, 2 * Footprint.ENTRY) : NOTHING;
 		}
+		if (command instanceof CounterMapMessages.Add add) {
+			return (storedLength(target, add.key(), state) >= 0) ? NOTHING : null;
+		}
+		if (command instanceof CounterMapMessages.CompareAndSet set) {
+			return (storedLength(target, set.key(), state) >= 0) ? NOTHING : null;
+		}
 		long creation = (state.footprint(target) == 0) ? Footprint.PRIMITIVE + target.name().length() : 0;
 		if (command instanceof Command.Create) {
 			return new HeapDemand(target.isClaim() ? Purpose.CLAIMS : Purpose.OTHER, creation);
+		}
+		if (NUMBER_WRITES.contains(command.getClass())) {
+			// A counter at zero is not stored, so it cannot be told from a new one.
+			return new HeapDemand(Purpose.NUMBERS, creation);
 		}
 		if (target.isClaim() || (command instanceof GroupMessages.Join join && !join.persistent())) {
 			return new HeapDemand(target.name().startsWith(JOBS) ? Purpose.JOBS_AND_LIMITS : Purpose.CLAIMS,
@@ -144,7 +163,7 @@ record HeapDemand(Purpose purpose, long bytes) {
 	 */
 	enum Purpose {
 
-		TASKS, CLAIMS, JOBS_AND_LIMITS, OTHER
+		TASKS, CLAIMS, JOBS_AND_LIMITS, NUMBERS, OTHER
 
 	}
 

@@ -29,13 +29,16 @@ import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Condition;
+import io.github.atomixspring.internal.protocol.CounterMapMessages;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.GroupMessages;
+import io.github.atomixspring.internal.protocol.IdMessages;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.OutboxMessages;
@@ -173,6 +176,36 @@ class HeapAdmissionTests {
 	}
 
 	@Test
+	void existingGeneratorsAndCountersGoOnWhenNewOnesHaveNoRoom() {
+		Command ids = new IdMessages.Reserve(PrimitiveId.of(PrimitiveType.ID_GENERATOR, "orders"), 1000);
+		PrimitiveId visits = counter("visits");
+		assertAccepted(ids, new LongMessages.Add(visits, 1));
+		shortage();
+		assertThat(fill((i) -> new LongMessages.Add(counter("user-" + i), 1))).isBetween(200, 999);
+		assertAccepted(ids, new LongMessages.Add(visits, 1), new LongMessages.Set(visits, 5, 1000),
+				new LongMessages.CompareAndSet(visits, 5, 6), new Command.Create(queue("a-new-queue"), List.of()));
+	}
+
+	@Test
+	void counterMayPassThroughZeroAgainAndAgainInAShortage() {
+		shortage();
+		for (int i = 0; i < 1000; i++) {
+			assertAccepted(new LongMessages.Add(counter("running"), 1), new LongMessages.Add(counter("running"), -1));
+		}
+	}
+
+	@Test
+	void counterMapCountsOnlyItsExistingKeysInAShortage() {
+		PrimitiveId views = PrimitiveId.of(PrimitiveType.COUNTER_MAP, "views");
+		assertAccepted(new CounterMapMessages.Add(views, key(1), 1));
+		shortage();
+		assertAccepted(new CounterMapMessages.Add(views, key(1), 1),
+				new CounterMapMessages.CompareAndSet(views, key(1), 2, 3));
+		assertRefused(new CounterMapMessages.Add(views, key(2), 1),
+				new CounterMapMessages.CompareAndSet(views, key(2), 0, 1));
+	}
+
+	@Test
 	void failuresLoseTheirDetailsWhenTheReserveIsUsedUp() {
 		assertAccepted(IntStream.range(0, 400).mapToObj((i) -> task(MAILS, "k" + i, 1)).toArray(Command[]::new));
 		shortage();
@@ -274,6 +307,10 @@ class HeapAdmissionTests {
 			this.link.next(ServerFrame.Applied.class).results().forEach((result) -> results.add(result.result()));
 		}
 		return results;
+	}
+
+	private static PrimitiveId counter(String name) {
+		return PrimitiveId.of(PrimitiveType.LONG, name);
 	}
 
 	private static PrimitiveId queue(String name) {
