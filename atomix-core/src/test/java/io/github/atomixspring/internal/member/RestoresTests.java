@@ -28,28 +28,35 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.BackupException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.RestoreOption;
 import io.github.atomixspring.cluster.RestoreStatus;
+import io.github.atomixspring.internal.gateway.PartitionBackups;
 import io.github.atomixspring.internal.net.calls.RestoreProgress;
 import io.github.atomixspring.internal.peer.CapturedState;
 import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.internal.protocol.ValueMessages;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.internal.storage.BackupFile;
 import io.github.atomixspring.internal.storage.Headroom;
-import io.github.atomixspring.internal.storage.OldGenerationProbe;
+import io.github.atomixspring.internal.storage.HeapProbe;
+import io.github.atomixspring.internal.storage.HeapUse;
 import io.github.atomixspring.internal.storage.SpaceProbe;
+import io.github.atomixspring.primitive.InsufficientMemoryException;
+import io.github.atomixspring.primitive.InsufficientStorageException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -60,6 +67,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -69,6 +77,10 @@ class RestoresTests {
 
 	private static final int PARTITIONS = 3;
 
+	private static final int MB = 1 << 20;
+
+	private static final long HEAP = 1000L * MB;
+
 	@TempDir
 	private Path directory;
 
@@ -77,6 +89,10 @@ class RestoresTests {
 	private Path file;
 
 	private Restores restores;
+
+	private SpaceProbe space = (path) -> Long.MAX_VALUE;
+
+	private final HeapProbe heap = mock();
 
 	@BeforeEach
 	void write() throws IOException {
@@ -89,11 +105,11 @@ class RestoresTests {
 		ServerConfig config = TestConfig.of("test", "n1", List.of(new Member("n1", "127.0.0.1", 1)), this.directory)
 			.withPartitions(PARTITIONS)
 			.build();
-		List<Engine> engines = IntStream.range(0, PARTITIONS)
-			.<Engine>mapToObj((partition) -> mock(Engine.class))
-			.toList();
-		this.restores = new Restores(config, engines, this.leaders,
-				new Headroom(config, SpaceProbe.FILE_STORE, new OldGenerationProbe(), () -> 0));
+		List<Engine> engines = IntStream.range(0, PARTITIONS).mapToObj(this::engine).toList();
+		given(this.heap.use()).willReturn(new HeapUse(0, 0, HEAP));
+		Headroom headroom = new Headroom(config, (path) -> this.space.free(path), this.heap, () -> 0);
+		headroom.measure();
+		this.restores = new Restores(config, engines, this.leaders, headroom);
 	}
 
 	@Test
@@ -175,6 +191,40 @@ class RestoresTests {
 		assertThat(this.directory.toFile().list()).containsExactly("backup");
 	}
 
+	@Test
+	void restoreEndsBeforeItsTemporaryCopyTakesTheReserveOfTheDisk() throws IOException {
+		ReplicatedState large = state(new ValueMessages.Update(PrimitiveId.of(PrimitiveType.VALUE, "large"),
+				new byte[MB / 2], 0, Condition.always()));
+		BackupFile.write(this.file,
+				Stream.generate(() -> new CapturedState(large.capture(), large.level(), 1)).limit(PARTITIONS).toList());
+		this.space = (path) -> ServerConfig.DEFAULT_MIN_FREE_SPACE + MB - 1;
+		assertThat(failure(false)).isInstanceOf(InsufficientStorageException.class)
+			.hasMessageContaining("atomix.storage.directory");
+		assertThat(this.leaders.pieces).allMatch(List::isEmpty);
+		assertThat(this.directory.toFile().list()).containsExactly("backup");
+		this.space = (path) -> ServerConfig.DEFAULT_MIN_FREE_SPACE + MB;
+		assertThat(failure(false)).isNull();
+	}
+
+	@Test
+	void restoreEndsIfTheHeapFillsWhileTheMembersReceiveIt() {
+		given(this.heap.fill()).willReturn(1.0);
+		given(this.heap.use()).willAnswer((call) -> this.leaders.pieces.get(0).isEmpty() ? new HeapUse(0, 0, HEAP)
+				: new HeapUse(HEAP, HEAP, HEAP));
+		assertThat(failure(false)).isInstanceOf(InsufficientMemoryException.class).hasMessageContaining("-Xmx");
+		assertThat(this.leaders.states).allMatch((state) -> state.primitiveCount() == 0)
+			.noneMatch(RestoresTests::hasPiecesOfABackup);
+	}
+
+	private Engine engine(int partition) {
+		PartitionBackups backups = mock();
+		given(backups.capture(0)).willAnswer((call) -> CompletableFuture
+			.completedFuture(new CapturedState(this.leaders.states.get(partition).capture(), FeatureLevel.RESTORE, 1)));
+		Engine engine = mock();
+		given(engine.backups()).willReturn(backups);
+		return engine;
+	}
+
 	private @Nullable Throwable failure(boolean forced) {
 		Throwable failure = this.restores.restore(this.file, forced ? Set.of(RestoreOption.FORCE) : Set.of())
 			.handle((done, ex) -> ex)
@@ -193,9 +243,12 @@ class RestoresTests {
 	}
 
 	private static ReplicatedState state(String name) {
+		return state(new LongMessages.Add(PrimitiveId.of(PrimitiveType.LONG, name), 1));
+	}
+
+	private static ReplicatedState state(Command command) {
 		ReplicatedState state = empty();
 		long session = apply(state, new LogEntry.Open("token", "node", 10_000)).opened().get("token");
-		Command command = new LongMessages.Add(PrimitiveId.of(PrimitiveType.LONG, name), 1);
 		apply(state,
 				new LogEntry.Batch(session, 0, 0, List.of(new Sequenced(1, MessageCodec.COMMAND.encode(command)))));
 		assertThat(state.primitiveCount()).isEqualTo(1);
