@@ -478,7 +478,8 @@ public final class AtomixReplica extends AbstractNode {
 	 * @param target the file, which must not exist; its directory is created if necessary
 	 * @return the log index of the first partition, once the file is on disk. Fails with
 	 * {@link io.github.atomixspring.cluster.BackupException} if the file cannot be
-	 * written, with {@link io.github.atomixspring.cluster.NotLeadingException} if this
+	 * written or would take the {@linkplain Builder#minFreeSpace reserve} of the log's
+	 * disk, with {@link io.github.atomixspring.cluster.NotLeadingException} if this
 	 * member is not the Raft leader, and with
 	 * {@link io.github.atomixspring.primitive.UnavailableException} if the leader of
 	 * another partition is not found
@@ -815,7 +816,8 @@ public final class AtomixReplica extends AbstractNode {
 		/**
 		 * Sets the directory for {@linkplain #backupInterval scheduled backups}, which
 		 * several members may share. By default it is {@code data/backups} under the
-		 * working directory.
+		 * working directory. It must not be inside the storage directory, which a repair
+		 * deletes.
 		 * <p>
 		 * A node with a registry writes a backup there before it discards what may be the
 		 * only copy of the data. Its default is next to the temporary directory of the
@@ -838,6 +840,10 @@ public final class AtomixReplica extends AbstractNode {
 		 * its start, and needs none after that. A follower's backup can lack the latest
 		 * writes.
 		 * <p>
+		 * Within a minute, the member also writes a backup after a restore, if all its
+		 * files are removed, or if the clock jumps back to before the newest. It writes
+		 * none during a restore, and a shutdown abandons a backup in progress.
+		 * <p>
 		 * {@link AtomixReplica#scheduledBackupStatus()} reports a failure. The member
 		 * keeps working, and retries with pauses that grow to ten minutes.
 		 * @param newBackupInterval at least one second, or null or zero for no scheduled
@@ -853,6 +859,11 @@ public final class AtomixReplica extends AbstractNode {
 		 * Sets how many {@linkplain #backupInterval scheduled backups} of its cluster
 		 * this member keeps. By default 7. It never deletes other files, nor its backups
 		 * of an earlier cluster, such as the one before a recovery.
+		 * <p>
+		 * The backup that follows a restore deletes no file, and is left out if the
+		 * member already has ten files more than this. The surplus is deleted when the
+		 * next regular backup is due, beginning with the backups of restores that another
+		 * restore replaced within one interval.
 		 * @param files the number of files, at least 1
 		 * @return this builder
 		 */

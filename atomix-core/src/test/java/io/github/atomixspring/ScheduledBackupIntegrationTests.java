@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.ScheduledBackupStatus;
+import io.github.atomixspring.internal.storage.BackupFile;
 import io.github.atomixspring.internal.storage.DurableFiles;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.FreePorts;
@@ -102,6 +103,10 @@ class ScheduledBackupIntegrationTests {
 			.untilAsserted(() -> assertThat(IntStream.range(0, COUNTERS))
 				.allMatch((counter) -> young.atomicLong("n" + counter).get() == 42));
 		young.close();
+		AtomixReplica restarted = start("young", alone, List.of(alone), DAY);
+		assertThat(BackupFile.read(awaitFileAfter(restarted, null), 2, () -> {
+		})).allMatch((state) -> state.lastRestore() != null);
+		restarted.close();
 
 		AtomixReplica restored = start("young", alone, List.of(alone), SECOND);
 		awaitFileAfter(restored, awaitFileAfter(restored, null));

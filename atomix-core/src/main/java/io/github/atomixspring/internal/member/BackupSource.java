@@ -45,6 +45,12 @@ interface BackupSource {
 	Duration runningTime();
 
 	/**
+	 * Returns the id of the last restore, or null if there was none or only some
+	 * partitions have applied it.
+	 */
+	@Nullable String lastRestore();
+
+	/**
 	 * Captures the states of all partitions, which copies only references.
 	 */
 	List<CapturedState> capture();

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.member;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -98,6 +99,19 @@ final class LocalBackupSource implements BackupSource {
 			.get(0)
 			.backups()
 			.read(this.required[0], (state, index) -> Duration.ofMillis(state.stamp())));
+	}
+
+	@Override
+	public @Nullable String lastRestore() {
+		List<Optional<String>> ids = IntStream.range(0, this.required.length)
+			.mapToObj((partition) -> this.context.engines()
+				.get(partition)
+				.backups()
+				.read(this.required[partition], (state, index) -> Optional.ofNullable(state.lastRestore())))
+			.map(this::await)
+			.distinct()
+			.toList();
+		return (ids.size() == 1) ? ids.get(0).orElse(null) : null;
 	}
 
 	@Override

@@ -146,7 +146,7 @@ final class RunningMember implements Supervised<RaftNode> {
 
 		// These parts serve the requests of operators and of other members.
 		PartitionLeaderClient backupCalls = new PartitionLeaderClient(context, this.levels);
-		this.backups = new Backups(config, engines, backupCalls);
+		this.backups = new Backups(config, engines, backupCalls, disks);
 		this.restores = new Restores(config, engines, backupCalls, headroom);
 		BackupSchedule schedule = config.backups();
 		this.scheduledBackups = (schedule != null)

@@ -19,7 +19,9 @@ package io.github.atomixspring.internal.member;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.ScheduledBackupStatus;
@@ -44,6 +46,10 @@ import org.slf4j.LoggerFactory;
  * restored. The files of earlier clusters are therefore never deleted. If there are any,
  * the new cluster also waits for one interval, so that an empty backup does not become
  * the newest file while the operator chooses one.
+ * <p>
+ * An extra backup follows each restore. Files are only deleted when a regular backup is
+ * due, because the operator may try several of them, or put an old one back to restore
+ * it.
  */
 final class ScheduledBackups implements AutoCloseable {
 
@@ -51,6 +57,12 @@ final class ScheduledBackups implements AutoCloseable {
 	 * A member writes no backup while it has files of more earlier clusters than this.
 	 */
 	static final int MAX_EARLIER_CLUSTERS = 3;
+
+	/**
+	 * The backups that follow restores exceed the retention by at most this many files.
+	 * Each starts a new interval, so frequent restores would otherwise fill the disk.
+	 */
+	static final int MAX_EXTRA_FILES = 10;
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledBackups.class);
 
@@ -85,6 +97,11 @@ final class ScheduledBackups implements AutoCloseable {
 
 	private volatile boolean closed;
 
+	/**
+	 * The last restore of which this process has written a backup.
+	 */
+	private @Nullable String backedUpRestore;
+
 	private int failures;
 
 	private long nextAttempt;
@@ -103,13 +120,12 @@ final class ScheduledBackups implements AutoCloseable {
 	}
 
 	void start() {
-		if (this.config.directory().isAbsolute()
-				&& this.schedule.directory().equals(BackupSchedule.DEFAULT_DIRECTORY)) {
-			logger.warn(
-					"Instance '{}' keeps its data in {}, but writes its scheduled backups to {} in the working "
-							+ "directory, which a container loses. Set atomix.storage.backup-directory",
+		if (this.config.directory().isAbsolute() && !this.schedule.directory().isAbsolute()) {
+			logger.warn("Instance '{}' keeps its data in {}, but writes its scheduled backups to {} in the working "
+					+ "directory, which a container loses. Set atomix.storage.backup-directory to an absolute path",
 					this.config.self().id(), this.config.directory(), this.schedule.directory());
 		}
+		Backups.warnIfInsideData(this.config, this.schedule.directory());
 		new Poller(this.loop, this.scheduler::nanoTime, MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos(), this::step).start();
 	}
 
@@ -127,7 +143,7 @@ final class ScheduledBackups implements AutoCloseable {
 	}
 
 	/**
-	 * Writes a backup if one is due, and deletes the files beyond the retention.
+	 * Writes a backup if one is due, or if the last restore has none.
 	 * @return the time after which there may be more to do
 	 */
 	private Duration advance() throws IOException {
@@ -144,21 +160,52 @@ final class ScheduledBackups implements AutoCloseable {
 			return MIN_PAUSE;
 		}
 		checkEarlierClusters(all, clusterId);
-		// A process that was killed just after a backup has left one file too many.
-		deleteAllBut(this.schedule.retention(), own);
+		String restore = this.source.lastRestore();
 		Duration age = (last == null && !all.isEmpty()) ? this.source.runningTime() : ageOf(last);
 		Duration remaining = (age != null) ? this.schedule.interval().minus(age) : Duration.ZERO;
 		if (remaining.compareTo(Duration.ZERO) <= 0) {
-			write(clusterId, last);
-			deleteAllBut(this.schedule.retention() - 1, own);
+			List<Entry> ranked = withTrialsLast(own);
+			// The new file may need the space of those beyond the retention.
+			deleteAllBut(this.schedule.retention(), ranked);
+			write(clusterId, last, restore);
+			deleteAllBut(this.schedule.retention() - 1, ranked);
+		}
+		else if (lacksBackup(restore, last) && own.size() - this.schedule.retention() < MAX_EXTRA_FILES) {
+			write(clusterId, last, restore);
 		}
 		this.failures = 0;
 		this.problem.resolve();
 		return remaining;
 	}
 
-	private void deleteAllBut(int kept, List<Entry> newestFirst) throws IOException {
-		for (Entry old : newestFirst.stream().skip(kept).toList()) {
+	private boolean lacksBackup(@Nullable String restore, @Nullable Entry last) {
+		return restore != null && !restore.equals(this.backedUpRestore)
+				&& (last == null || !restore.equals(this.files.lastRestore(last)));
+	}
+
+	/**
+	 * Moves the backup of each restore that another has soon replaced to the end, so that
+	 * trying several files does not push out those files later either.
+	 */
+	private List<Entry> withTrialsLast(List<Entry> newestFirst) {
+		List<Entry> ranked = new ArrayList<>(newestFirst);
+		for (int i = 1; i < newestFirst.size() - 1; i++) {
+			Entry entry = newestFirst.get(i);
+			if (followsRestore(newestFirst.get(i - 1), entry) && followsRestore(entry, newestFirst.get(i + 1))) {
+				ranked.remove(entry);
+				ranked.add(entry);
+			}
+		}
+		return ranked;
+	}
+
+	private boolean followsRestore(Entry entry, Entry previous) {
+		return Duration.between(previous.time(), entry.time()).compareTo(this.schedule.interval()) < 0
+				&& !Objects.equals(this.files.lastRestore(entry), this.files.lastRestore(previous));
+	}
+
+	private void deleteAllBut(int kept, List<Entry> ranked) throws IOException {
+		for (Entry old : ranked.stream().skip(kept).toList()) {
 			this.files.delete(old);
 		}
 	}
@@ -176,9 +223,10 @@ final class ScheduledBackups implements AutoCloseable {
 		}
 	}
 
-	private void write(String clusterId, @Nullable Entry last) throws IOException {
+	private void write(String clusterId, @Nullable Entry last, @Nullable String restore) throws IOException {
 		Entry written = this.files.write(clusterId, (last != null) ? last.number() : 0, now(), this.source.capture());
 		this.newest = written;
+		this.backedUpRestore = restore;
 		logger.info("Instance '{}' has written the scheduled backup {}", this.config.self().id(), written.file());
 	}
 

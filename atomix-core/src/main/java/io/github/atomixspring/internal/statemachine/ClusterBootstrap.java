@@ -48,7 +48,7 @@ public final class ClusterBootstrap {
 
 	private static final long MAX_FIRST = 1L << 52;
 
-	private static final String BACKUP = "beginning";
+	static final String BACKUP = "beginning";
 
 	private static final MessageCodec<SnapshotPart> WIRE = MessageCodec.of(SnapshotPart.class);
 

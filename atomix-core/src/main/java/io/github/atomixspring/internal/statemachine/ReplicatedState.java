@@ -515,6 +515,13 @@ public final class ReplicatedState {
 	}
 
 	/**
+	 * Returns the id of the last restore of a backup, or null if there was none.
+	 */
+	public @Nullable String lastRestore() {
+		return ClusterBootstrap.BACKUP.equals(this.restored) ? null : this.restored;
+	}
+
+	/**
 	 * Returns how many pieces this state has of a restore that is not complete.
 	 */
 	public int pendingPieces() {

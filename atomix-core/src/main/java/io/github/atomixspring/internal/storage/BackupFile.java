@@ -17,9 +17,11 @@
 package io.github.atomixspring.internal.storage;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -30,6 +32,7 @@ import java.util.List;
 import io.github.atomixspring.internal.peer.CapturedState;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The format of a backup. The backup of a cluster with one partition is a snapshot file.
@@ -43,6 +46,8 @@ public final class BackupFile {
 
 	private static final int VERSION = 1;
 
+	private static final int CHUNK_BYTES = 256 << 10;
+
 	private BackupFile() {
 	}
 
@@ -54,7 +59,19 @@ public final class BackupFile {
 		DurableFiles.replace(target, (stream) -> write(stream, partitions));
 	}
 
-	static void write(OutputStream stream, List<CapturedState> partitions) throws IOException {
+	/**
+	 * Writes a backup atomically and durably, unless the disk is too full for it.
+	 * @param room checked before each chunk, with the size of that chunk
+	 */
+	public static void write(Path target, List<CapturedState> partitions, FreeSpace room) throws IOException {
+		DurableFiles.replace(target, (stream) -> {
+			OutputStream chunks = new BufferedOutputStream(new CheckedStream(stream, room), CHUNK_BYTES);
+			write(chunks, partitions);
+			chunks.flush();
+		});
+	}
+
+	private static void write(OutputStream stream, List<CapturedState> partitions) throws IOException {
 		if (partitions.size() > 1) {
 			DataOutputStream header = new DataOutputStream(stream);
 			header.writeInt(MAGIC);
@@ -114,10 +131,50 @@ public final class BackupFile {
 		}
 	}
 
+	/**
+	 * Reads only the beginning of a backup, to find the last restore before it was taken.
+	 * @return the id of that restore in the first partition, or null if there was none
+	 */
+	static @Nullable String lastRestore(Path source) throws IOException {
+		try (DataInputStream input = new DataInputStream(new BufferedInputStream(Files.newInputStream(source)))) {
+			input.mark(Integer.BYTES);
+			if (input.readInt() == MAGIC) {
+				input.skipNBytes(2 * Integer.BYTES);
+			}
+			else {
+				input.reset();
+			}
+			return SnapshotFile.lastRestore(input);
+		}
+	}
+
 	static IOException otherPartitions(int count, int partitions) {
 		return new IOException("it was taken from a cluster with " + count + " partition(s), but this one has "
 				+ partitions + ", so primitives would be looked up in the wrong partitions. "
 				+ "Restore it into a cluster with atomix.partitions=" + count);
+	}
+
+	private static final class CheckedStream extends FilterOutputStream {
+
+		private final FreeSpace room;
+
+		CheckedStream(OutputStream stream, FreeSpace room) {
+			super(stream);
+			this.room = room;
+		}
+
+		@Override
+		public void write(int value) throws IOException {
+			write(new byte[] { (byte) value }, 0, 1);
+		}
+
+		@Override
+		public void write(byte[] bytes, int offset, int length) throws IOException {
+			this.room.require(length);
+			this.out.write(bytes, offset, length);
+			this.out.flush();
+		}
+
 	}
 
 }

@@ -16,11 +16,8 @@
 
 package io.github.atomixspring.internal.storage;
 
-import java.io.BufferedOutputStream;
-import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,11 +30,13 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.github.atomixspring.internal.digest.Sha256;
 import io.github.atomixspring.internal.peer.CapturedState;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,8 +62,6 @@ public final class ScheduledBackupFiles {
 	private static final int MAX_NAME_PART = 20;
 
 	private static final int ID_LENGTH = 8;
-
-	private static final int CHUNK_BYTES = 256 << 10;
 
 	private final Path directory;
 
@@ -143,12 +140,36 @@ public final class ScheduledBackupFiles {
 		long number = Math.max(previous + 1, states.stream().mapToLong(CapturedState::index).sum());
 		Path file = this.directory
 			.resolve(String.format(Locale.ROOT, "%s%s-%012d-%s.backup", this.prefix, id, number, TIME.format(time)));
-		DurableFiles.replace(file, (stream) -> {
-			OutputStream chunks = new BufferedOutputStream(new CheckedStream(stream), CHUNK_BYTES);
-			BackupFile.write(chunks, states);
-			chunks.flush();
-		});
+		AtomicLong size = new AtomicLong();
+		BackupFile.write(file, states, (chunk) -> checkChunk(chunk, size.addAndGet(chunk)));
 		return new Entry(file, id, number, time);
+	}
+
+	private void checkChunk(long chunk, long sizeOfFile) throws IOException {
+		if (this.aborted) {
+			throw new InterruptedIOException("the member is stopping");
+		}
+		// The next snapshot is as large as the backup, and the log cannot be purged
+		// without it.
+		if (this.space.free(this.directory) - chunk < this.reserve + sizeOfFile) {
+			throw new IOException("its disk is too full, since a backup must leave room for a snapshot and for the "
+					+ StorageGuard.megabytes(this.reserve) + " of atomix.storage.min-free-space");
+		}
+	}
+
+	/**
+	 * Returns the id of the last restore before a file was written, or null if there was
+	 * none or the file cannot be read.
+	 */
+	public @Nullable String lastRestore(Entry entry) {
+		try {
+			return BackupFile.lastRestore(entry.file());
+		}
+		catch (IOException | RuntimeException ex) {
+			// A damaged file must not stop the backups that replace it.
+			logger.debug("The scheduled backup {} cannot be read", entry.file(), ex);
+			return null;
+		}
 	}
 
 	/**
@@ -176,43 +197,6 @@ public final class ScheduledBackupFiles {
 
 		public boolean belongsTo(String clusterId) {
 			return clusterId.startsWith(this.cluster);
-		}
-
-	}
-
-	/**
-	 * Checks before each chunk that the backup may go on.
-	 */
-	private final class CheckedStream extends FilterOutputStream {
-
-		private long size;
-
-		CheckedStream(OutputStream stream) {
-			super(stream);
-		}
-
-		@Override
-		public void write(int value) throws IOException {
-			write(new byte[] { (byte) value }, 0, 1);
-		}
-
-		@Override
-		public void write(byte[] bytes, int offset, int length) throws IOException {
-			if (ScheduledBackupFiles.this.aborted) {
-				throw new InterruptedIOException("the member is stopping");
-			}
-			this.size += length;
-			// The next snapshot is as large as the backup, and the log cannot be purged
-			// without it.
-			long needed = ScheduledBackupFiles.this.reserve + this.size;
-			long free = ScheduledBackupFiles.this.space.free(ScheduledBackupFiles.this.directory);
-			if (free - length < needed) {
-				throw new IOException("its disk is too full, since a backup must leave room for a snapshot and for the "
-						+ StorageGuard.megabytes(ScheduledBackupFiles.this.reserve)
-						+ " of atomix.storage.min-free-space");
-			}
-			this.out.write(bytes, offset, length);
-			this.out.flush();
 		}
 
 	}

@@ -179,6 +179,25 @@ public final class SnapshotFile {
 	}
 
 	/**
+	 * Reads the id of the last restore, or null, from the first parts of a snapshot.
+	 */
+	static @Nullable String lastRestore(DataInputStream input) throws IOException {
+		if (input.readInt() != MAGIC || input.readInt() > VERSION) {
+			throw new IOException("it does not begin like a snapshot that this release can read");
+		}
+		for (Iterator<SnapshotPart> parts = new PartReader(input, UNCHECKED); parts.hasNext();) {
+			SnapshotPart part = parts.next();
+			if (part instanceof SnapshotPart.Restored restored) {
+				return restored.backup();
+			}
+			if (part instanceof SnapshotPart.Session || part instanceof SnapshotPart.Primitive) {
+				break;
+			}
+		}
+		return null;
+	}
+
+	/**
 	 * Encodes a part as it is in a file.
 	 */
 	public static byte[] encode(SnapshotPart part) {

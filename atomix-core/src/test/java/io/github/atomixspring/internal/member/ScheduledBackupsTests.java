@@ -22,7 +22,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
@@ -36,7 +38,12 @@ import io.github.atomixspring.testing.VirtualProcess;
 import io.github.atomixspring.testing.VirtualTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -277,6 +284,107 @@ class ScheduledBackupsTests {
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "/data, ~/backups, working directory", "data, data/backups, inside", "/data, /data, inside",
+			"/data, /other/../data/backups, inside", "/data, /link/backups, inside", "/data, /data-backups,",
+			"data, backups," })
+	@DisabledOnOs(OS.WINDOWS)
+	void directoryThatWouldBeLostGetsAWarning(String data, String backups, String warning) throws IOException {
+		Files.createSymbolicLink(this.directory.resolve("link"), Files.createDirectory(this.directory.resolve("data")));
+		Function<String, Path> path = (text) -> Path.of(text.startsWith("/") ? this.directory + text : text);
+		this.source.caughtUp = false;
+		try (LogWatch log = new LogWatch()) {
+			new ScheduledBackups(config("shop", "n1", path.apply(data)),
+					new BackupSchedule(path.apply(backups), HOUR, 1), this.source, this.space)
+				.start();
+			assertThat(log.warnings()).filteredOn((line) -> line.contains("atomix.storage.backup-directory"))
+				.hasSize((warning != null) ? 1 : 0)
+				.allMatch((line) -> line.contains(warning) && line.contains(backups));
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void oneBackupFollowsARestoreAlthoughTheMemberRestarts(int partitions) {
+		this.retention = 1;
+		this.source.states = Collections.nCopies(partitions, TestStates.state(0));
+		runFor(MINUTE);
+		this.source.restore("first");
+		runFor(MINUTE);
+		assertThat(names()).hasSize(2);
+		runFor(MINUTE);
+		assertThat(this.source.captures).isEqualTo(2);
+	}
+
+	@Test
+	void restoreEndsTheWaitOfANewCluster() {
+		runFor(MINUTE);
+		this.source.form("bbbbbbbb");
+		this.source.restore("beginning");
+		start();
+		assertThat(names()).hasSize(1);
+		this.source.restore("first");
+		this.time.runFor(MINUTE);
+		assertThat(names()).hasSize(2);
+	}
+
+	@Test
+	void tryingSeveralFilesPushesOutNoneAndTheTrialsAreDeletedFirst() {
+		this.retention = 4;
+		ScheduledBackups backups = start();
+		this.time.runFor(HOUR.multipliedBy(3));
+		List<String> before = names();
+		restoreEachMinute(4);
+		assertThat(names()).hasSize(8).containsAll(before);
+		Path ofLastRestore = backups.status().newestFile();
+		this.time.runFor(HOUR);
+		assertThat(names()).hasSize(4).containsAll(before.subList(2, 4));
+		assertThat(ofLastRestore).exists();
+	}
+
+	@Test
+	void frequentRestoresDoNotPileUpFiles() {
+		start();
+		restoreEachMinute(20);
+		assertThat(names()).hasSize(this.retention + ScheduledBackups.MAX_EXTRA_FILES);
+		this.time.runFor(HOUR);
+		assertThat(names()).hasSize(this.retention);
+	}
+
+	@Test
+	void unreadableFilesNeitherPreventNorRepeatTheBackupOfARestore() throws IOException {
+		ScheduledBackups backups = start();
+		this.source.restore("first");
+		for (int i = 0; i < 3; i++) {
+			Path file = backups.status().newestFile();
+			Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 14));
+			this.time.runFor(MINUTE);
+		}
+		assertThat(names()).hasSize(2);
+		assertThat(backups.status().problem()).isNull();
+	}
+
+	@Test
+	void fileThatWasPutBackStaysUntilTheNextBackupIsDue() throws IOException {
+		runFor(MINUTE);
+		Path old = this.directory.resolve(names().get(0));
+		byte[] bytes = Files.readAllBytes(old);
+		runFor(HOUR.multipliedBy(3));
+		assertThat(old).doesNotExist();
+		Files.write(old, bytes);
+		runFor(Duration.ofMinutes(58));
+		assertThat(old).exists();
+		runFor(MINUTE);
+		assertThat(old).doesNotExist();
+	}
+
+	private void restoreEachMinute(int times) {
+		for (int i = 0; i < times; i++) {
+			this.source.restore("restore-" + i);
+			this.time.runFor(MINUTE);
+		}
+	}
+
 	private ServerConfig config(String cluster, String id, Path data) {
 		return TestConfig.of(cluster, id, List.of(new Member(id, "127.0.0.1", 5679)), data)
 			.withScheduler(this.process)
@@ -321,6 +429,10 @@ class ScheduledBackupsTests {
 
 		private int captures;
 
+		void restore(String id) {
+			this.states = Collections.nCopies(this.states.size(), TestStates.restored(id));
+		}
+
 		void form(String id) {
 			this.cluster = id;
 			this.formedAt = ScheduledBackupsTests.this.time.now();
@@ -339,6 +451,11 @@ class ScheduledBackupsTests {
 		@Override
 		public Duration runningTime() {
 			return Duration.ofNanos(ScheduledBackupsTests.this.time.now() - this.formedAt);
+		}
+
+		@Override
+		public String lastRestore() {
+			return this.states.get(0).lastRestore();
 		}
 
 		@Override

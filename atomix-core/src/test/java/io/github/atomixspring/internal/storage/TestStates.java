@@ -17,9 +17,11 @@
 package io.github.atomixspring.internal.storage;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 import io.github.atomixspring.internal.protocol.Condition;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.MessageCodec;
@@ -48,6 +50,21 @@ public final class TestStates {
 			state.apply(MessageCodec.LOG_ENTRY.encode(
 					new LogEntry(1, 0, List.of(new LogEntry.Batch(1, i - 1, 0, List.of(new Sequenced(i, command)))))));
 		}
+		return state;
+	}
+
+	/**
+	 * Returns a state after the restore with the given id.
+	 */
+	public static ReplicatedState restored(String id) {
+		List<byte[]> content = new ArrayList<>();
+		state(3).capture().forEachRemaining((part) -> content.add(SnapshotFile.encode(part)));
+		ReplicatedState state = new ReplicatedState();
+		for (int level = FeatureLevel.RESTORE; level <= FeatureLevel.LATEST; level++) {
+			state.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, 0, List.of(new LogEntry.Raise(level)))));
+		}
+		state.apply(MessageCodec.LOG_ENTRY
+			.encode(new LogEntry(1, 0, List.of(new LogEntry.Restore(id, true, 0, true, content)))));
 		return state;
 	}
 
