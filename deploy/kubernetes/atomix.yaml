@@ -171,7 +171,7 @@ spec:
             - name: ATOMIX_STORAGE_DIRECTORY
               value: /var/lib/atomix/data
             # A recovery renames the data directory, so the backups are next to it.
-            # See docs/setups/backups.md.
+            # See docs/production/backups.md.
             - name: ATOMIX_STORAGE_BACKUPDIRECTORY
               value: /var/lib/atomix/backups
             - name: ATOMIX_STORAGE_BACKUPINTERVAL

@@ -45,7 +45,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Operates standalone servers with the variables and commands that
- * {@code docs/setups/changing-members.md} prints. Only addresses and directories differ.
+ * {@code docs/setups/changing-members.md} and {@code docs/production/backups.md} print.
+ * Only addresses and directories differ.
  */
 @Tag("full-length")
 @EnabledOnOs(OS.LINUX)
@@ -53,7 +54,7 @@ class ServerOperationsIntegrationTests {
 
 	private static final Path PAGE = Path.of("../docs/setups/changing-members.md");
 
-	private static final Path PROGRESS_PAGE = Path.of("../docs/production/planned-changes.md");
+	private static final Path BACKUPS_PAGE = Path.of("../docs/production/backups.md");
 
 	/**
 	 * Stands for the address at which others reach a pod.
@@ -86,8 +87,8 @@ class ServerOperationsIntegrationTests {
 		Files.move(this.root.resolve("n1"), Files.createDirectories(this.root.resolve("backups")).resolve("survivor"));
 		try (ConfigurableApplicationContext service = startService()) {
 			assertThat(stock(service)).isEmpty();
-			assertThat(run("/restore", this.servicePort, 0)).contains("DONE");
-			String progress = block(PROGRESS_PAGE, "\"restore\":").replace(":8080", ":" + this.servicePort);
+			assertThat(run("survivor", this.servicePort, 0)).contains("DONE");
+			String progress = block("\"restore\":").replace(":8080", ":" + this.servicePort);
 			assertThat(shell(progress, 0)).contains("\"state\":\"DONE\"", "\"percent\":100", "survivor");
 			assertThat(shell("curl -sS http://127.0.0.1:" + this.servicePort + "/actuator/atomix", 0))
 				.contains("\"leader\":\"n1\"", "\"problems\":")
@@ -134,12 +135,8 @@ class ServerOperationsIntegrationTests {
 	}
 
 	private String block(String marker) throws IOException {
-		return block(PAGE, marker);
-	}
-
-	private String block(Path page, String marker) throws IOException {
 		return Pattern.compile("(?s)```sh\n(.*?)```")
-			.matcher(Files.readString(page))
+			.matcher(Files.readString(PAGE) + Files.readString(BACKUPS_PAGE))
 			.results()
 			.map((block) -> block.group(1))
 			.filter((block) -> block.contains(marker))
