@@ -21,6 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+
+import io.github.atomixspring.internal.net.session.Link;
 
 /**
  * Holds links until an election is over. If they were redirected at once, their sessions
@@ -29,13 +32,18 @@ import java.util.function.BooleanSupplier;
  * <p>
  * All links share one timeout, and once it has expired no link waits until a leader is
  * known: a partitioned member must not keep sessions from reaching the other members.
- * Used by one thread at a time.
+ * With many sessions, whose handshakes cost the most, the timeout is repeated a few
+ * times. Used by one thread at a time.
  */
 final class ElectionWaitQueue {
+
+	static final int MAX_TIMEOUTS = 6;
 
 	private final Map<GatewayLink, Runnable> answers = new LinkedHashMap<>();
 
 	private final BooleanSupplier electing;
+
+	private final IntSupplier sessions;
 
 	private final Executor timer;
 
@@ -44,11 +52,18 @@ final class ElectionWaitQueue {
 	private long waits;
 
 	/**
+	 * Whether this member has led until this election. It is then likely to be cut off.
+	 */
+	private boolean deposed;
+
+	/**
 	 * Creates an empty queue.
 	 * @param electing tells whether an election is in progress
+	 * @param sessions tells how many sessions are open
 	 * @param timer runs a task after the timeout
 	 */
-	ElectionWaitQueue(BooleanSupplier electing, Executor timer) {
+	ElectionWaitQueue(BooleanSupplier electing, IntSupplier sessions, Executor timer) {
+		this.sessions = sessions;
 		this.electing = electing;
 		this.timer = timer;
 	}
@@ -58,6 +73,7 @@ final class ElectionWaitQueue {
 	 * @param answer replaces an earlier answer for the same link
 	 */
 	void enter(GatewayLink link, Runnable answer) {
+		this.deposed |= link.isClosed();
 		this.answers.put(link, answer);
 		checkElection();
 	}
@@ -69,11 +85,12 @@ final class ElectionWaitQueue {
 	void checkElection() {
 		if (!this.electing.getAsBoolean()) {
 			this.state = State.IDLE;
+			this.deposed = false;
 		}
 		else if (this.state == State.IDLE && !this.answers.isEmpty()) {
 			this.state = State.WAITING;
 			long wait = ++this.waits;
-			this.timer.execute(() -> expire(wait));
+			this.timer.execute(() -> expire(wait, 1));
 		}
 		if (this.state != State.WAITING) {
 			List<Runnable> due = List.copyOf(this.answers.values());
@@ -82,9 +99,15 @@ final class ElectionWaitQueue {
 		}
 	}
 
-	private void expire(long wait) {
+	private void expire(long wait, int timeouts) {
 		if (this.state == State.WAITING && this.waits == wait) {
-			this.state = State.EXPIRED;
+			if (timeouts < MAX_TIMEOUTS && this.sessions.getAsInt() > Link.FEW_SESSIONS && !this.deposed) {
+				this.timer.execute(() -> expire(wait, timeouts + 1));
+				List.copyOf(this.answers.keySet()).forEach(GatewayLink::ping);
+			}
+			else {
+				this.state = State.EXPIRED;
+			}
 			checkElection();
 		}
 	}

@@ -124,18 +124,19 @@ public final class Connection implements FrameSink, Backlog {
 	}
 
 	/**
-	 * Returns a connection whose preface was read, which {@link #start()} serves.
+	 * Returns a connection whose preface was echoed, which {@link #start()} serves.
 	 * @param name the name of its thread
 	 * @param channel its channel, which the caller closes in the end
+	 * @param first the bytes that were read after the preface
 	 * @param tls its engine, or null for plain text
 	 * @param service is asked when TLS is established and the greeting has come
 	 * @param end is told last, with the failure if there is one
 	 */
-	public static Connection from(String name, SocketChannel channel, @Nullable SSLEngine tls, WireService service,
-			Consumer<@Nullable Throwable> end) {
+	public static Connection from(String name, SocketChannel channel, ByteBuffer first, @Nullable SSLEngine tls,
+			WireService service, Consumer<@Nullable Throwable> end) {
 		return new Connection(name, (connection) -> {
 			try {
-				connection.accept(channel, tls, service);
+				connection.accept(channel, first, tls, service);
 			}
 			finally {
 				end.accept(connection.failure.get());
@@ -148,6 +149,15 @@ public final class Connection implements FrameSink, Backlog {
 	 */
 	public void start() {
 		this.thread.start();
+	}
+
+	/**
+	 * Returns the nanoseconds since bytes last arrived, or {@link Long#MAX_VALUE} if none
+	 * have.
+	 */
+	public long silence() {
+		SocketStream current = this.socket;
+		return (current != null) ? current.silence() : Long.MAX_VALUE;
 	}
 
 	private void connect(Member member, @Nullable Supplier<SSLEngine> tls, Greeting greeting) {
@@ -186,7 +196,7 @@ public final class Connection implements FrameSink, Backlog {
 					throw new ViolationException("it speaks another protocol");
 				}
 			}
-			ByteStream stream = secure(plain, (tls != null) ? tls.get() : null);
+			ByteStream stream = secure(plain, (tls != null) ? greeting.announce(tls.get()) : null);
 			FrameReader reader = new FrameReader(stream);
 			write(stream, greeting);
 			if (!readGreeting(reader).equals(greeting)) {
@@ -214,10 +224,10 @@ public final class Connection implements FrameSink, Backlog {
 		}
 	}
 
-	private void accept(SocketChannel channel, @Nullable SSLEngine tls, WireService service) {
+	private void accept(SocketChannel channel, ByteBuffer first, @Nullable SSLEngine tls, WireService service) {
 		try (SocketStream plain = new SocketStream(channel)) {
 			this.socket = plain;
-			plain.write(ByteBuffer.wrap(Greeting.preface(tls != null)));
+			plain.unread(first);
 			ByteStream stream = secure(plain, tls);
 			FrameReader reader = new FrameReader(stream);
 			Greeting greeting = readGreeting(reader);

@@ -20,6 +20,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+
 /**
  * The first frame of a connection. A member that accepts it sends it back.
  *
@@ -53,6 +56,18 @@ public record Greeting(byte service, int partition, String node) {
 
 	static final int MAX_BYTES = 1024;
 
+	/**
+	 * What members offer with ALPN, because the greeting only follows the TLS handshake.
+	 * No member selects it.
+	 */
+	private static final String MEMBER_PROTOCOL = "atomix/member";
+
+	/**
+	 * What the other connections offer with ALPN, to say that they skip pings before the
+	 * first TLS record.
+	 */
+	private static final String CLIENT_PROTOCOL = "atomix/client";
+
 	private static final int HEADER = 1 + Integer.BYTES;
 
 	/**
@@ -63,6 +78,44 @@ public record Greeting(byte service, int partition, String node) {
 	 */
 	public static byte[] preface(boolean tls) {
 		return ("ATOMIX WIRE/1 " + ((tls) ? "SECURE" : "SIMPLE") + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+	}
+
+	/**
+	 * Returns whether a connection claims to be for the log or for the calls of a member.
+	 * The claim is not authenticated, so it may only decide the order of handshakes.
+	 * @param first the first bytes after the preface: a greeting, or a TLS ClientHello
+	 */
+	public static boolean claimsMember(byte[] first, boolean tls) {
+		return (tls) ? offers(first, MEMBER_PROTOCOL)
+				: first.length > Integer.BYTES && isForMembers(first[Integer.BYTES]);
+	}
+
+	/**
+	 * Returns whether a client may be sent pings before its handshake begins.
+	 * @param first the first bytes after the preface
+	 */
+	public static boolean acceptsPings(byte[] first, boolean tls) {
+		return !tls || offers(first, CLIENT_PROTOCOL);
+	}
+
+	// The names have a slash, so no host name in the ClientHello contains them.
+	private static boolean offers(byte[] hello, String protocol) {
+		return new String(hello, StandardCharsets.ISO_8859_1).contains(protocol);
+	}
+
+	private static boolean isForMembers(byte service) {
+		return service == LOG || service == CALLS;
+	}
+
+	/**
+	 * Has an engine say in its ClientHello what the connection is for.
+	 */
+	SSLEngine announce(SSLEngine engine) {
+		SSLParameters parameters = engine.getSSLParameters();
+		parameters
+			.setApplicationProtocols(new String[] { (isForMembers(this.service)) ? MEMBER_PROTOCOL : CLIENT_PROTOCOL });
+		engine.setSSLParameters(parameters);
+		return engine;
 	}
 
 	static Greeting decode(byte[] frame) throws IOException {

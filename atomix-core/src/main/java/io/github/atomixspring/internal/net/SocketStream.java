@@ -67,6 +67,13 @@ final class SocketStream implements ByteStream, AutoCloseable {
 	private volatile int backlogBytes;
 
 	/**
+	 * When bytes last arrived, or 0.
+	 */
+	private volatile long receivedAt;
+
+	private ByteBuffer unread = ByteBuffer.allocate(0);
+
+	/**
 	 * Whether some of the backlog has left since that was last asked. Only for the
 	 * reading thread.
 	 */
@@ -96,14 +103,35 @@ final class SocketStream implements ByteStream, AutoCloseable {
 		}
 	}
 
+	/**
+	 * Puts back bytes that were read from the channel before this stream existed.
+	 */
+	void unread(ByteBuffer bytes) {
+		this.unread = bytes;
+	}
+
+	long silence() {
+		long last = this.receivedAt;
+		return (last != 0) ? System.nanoTime() - last : Long.MAX_VALUE;
+	}
+
 	@Override
 	public boolean read(ByteBuffer target) throws IOException {
+		if (this.unread.hasRemaining()) {
+			while (this.unread.hasRemaining() && target.hasRemaining()) {
+				target.put(this.unread.get());
+			}
+			return true;
+		}
 		awaitAndWrite(SelectionKey.OP_READ);
 		int count = this.channel.read(part(target));
 		if (count < 0) {
 			throw new EOFException("the other end has closed the connection");
 		}
 		target.position(target.position() + count);
+		if (count > 0) {
+			this.receivedAt = System.nanoTime();
+		}
 		return count > 0;
 	}
 

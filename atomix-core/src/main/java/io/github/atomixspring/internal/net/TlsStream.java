@@ -44,9 +44,15 @@ final class TlsStream implements ByteStream {
 
 	private final SSLEngine engine;
 
+	/**
+	 * Whether the member has yet to begin its handshake. It may send pings until then.
+	 */
+	private boolean queued;
+
 	TlsStream(ByteStream stream, SSLEngine engine) throws IOException {
 		this.stream = stream;
 		this.engine = engine;
+		this.queued = engine.getUseClientMode();
 		engine.beginHandshake();
 		respond();
 	}
@@ -77,6 +83,13 @@ final class TlsStream implements ByteStream {
 	private boolean receive() throws IOException {
 		boolean any = this.stream.read(this.received.compact());
 		this.received.flip();
+		// A ping consists of zeros, and no record begins with one.
+		while (this.queued && this.received.hasRemaining()) {
+			if (this.received.mark().get() != 0) {
+				this.received.reset();
+				this.queued = false;
+			}
+		}
 		return any;
 	}
 

@@ -190,6 +190,13 @@ public final class RegistryConnector implements Connector {
 		// The next link reads the registry.
 	}
 
+	@Override
+	public synchronized void avoid(@Nullable String address) {
+		if (address != null && this.addresses.contains(address)) {
+			this.next = this.addresses.indexOf(address);
+		}
+	}
+
 	public RegistryStatus status() {
 		Source current = this.source;
 		if (current == null) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One link of a session, from the first attempt to open it to its end. The stage is
- * guarded by the lock of the session; the link itself is only touched by the outbound
+ * guarded by the lock of the session; the link itself is only changed by the outbound
  * queue, one task at a time.
  */
 final class SessionLink implements LinkHandler {
@@ -53,7 +53,7 @@ final class SessionLink implements LinkHandler {
 
 	private volatile @Nullable String address;
 
-	private @Nullable Link link;
+	private volatile @Nullable Link link;
 
 	SessionLink(Connector connector, LeaderConnection owner) {
 		this.connector = connector;
@@ -89,6 +89,15 @@ final class SessionLink implements LinkHandler {
 	 */
 	int nextInterval() {
 		return this.silentIntervals++;
+	}
+
+	long silence() {
+		Link target = this.link;
+		return (target != null) ? target.silence() : Long.MAX_VALUE;
+	}
+
+	@Nullable String address() {
+		return this.address;
 	}
 
 	/**

@@ -19,6 +19,8 @@ package io.github.atomixspring.internal.gateway;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.atomixspring.internal.net.session.Link;
+import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +37,10 @@ class ElectionWaitQueueTests {
 
 	private final List<String> answered = new ArrayList<>();
 
-	private final ElectionWaitQueue electionWaits = new ElectionWaitQueue(this.member::isElecting, this.timeouts::add);
+	private int sessions = Link.FEW_SESSIONS;
+
+	private final ElectionWaitQueue electionWaits = new ElectionWaitQueue(this.member::isElecting, () -> this.sessions,
+			this.timeouts::add);
 
 	@AfterEach
 	void close() {
@@ -85,6 +90,37 @@ class ElectionWaitQueueTests {
 		assertThat(this.answered).containsExactly("a");
 		this.timeouts.get(1).run();
 		assertThat(this.answered).containsExactly("a", "b");
+	}
+
+	@Test
+	void manySessionsArePingedAndWaitForSeveralTimeouts() {
+		this.sessions++;
+		electing(true);
+		TestLink client = new TestLink(this.member);
+		this.electionWaits.enter(new GatewayLink(this.member.gateway(), client), () -> this.answered.add("a"));
+		for (int i = 1; i < ElectionWaitQueue.MAX_TIMEOUTS; i++) {
+			this.timeouts.remove(0).run();
+			assertThat(client.next(ServerFrame.Answer.class).id()).isZero();
+		}
+		assertThat(this.answered).isEmpty();
+		this.timeouts.remove(0).run();
+		assertThat(this.answered).containsExactly("a");
+		assertThat(this.timeouts).isEmpty();
+	}
+
+	@Test
+	void deposedLeaderKeepsManySessionsForOnlyOneTimeoutOfThatElection() {
+		this.sessions++;
+		electing(true);
+		new GatewayLink(this.member.gateway(), new TestLink(this.member)).redirect(this.electionWaits);
+		enter("a");
+		this.timeouts.remove(0).run();
+		assertThat(this.answered).containsExactly("a");
+		electing(false);
+		electing(true);
+		enter("b");
+		this.timeouts.remove(0).run();
+		assertThat(this.answered).containsExactly("a");
 	}
 
 	private void electing(boolean on) {

@@ -34,7 +34,7 @@ class FrameDispatcherTests {
 	private final VirtualTime time = new VirtualTime(1);
 
 	private final FrameDispatcher dispatcher = new FrameDispatcher(this.time.newProcess("n1"), "n1", () -> false,
-			Duration.ZERO);
+			() -> 0, Duration.ZERO);
 
 	private final List<String> delivered = new ArrayList<>();
 

@@ -86,8 +86,10 @@ class ConnectionTests {
 		TlsConfig tls = protocol.equals("plain") ? null : TlsConfig.of(CREDENTIALS).withProtocols(List.of(protocol));
 		Connection connection = dial(tls);
 		SSLEngine engine = (tls != null) ? TlsEngines.server(tls) : null;
-		start(Connection.from("far", this.accepted, engine, (greeting, sink) -> this.far, (failure) -> {
-		}));
+		write(Greeting.preface(tls != null));
+		start(Connection.from("far", this.accepted, ByteBuffer.allocate(0), engine, (greeting, sink) -> this.far,
+				(failure) -> {
+				}));
 		return connection;
 	}
 

@@ -207,13 +207,15 @@ class HangUpsTests {
 		});
 	}
 
-	private void accept(SocketChannel socket) {
+	private void accept(SocketChannel socket) throws IOException {
 		serve(socket, (greeting, sink) -> this.far);
 	}
 
-	private void serve(SocketChannel socket, WireService service) {
-		Connection connection = Connection.from("far", socket, (this.tls != null) ? TlsEngines.server(this.tls) : null,
-				service, (failure) -> this.threads.submit(socket::shutdownOutput));
+	private void serve(SocketChannel socket, WireService service) throws IOException {
+		socket.write(ByteBuffer.wrap(Greeting.preface(this.tls != null)));
+		Connection connection = Connection.from("far", socket, ByteBuffer.allocate(0),
+				(this.tls != null) ? TlsEngines.server(this.tls) : null, service,
+				(failure) -> this.threads.submit(socket::shutdownOutput));
 		this.connections.add(connection);
 		connection.start();
 	}

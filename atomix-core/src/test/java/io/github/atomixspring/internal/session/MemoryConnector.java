@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.net.session.Connector;
@@ -82,6 +83,10 @@ final class MemoryConnector implements Connector {
 
 	private double cutRate;
 
+	private LongSupplier silence = () -> Long.MAX_VALUE;
+
+	private boolean avoided;
+
 	private Supplier<@Nullable TermReport> terms = () -> null;
 
 	MemoryConnector(Scheduler network, LinkAcceptor gateway) {
@@ -118,6 +123,23 @@ final class MemoryConnector implements Connector {
 	@Override
 	public void members(List<String> addresses) {
 		this.members.add(addresses);
+	}
+
+	@Override
+	public void avoid(@Nullable String address) {
+		this.avoided = true;
+	}
+
+	boolean hasAvoided() {
+		return this.avoided;
+	}
+
+	/**
+	 * Pretends that bytes, but no frames, arrive for some time from now on.
+	 */
+	void trickleFor(Duration duration) {
+		long end = this.network.nanoTime() + duration.toNanos();
+		this.silence = () -> Math.max(0, this.network.nanoTime() - end);
 	}
 
 	@Override
@@ -269,6 +291,11 @@ final class MemoryConnector implements Connector {
 				MemoryConnector.this.network.schedule(logged ? MemoryConnector.this.logDelayNanos : 0,
 						() -> arrive(copy));
 			}
+		}
+
+		@Override
+		public long silence() {
+			return MemoryConnector.this.silence.getAsLong();
 		}
 
 		private void arrive(ClientFrame frame) {

@@ -196,10 +196,15 @@ public final class Acceptor {
 	interface Routes {
 
 		/**
-		 * Takes a connection whose wire preface has been read.
-		 * @param tls whether the peer asks for TLS
+		 * Returns whether the wire has TLS. A peer that disagrees is disconnected.
 		 */
-		void toWire(SocketChannel socket, boolean tls);
+		boolean isSecure();
+
+		/**
+		 * Takes a connection whose wire preface has been read and echoed.
+		 * @param first the bytes that have been read after the preface
+		 */
+		void toWire(SocketChannel socket, byte[] first);
 
 		/**
 		 * Takes a connection that begins with TLS or HTTP/2.
@@ -221,6 +226,8 @@ public final class Acceptor {
 		private final Registration registration;
 
 		private byte[] first = new byte[0];
+
+		private boolean echoed;
 
 		Arrival(SocketChannel socket, SelectionKey key) {
 			this.socket = socket;
@@ -253,9 +260,12 @@ public final class Acceptor {
 		}
 
 		private void route() throws IOException {
-			if (Arrays.equals(this.first, SIMPLE) || Arrays.equals(this.first, SECURE)) {
+			if (this.echoed) {
 				release();
-				Acceptor.this.routes.toWire(this.socket, Arrays.equals(this.first, SECURE));
+				Acceptor.this.routes.toWire(this.socket, this.first);
+			}
+			else if (Arrays.equals(this.first, SIMPLE) || Arrays.equals(this.first, SECURE)) {
+				echo();
 			}
 			else if (startsWith(this.first, HTTP2) || (this.first.length > 0 && this.first[0] == TLS_HANDSHAKE)) {
 				release();
@@ -263,6 +273,17 @@ public final class Acceptor {
 			}
 			else if (Stream.of(SIMPLE, SECURE, HTTP2).noneMatch((preface) -> startsWith(preface, this.first))) {
 				Acceptor.this.refusals.refused(this.socket.getRemoteAddress(), "it does not use the Atomix protocol");
+				discard();
+			}
+		}
+
+		// The peer's next bytes tell whether it is a member. A new socket always has room
+		// for the echo.
+		private void echo() throws IOException {
+			this.echoed = Arrays.equals(this.first, SECURE) == Acceptor.this.routes.isSecure()
+					&& this.socket.write(ByteBuffer.wrap(this.first)) == this.first.length;
+			this.first = new byte[0];
+			if (!this.echoed) {
 				discard();
 			}
 		}

@@ -20,6 +20,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -76,7 +77,8 @@ public final class Port {
 				Map.of(Greeting.SESSION, (filtered != null) ? filtered.guard(sessions) : sessions, Greeting.LOG,
 						(filtered != null) ? filtered.guard(log) : log),
 				new CallService(this.node, (sender) -> (filtered != null) ? filtered.guard(sender, calls) : calls),
-				access, this.refusals);
+				access, this.refusals, this.pending,
+				SessionConnectionLimit.of(Runtime.getRuntime().maxMemory(), Path.of("/")));
 		this.fallback = new FallbackPort(this.node, () -> fallback.start(access, this.pending, this.refusals, filtered),
 				this.pending);
 	}
@@ -89,8 +91,13 @@ public final class Port {
 		this.acceptor = new Acceptor(this.node, address, this.pending, this.refusals, new Acceptor.Routes() {
 
 			@Override
-			public void toWire(SocketChannel socket, boolean tls) {
-				Port.this.wire.serve(socket, tls);
+			public boolean isSecure() {
+				return Port.this.wire.isSecure();
+			}
+
+			@Override
+			public void toWire(SocketChannel socket, byte[] first) {
+				Port.this.wire.serve(socket, first);
 			}
 
 			@Override
@@ -99,6 +106,7 @@ public final class Port {
 			}
 
 		});
+		this.wire.open();
 	}
 
 	/**

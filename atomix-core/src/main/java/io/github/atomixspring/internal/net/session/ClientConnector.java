@@ -134,6 +134,12 @@ public final class ClientConnector implements Connector {
 	}
 
 	@Override
+	public synchronized void avoid(@Nullable String address) {
+		String next = nextAddress();
+		this.leader = (next.equals(address)) ? null : next;
+	}
+
+	@Override
 	public void close() {
 		lost();
 		this.dialer.close();

@@ -115,6 +115,13 @@ public interface Connector extends AutoCloseable {
 	void lost();
 
 	/**
+	 * Has the next link pass over a member that has fallen silent, if there is another.
+	 * @param address its address as {@code host:port}, or null if that is not known
+	 */
+	default void avoid(@Nullable String address) {
+	}
+
+	/**
 	 * Closes what the connector keeps open, within a bounded time. The links are closed.
 	 * A session closes its connector with each stop and goes on to use it when it is
 	 * started again.

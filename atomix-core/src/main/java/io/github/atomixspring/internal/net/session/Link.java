@@ -25,12 +25,27 @@ import io.github.atomixspring.internal.protocol.ClientFrame;
 public interface Link {
 
 	/**
+	 * Up to this number of sessions, all can reconnect at once without slowing each other
+	 * down.
+	 */
+	int FEW_SESSIONS = 25;
+
+	/**
 	 * Sends a frame; never blocks. Frames sent after the link was closed are dropped.
 	 * Within the process, the link is the {@code internal.gateway.GatewayLink} itself.
 	 * Over the network, {@code WireLink} writes the frame, and {@link WireLinkService}
 	 * reads it and passes it to that link.
 	 */
 	void send(ClientFrame frame);
+
+	/**
+	 * Returns the nanoseconds since bytes last arrived, also those of a TLS handshake.
+	 * Any thread may ask.
+	 * @return {@link Long#MAX_VALUE} if none have, or if the link cannot tell
+	 */
+	default long silence() {
+		return Long.MAX_VALUE;
+	}
 
 	/**
 	 * Closes the link. The handler is told unless it was told before.

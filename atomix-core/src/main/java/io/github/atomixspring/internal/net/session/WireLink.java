@@ -82,6 +82,11 @@ final class WireLink implements Link, FrameHandler {
 	}
 
 	@Override
+	public long silence() {
+		return this.connection.silence();
+	}
+
+	@Override
 	public synchronized void close() {
 		this.early = null;
 		this.connection.abort(new IOException("the link was closed"));

@@ -16,7 +16,10 @@
 
 package io.github.atomixspring.internal.net.server;
 
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,6 +71,8 @@ class WirePortIntegrationTests {
 
 	private final List<Connection> connections = new ArrayList<>();
 
+	private final List<Socket> sockets = new ArrayList<>();
+
 	@BeforeAll
 	static void start() {
 		secure = TestCluster.builder(1)
@@ -84,6 +89,19 @@ class WirePortIntegrationTests {
 	@AfterEach
 	void close() {
 		Connection.abortAll(this.connections);
+		this.sockets.forEach(Acceptor::close);
+	}
+
+	// Thousands of these need no threads, and few file descriptors.
+	private boolean openRawSession(Member member) throws IOException {
+		Socket socket = new Socket(member.host(), member.port());
+		this.sockets.add(socket);
+		socket.setSoTimeout((int) TestCluster.TIMEOUT.toMillis());
+		DataInputStream input = new DataInputStream(socket.getInputStream());
+		socket.getOutputStream().write(Greeting.preface(false));
+		input.skipNBytes(Greeting.preface(false).length);
+		socket.getOutputStream().write(new byte[] { 0, 0, 0, 5, Greeting.SESSION, 0, 0, 0, 0 });
+		return input.readInt() >= 0;
 	}
 
 	private RecordingHandler connect(Member member, @Nullable TlsConfig tls, byte service, byte[]... frames) {
@@ -158,14 +176,14 @@ class WirePortIntegrationTests {
 	}
 
 	@Test
-	void clientsBeyondTheLimitAreServedOverGrpcAndLeaveRoomForTheLog() {
+	void clientsBeyondTheLimitAreServedOverGrpcAndLeaveRoomForTheLog() throws IOException {
 		try (TestCluster cluster = TestCluster.of(1).start();
 				Atomix client = AtomixClient.builder().clusterName("test").members(cluster.members()).build()) {
 			Member member = cluster.members().get(0);
-			for (int i = 0; i < WirePort.MAX_CONNECTIONS; i++) {
-				assertThat(connect(member, null, Greeting.SESSION).wasAccepted()).isTrue();
+			while (openRawSession(member)) {
+				assertThat(this.sockets).hasSizeLessThanOrEqualTo(2 * SessionConnectionLimit.MAX);
 			}
-			assertThat(connect(member, null, Greeting.SESSION).wasAccepted()).isFalse();
+			assertThat(this.sockets).hasSizeGreaterThan(SessionConnectionLimit.of(Runtime.getRuntime().maxMemory(), Path.of("/")));
 			assertThat(connect(member, null, Greeting.LOG).wasAccepted()).isTrue();
 			client.start();
 			assertThat(client.atomicLong("x").incrementAndGet()).isOne();

@@ -56,6 +56,17 @@ class ClientConnectorTests {
 	}
 
 	@Test
+	void passesOverASilentMemberOnceWhereverItIsInTheRound() {
+		for (int i = 0; i < 2; i++) {
+			this.connector.avoid("127.0.0.1:1");
+			assertThat(this.connector.nextAddress()).isEqualTo("127.0.0.1:2");
+		}
+		assertThat(this.connector.nextAddress()).isEqualTo("127.0.0.1:1");
+		this.connector.avoid("127.0.0.1:1");
+		assertThat(this.connector.nextAddress()).isEqualTo("127.0.0.1:2");
+	}
+
+	@Test
 	void learnsMembersAndKeepsTheConfiguredOnes() {
 		this.connector.members(List.of("127.0.0.1:3", "127.0.0.1:2", "127.0.0.1:4"));
 		assertThat(next(4)).containsExactlyInAnyOrder("127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3", "127.0.0.1:4");
