@@ -135,6 +135,7 @@ final class Cluster implements AutoCloseable {
 	 * @throws IOException if it does not start
 	 */
 	Worker startWithCrowd() throws IOException {
+		InstanceKey.create(this.directory);
 		for (String member : this.members) {
 			launch(member);
 		}

@@ -62,6 +62,20 @@ final class InstanceKey {
 		return instanceDirectory.resolveSibling(FILE);
 	}
 
+	/**
+	 * Has the servers and clients of ZooKeeper in this process use mutual TLS.
+	 */
+	static void useForZooKeeper(Path instanceDirectory) {
+		for (String store : List.of("keyStore", "trustStore", "quorum.keyStore", "quorum.trustStore")) {
+			System.setProperty("zookeeper.ssl." + store + ".location", file(instanceDirectory).toString());
+			System.setProperty("zookeeper.ssl." + store + ".password", PASSWORD);
+		}
+		System.setProperty("zookeeper.serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
+		System.setProperty("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
+		System.setProperty("zookeeper.client.portUnification", "true");
+		System.setProperty("zookeeper.client.secure", "true");
+	}
+
 	static TlsConfig tls(Path instanceDirectory) throws IOException, GeneralSecurityException {
 		KeyStore store = KeyStore.getInstance(file(instanceDirectory).toFile(), PASSWORD.toCharArray());
 		KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());

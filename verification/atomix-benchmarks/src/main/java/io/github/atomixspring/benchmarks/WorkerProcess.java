@@ -71,6 +71,9 @@ public final class WorkerProcess {
 			SystemType type = SystemType.valueOf(args[0]);
 			String self = args[1];
 			Topology topology = Topology.parse(args[2]);
+			if (Boolean.getBoolean(ZooKeeperSystem.TLS)) {
+				InstanceKey.useForZooKeeper(Path.of(args[3]));
+			}
 			Node node = switch (self) {
 				case CLIENT -> type.client(topology);
 				case CROWD -> new Crowd(() -> type.crowdClient(topology), STAGGER, Duration.ofMinutes(1));

@@ -47,6 +47,7 @@ final class ZooKeeperMember extends QuorumPeerMain implements Node {
 				"admin.enableServer", "false", "dataDir", directory.toString()));
 		// All clients come from one address, which may have only 60 by default.
 		properties.put("maxClientCnxns", "0");
+		properties.put("sslQuorum", System.getProperty(ZooKeeperSystem.TLS, "false"));
 		for (String member : topology.members()) {
 			properties.put("server." + id(topology, member), Topology.HOST + ":" + topology.port(member, 1) + ":"
 					+ topology.port(member, 2) + ";" + Topology.HOST + ":" + topology.port(member));

@@ -48,6 +48,11 @@ final class ZooKeeperSystem implements CrowdClient {
 	 */
 	static final String SERVER = "benchmark.zookeeper.server";
 
+	/**
+	 * The system property that turns on mutual TLS for {@code --many-clients}.
+	 */
+	static final String TLS = "benchmark.zookeeper.tls";
+
 	private static final String LOCKS = "/locks/";
 
 	private static final int CREATED_AT_ONCE = 500;

@@ -33,8 +33,8 @@ import io.github.atomixspring.linearizability.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The script of a {@link CrowdRound}. Each step changes all entries of the map, and ends
- * when all clients know the result.
+ * The script of a {@link CrowdRound}. Each step changes all entries of the map or
+ * replaces the leader, and ends when all clients know the result.
  */
 final class BulkOperations {
 
@@ -104,6 +104,7 @@ final class BulkOperations {
 		bulk("put-all", first, () -> askOthers("crowd-put-all", first));
 		bulk("clear", null, () -> askOthers("crowd-clear", null));
 		step("kill-leader", second, FAILOVER, (strike) -> killLeaderAfterPutAll(strike, second));
+		step("freeze-leader", second, FAILOVER, this::freezeLeader);
 		// The entries still have the second value, so a client that hears nothing stands
 		// out.
 		bulk("expiry", null, () -> askOthers("crowd-put-all-expiring", "expiring-" + number));
@@ -129,6 +130,16 @@ final class BulkOperations {
 		strike.inEffect();
 		this.crowd.ask("crowd-write", null, ANSWER);
 		this.figures.time("kill-leader, until all clients have written", Clock.since(begin), FAILOVER);
+	}
+
+	private void freezeLeader(Strike strike) throws IOException {
+		Host leader = strike.leader();
+		long begin = System.nanoTime();
+		strike.leaderLost();
+		strike.pause(List.of(leader));
+		strike.inEffect();
+		this.crowd.ask("crowd-write", null, ANSWER);
+		this.figures.time("freeze-leader, until all clients have written", Clock.since(begin), FAILOVER);
 	}
 
 	private void step(String name, @Nullable String value, Duration lockWait, Strike.Action action) throws IOException {

@@ -29,14 +29,16 @@ import io.github.atomixspring.faults.host.Network;
 import io.github.atomixspring.faults.node.LogSize;
 import io.github.atomixspring.faults.node.NodeConfig;
 import io.github.atomixspring.faults.node.NodeProcess;
+import io.github.atomixspring.faults.node.SharedCertificate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three fixed members with many clients, which hold locks and listen to a large map.
+ * Three fixed members with a secret and many clients, which hold locks and listen to a
+ * large map.
  *
  * @param name the name of the row
  * @param clients how many clients hold locks and listen
- * @param passes how often the bulk operations and the kill are repeated
+ * @param passes how often the bulk operations and the failovers are repeated
  * @param bug the bug to plant in the members, or null
  * @param slack the factor by which a step may exceed the promised time
  */
@@ -79,6 +81,7 @@ record CrowdRound(String name, int clients, int passes, @Nullable String bug, in
 	public RoundResult play(Network network, Path directory, List<String> options) throws IOException {
 		List<String> javaOptions = new ArrayList<>(ClassArchive.options(directory.resolveSibling("classes"), options));
 		javaOptions.addAll(Round.EXIT_WITHOUT_MEMORY);
+		javaOptions.add(SharedCertificate.secretOption());
 		Figures figures = new Figures(this.slack);
 		try (Cluster cluster = new Cluster(network, directory, NodeProcess.class, javaOptions,
 				(node) -> config(node, network, directory)); Host crowd = cluster.guest("-Xmx1g")) {

@@ -123,6 +123,7 @@ final class Node implements AutoCloseable {
 		AtomixClient.Builder builder = AtomixClient.builder()
 			.clusterName(CLUSTER)
 			.nodeId(id)
+			.secret(SharedCertificate.secret())
 			.sessionTimeout(sessionTimeout)
 			.operationTimeout(operationTimeout);
 		SharedCertificate.tls().ifPresent(builder::tls);
@@ -134,12 +135,14 @@ final class Node implements AutoCloseable {
 		AtomixReplica.Builder builder = AtomixReplica.builder()
 			.clusterName(CLUSTER)
 			.nodeId(config.id())
+			.secret(SharedCertificate.secret())
 			.storageDirectory(Path.of(data))
 			.sessionTimeout(session(config))
 			.operationTimeout(OPERATION);
 		RegistryConfig found = config.registry();
 		SharedCertificate.tls()
-			.ifPresentOrElse(builder::tls, () -> builder.insecure(found == null || found.insecure()));
+			.ifPresentOrElse(builder::tls,
+					() -> builder.insecure((found != null) ? found.insecure() : SharedCertificate.secret() == null));
 		if (found == null) {
 			return fixedMember(builder.members(config.members()), config);
 		}

@@ -23,19 +23,24 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The certificate that all nodes of a run with TLS show and trust.
+ * The certificate that all nodes of a run with TLS show and trust, or the secret in its
+ * place.
  */
 public final class SharedCertificate {
 
 	private static final String PROPERTY = "faults.key-store";
+
+	private static final String SECRET_PROPERTY = "faults.secret";
 
 	private static final String NAME = "node.example";
 
@@ -60,6 +65,18 @@ public final class SharedCertificate {
 	 */
 	public static String option(Path store) {
 		return "-D" + PROPERTY + "=" + store;
+	}
+
+	/**
+	 * Returns the option of Java with which a node uses a new secret, unless it has the
+	 * certificate.
+	 */
+	public static String secretOption() {
+		return "-D" + SECRET_PROPERTY + "=" + UUID.randomUUID();
+	}
+
+	static @Nullable String secret() {
+		return (System.getProperty(PROPERTY) != null) ? null : System.getProperty(SECRET_PROPERTY);
 	}
 
 	static Optional<TlsConfig> tls() {
