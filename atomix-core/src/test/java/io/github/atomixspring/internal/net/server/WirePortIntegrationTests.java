@@ -183,7 +183,8 @@ class WirePortIntegrationTests {
 			while (openRawSession(member)) {
 				assertThat(this.sockets).hasSizeLessThanOrEqualTo(2 * SessionConnectionLimit.MAX);
 			}
-			assertThat(this.sockets).hasSizeGreaterThan(SessionConnectionLimit.of(Runtime.getRuntime().maxMemory(), Path.of("/")));
+			assertThat(this.sockets)
+				.hasSizeGreaterThan(SessionConnectionLimit.of(Runtime.getRuntime().maxMemory(), Path.of("/")));
 			assertThat(connect(member, null, Greeting.LOG).wasAccepted()).isTrue();
 			client.start();
 			assertThat(client.atomicLong("x").incrementAndGet()).isOne();
