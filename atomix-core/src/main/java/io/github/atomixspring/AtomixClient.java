@@ -51,12 +51,26 @@ import org.jspecify.annotations.Nullable;
  * Without Spring, create one with {@link #builder()}, give it the name of the cluster, a
  * node id, and the members or the registry, and call {@code start()}.
  * <p>
- * Each spare and each client keeps a connection to the Raft leader. Each of the first 256
- * costs the Raft leader one thread, three file descriptors, and 32 KiB of buffers (134
- * KiB with TLS). Further ones use HTTP/2, and cost one file descriptor and a little heap.
+ * Each spare and each client keeps a connection to the Raft leader. It costs the Raft
+ * leader one thread, three file descriptors, and 32 KiB of buffers (134 KiB with TLS).
+ * Beyond a limit that follows the heap of the Raft leader, connections use HTTP/2, and
+ * cost one file descriptor and a little heap.
+ * <p>
+ * With the default session timeout, a client also has these costs for each partition:
+ * <ul>
+ * <li>It sends a keep-alive every 2.5 seconds, which goes into the log. An idle cluster
+ * therefore still writes to its disks. More than ten instances send their keep-alives
+ * together, so that they share an fsync.
+ * <li>If it listens or has a near cache, it gets one event for each change, with a limit
+ * for bulk operations. A near cache loads its entries again after each {@code RESYNC}.
+ * <li>If it has scheduled jobs, it reads at most about two clocks of other instances each
+ * second, and about ten more for each instance that starts.
+ * <li>If it writes to a shared cache, it asks for the size of the cache about once a
+ * second.
+ * </ul>
  * <p>
  * Instances also call each other: each spare calls the voters, and the Raft leader calls
- * each spare. Such a connection costs both ends as much as one of the first 256, up to a
+ * each spare. Such a connection costs both ends as much as that of a client, up to a
  * limit beyond which it uses HTTP/2.
  *
  * @since 0.1.0

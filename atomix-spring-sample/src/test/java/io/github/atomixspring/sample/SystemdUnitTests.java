@@ -104,6 +104,7 @@ class SystemdUnitTests {
 		assertThat(one("NoNewPrivileges")).isEqualTo("yes");
 		assertThat(one("CapabilityBoundingSet")).isEmpty();
 		assertThat(Integer.parseInt(one("LimitNOFILE"))).isGreaterThanOrEqualTo(65536);
+		assertThat(Integer.parseInt(one("TasksMax"))).isGreaterThanOrEqualTo(8192);
 		assertThat(one("MemoryMax")).isEqualTo("1G");
 		// The JVM compiles.
 		assertThat(this.service).doesNotContainKey("MemoryDenyWriteExecute");

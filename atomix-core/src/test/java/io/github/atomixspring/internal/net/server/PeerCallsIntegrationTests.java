@@ -288,6 +288,7 @@ class PeerCallsIntegrationTests {
 		TlsConfig tls = TlsConfig.of(new TestAuthority("authority").issue("n1", "127.0.0.1"));
 		Deque<Runnable> timeouts = new ConcurrentLinkedDeque<>();
 		Scheduler scheduler = mock(Scheduler.class);
+		given(scheduler.newEventLoop(any())).willReturn(Scheduler.system("n1").newEventLoop("handshakes"));
 		given(scheduler.schedule(anyLong(), any())).willAnswer((call) -> {
 			Runnable timeout = call.getArgument(1);
 			timeouts.add(timeout);
