@@ -44,6 +44,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.cache.Cache;
 import org.springframework.cache.Cache.ValueRetrievalException;
 import org.springframework.cache.Cache.ValueWrapper;
 
@@ -131,7 +132,7 @@ final class CacheRules<K, E> {
 
 	private @Nullable ValueWrapper getOwn(PendingChanges<K, E> pending, K key,
 			@Nullable BiConsumer<K, Claim<E>> onMiss) {
-		ValueWrapper value = found(pending.entry(key));
+		ValueWrapper value = found(this.store.readOwn(pending, key));
 		if (value != null || (onMiss == null && !this.store.hasLoader())) {
 			return value;
 		}
@@ -199,7 +200,7 @@ final class CacheRules<K, E> {
 		boolean outage = false;
 		try {
 			PendingChanges<K, E> pending = this.transactions.covering(key);
-			seen = (pending != null) ? pending.entry(key) : this.store.read(key);
+			seen = (pending != null) ? this.store.readOwn(pending, key) : this.store.read(key);
 			ValueWrapper value = found(seen);
 			if (value != null) {
 				return (T) value.get();
@@ -208,6 +209,10 @@ final class CacheRules<K, E> {
 		catch (AtomixException ex) {
 			this.store.tolerate(ex);
 			outage = true;
+		}
+		Cache loading = this.store.loadingCache();
+		if (loading != null) {
+			return loading.get(source, loader);
 		}
 		try {
 			Call<K> call = this.loads.call(source, key, () -> CompletableFuture.completedFuture(loader.call()),
@@ -230,11 +235,15 @@ final class CacheRules<K, E> {
 		long asked = this.loads.now();
 		PendingChanges<K, E> pending = this.transactions.covering(key);
 		CompletableFuture<@Nullable E> lookup = (pending != null)
-				? CompletableFuture.completedFuture(pending.entry(key)) : this.loads.read(key, blocking);
+				? CompletableFuture.completedFuture(this.store.readOwn(pending, key)) : this.loads.read(key, blocking);
 		boolean answered = lookup.isDone() && !lookup.isCompletedExceptionally();
 		ValueWrapper hit = (answered) ? found(lookup.join()) : null;
 		if (hit != null) {
 			return CompletableFuture.completedFuture((T) hit.get());
+		}
+		Cache loading = this.store.loadingCache();
+		if (loading != null) {
+			return loading.retrieve(source, loader);
 		}
 		Call<K> call = this.loads.call(source, key, loader::get, refusals,
 				(blocking || this.policy.waitsForTurn().getAsBoolean()) ? Waiting.FOR_TURN : Waiting.NEVER);

@@ -55,17 +55,18 @@ final class CoherentCache implements Cache, Refusals {
 
 	private final CacheRules<Object, ValueWrapper> rules;
 
+	private final Cache forTarget;
+
 	private volatile Resolved resolved = new Resolved(-1, null, List.of());
 
 	CoherentCache(Atomix atomix, String name, Cache target, Evictions evictions, CachePolicy policy) {
 		this.name = name;
 		this.target = target;
 		this.evictions = evictions;
-		this.store = new LocalStore(name, target, evictions, (key) -> rules().transactions().loading(key),
-				(ex) -> rules().refused(ex));
+		this.store = new LocalStore(name, target, evictions, policy.immediatePuts(),
+				(key) -> rules().transactions().loading(key), (ex) -> rules().refused(ex));
 		this.rules = new CacheRules<>(atomix, name, this.store, policy);
-		// No one has listened for what is in it.
-		target.invalidate();
+		this.forTarget = this.store.isCustom() ? new CallerCache(this, target, this) : this;
 	}
 
 	@Override
@@ -80,6 +81,18 @@ final class CoherentCache implements Cache, Refusals {
 
 	boolean wraps(Cache cache) {
 		return this.target == cache;
+	}
+
+	boolean uses(Evictions candidate) {
+		return this.evictions == candidate;
+	}
+
+	/**
+	 * Returns this cache for a caller to whom the application's manager has given an
+	 * object.
+	 */
+	Cache forCaller(Cache own) {
+		return (this.forTarget == this || own == this.target) ? this.forTarget : new CallerCache(this, own, this);
 	}
 
 	LocalStore store() {

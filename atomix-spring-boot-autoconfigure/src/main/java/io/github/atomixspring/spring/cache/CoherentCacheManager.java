@@ -18,13 +18,14 @@ package io.github.atomixspring.spring.cache;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.cache.encoding.StableKeyRuntimeHints;
@@ -67,7 +68,7 @@ import org.springframework.util.ClassUtils;
  * other instances.
  * </ul>
  * <p>
- * A cache hit does not call the cluster. The only extra work is reading the clock. That
+ * A cache hit does not call the cluster. It finds the wrapper and reads the clock, which
  * lets an instance notice that it was frozen, for example by a long garbage collection,
  * and may have missed evictions.
  * <p>
@@ -116,6 +117,27 @@ import org.springframework.util.ClassUtils;
  * <li>An eviction waits for more than half a second: An {@code EntityManager} outside a
  * transaction, as with open-in-view, returns its connection to the pool, as it does for
  * {@code @Locked}. A transaction keeps its connection.
+ * </ul>
+ *
+ * <h2>Tenants and decorators</h2>
+ * <p>
+ * The wrapped manager is asked at each call, so it may return a cache for each tenant, or
+ * replace a cache. Another instance applies an eviction to its caches with the same
+ * {@link Cache#getName() name}. If it has none, it evicts the key for all tenants.
+ * <p>
+ * A {@code Cache} class of your own may add the tenant to each key. To find out, Atomix
+ * evicts a key with the text {@code atomix-key-probe} from it, for example before a load
+ * with {@code sync = true} and a put in a transaction. If that key does not arrive
+ * unchanged, or {@code getNativeCache()} does not show where the values are, a warning is
+ * logged, and the following applies:
+ * <ul>
+ * <li>The evictions of other instances arrive without a tenant.
+ * <li>Your cache runs the loads with {@code sync = true}, without a load timeout. Their
+ * futures are only cached if it supports {@code retrieve}.
+ * <li>A put in a transaction reaches your cache at once, but is hidden from others until
+ * the commit. What a transaction loads for a key that it has changed is not kept.
+ * <li>The entries of all tenants are cleared when a transaction commits a clear, or rolls
+ * back a put or a load.
  * </ul>
  *
  * <h2>Several cache managers</h2>
@@ -167,7 +189,7 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 
 	private final CacheManager target;
 
-	private final Map<String, CoherentCache> caches = new ConcurrentHashMap<>();
+	private final CoherentCaches caches;
 
 	private final Evictions evictions;
 
@@ -186,6 +208,8 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 		this.atomix = atomix;
 		this.target = target;
 		this.evictions = new Evictions(atomix, topic, timeout);
+		this.caches = new CoherentCaches(target, this.evictions,
+				(name, cache) -> new CoherentCache(atomix, name, cache, this.evictions, policy(name)));
 	}
 
 	/**
@@ -246,15 +270,9 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 
 	@Override
 	public @Nullable Cache getCache(String name) {
-		Cache known = this.caches.get(name);
-		return (known != null) ? known : wrap(name);
-	}
-
-	private @Nullable CoherentCache wrap(String name) {
+		// The target is asked each time, since its answer may depend on the caller.
 		Cache cache = this.target.getCache(name);
-		return (cache != null) ? this.caches.computeIfAbsent(name,
-				(absent) -> new CoherentCache(this.atomix, name, undecorated(cache), this.evictions, policy(name)))
-				: null;
+		return (cache != null) ? this.caches.find(name, undecorated(cache), true) : null;
 	}
 
 	private CachePolicy policy(String name) {
@@ -273,16 +291,27 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 	/**
 	 * Returns the cache of this manager that stands for a cache.
 	 * @param cache a cache of any manager
+	 * @param declared the names in the annotation
 	 * @return the cache, or null if it belongs neither to this manager nor to its target
 	 */
-	@Nullable CoherentCache findWrapper(Cache cache) {
-		String name = cache.getName();
-		CoherentCache wrapper = this.caches.get(name);
-		if (wrapper == null && this.target.getCacheNames().contains(name)) {
-			wrapper = wrap(name);
-		}
+	@Nullable Cache findWrapper(Cache cache, Set<String> declared) {
 		Cache direct = undecorated(cache);
-		return (wrapper != null && (wrapper == direct || wrapper.wraps(direct))) ? wrapper : null;
+		if (((direct instanceof CallerCache own) ? own.wrapper() : direct) instanceof CoherentCache wrapper) {
+			return wrapper.uses(this.evictions) ? direct : null;
+		}
+		Cache known = this.caches.find(cache.getName(), direct, false);
+		for (Iterator<String> names = declared.iterator(); known == null && names.hasNext();) {
+			known = this.caches.find(names.next(), direct, false);
+		}
+		if (known != null || !this.target.getCacheNames().contains(cache.getName())) {
+			return known;
+		}
+		// A manager that adds the tenant to a name finds the cache only by the declared
+		// one.
+		return Stream.concat(Stream.of(cache.getName()), declared.stream()).filter((name) -> {
+			Cache candidate = this.target.getCache(name);
+			return candidate != null && CoherentCaches.isSame(undecorated(candidate), direct);
+		}).findFirst().map((name) -> this.caches.find(name, direct, true)).orElse(null);
 	}
 
 	@Override
@@ -297,14 +326,11 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 	 */
 	@Override
 	public void resetCaches() {
-		Set<String> own = Set.copyOf(getCacheNames());
-		own.stream().map(this::getCache).filter(Objects::nonNull).forEach(Cache::clear);
+		List<Cache> own = Set.copyOf(getCacheNames()).stream().map(this::getCache).filter(Objects::nonNull).toList();
+		own.forEach(Cache::clear);
 		CacheTransactions.afterCommit(() -> {
-			this.caches.values()
-				.stream()
-				.filter((cache) -> !own.contains(cache.getName()))
-				.forEach((cache) -> cache.store().received(null));
-			this.evictions.send(Evictions.ALL_CACHES, null, false);
+			this.caches.clearExcept(own);
+			this.evictions.send(Evictions.ALL_CACHES, Evictions.ALL_CACHES, null, false);
 		});
 	}
 

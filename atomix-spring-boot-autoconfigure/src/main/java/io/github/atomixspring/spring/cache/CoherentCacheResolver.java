@@ -19,14 +19,11 @@ package io.github.atomixspring.spring.cache;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.BasicOperation;
-import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.util.Assert;
@@ -41,9 +38,6 @@ import org.springframework.util.Assert;
 public class CoherentCacheResolver implements CacheResolver {
 
 	private final CacheManager cacheManager;
-
-	/** Spares a hit the lookup by name. The manager never replaces a cache. */
-	private final Map<BasicOperation, CoherentCache> resolved = new ConcurrentHashMap<>();
 
 	/**
 	 * Creates a resolver.
@@ -62,10 +56,6 @@ public class CoherentCacheResolver implements CacheResolver {
 	@Override
 	public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> context) {
 		BasicOperation operation = context.getOperation();
-		CoherentCache known = this.resolved.get(operation);
-		if (known != null) {
-			return known.forOperation(operation);
-		}
 		Set<String> names = operation.getCacheNames();
 		if (names.size() == 1) {
 			return resolve(names.iterator().next(), operation);
@@ -77,15 +67,15 @@ public class CoherentCacheResolver implements CacheResolver {
 
 	private Collection<Cache> resolve(String name, BasicOperation operation) {
 		Cache cache = this.cacheManager.getCache(name);
+		Assert.notNull(cache, () -> "There is no cache '" + name + "' for " + operation);
+		return forOperation(cache, operation);
+	}
+
+	static Collection<Cache> forOperation(Cache cache, BasicOperation operation) {
 		if (cache instanceof CoherentCache coherent) {
-			if (operation instanceof CacheOperation && operation.getCacheNames().size() == 1
-					&& this.cacheManager.getClass() == CoherentCacheManager.class) {
-				this.resolved.put(operation, coherent);
-			}
 			return coherent.forOperation(operation);
 		}
-		Assert.notNull(cache, () -> "There is no cache '" + name + "' for " + operation);
-		return List.of(cache);
+		return (cache instanceof CallerCache own) ? own.forOperation(operation) : List.of(cache);
 	}
 
 }

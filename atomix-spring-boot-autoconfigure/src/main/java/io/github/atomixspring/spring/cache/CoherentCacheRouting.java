@@ -21,9 +21,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.atomixspring.internal.spring.cache.local.Evictions;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -125,9 +127,9 @@ public final class CoherentCacheRouting {
 			CacheOperationInvocationContext<?> context) {
 		List<Cache> caches = new ArrayList<>(resolved.size());
 		for (Cache cache : resolved) {
-			CoherentCache wrapper = findWrapper(cache);
+			Cache wrapper = findWrapper(cache, context.getOperation().getCacheNames());
 			if (wrapper != null) {
-				caches.addAll(wrapper.forOperation(context.getOperation()));
+				caches.addAll(CoherentCacheResolver.forOperation(wrapper, context.getOperation()));
 				continue;
 			}
 			if (!(cache instanceof InvocationCache) && this.warning.get()) {
@@ -138,9 +140,9 @@ public final class CoherentCacheRouting {
 		return caches;
 	}
 
-	private @Nullable CoherentCache findWrapper(Cache cache) {
+	private @Nullable Cache findWrapper(Cache cache, Set<String> names) {
 		for (CoherentCacheManager manager : this.managers) {
-			CoherentCache wrapper = manager.findWrapper(cache);
+			Cache wrapper = manager.findWrapper(cache, names);
 			if (wrapper != null) {
 				return wrapper;
 			}
@@ -152,7 +154,7 @@ public final class CoherentCacheRouting {
 		if (this.warning.getAndSet(false)) {
 			logger.warn("Cache annotations use " + what + " that no CoherentCacheManager wraps, so evictions may not "
 					+ "reach the other instances. Declare the cache manager of your CachingConfigurer or CacheResolver "
-					+ "as a @Bean");
+					+ "as a @Bean. " + Evictions.FORMS_FOR_TENANTS);
 		}
 	}
 

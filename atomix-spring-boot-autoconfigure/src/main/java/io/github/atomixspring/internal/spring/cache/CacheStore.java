@@ -25,6 +25,7 @@ import java.util.function.BooleanSupplier;
 import io.github.atomixspring.internal.spring.cache.PendingChanges.Limits;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.cache.Cache;
 import org.springframework.cache.Cache.ValueWrapper;
 
 /**
@@ -60,6 +61,21 @@ public interface CacheStore<K, E> {
 	@Nullable E read(K key);
 
 	CompletableFuture<@Nullable E> readAsync(K key);
+
+	/**
+	 * Reads a key that a transaction has changed.
+	 */
+	default @Nullable E readOwn(PendingChanges<K, E> transaction, K key) {
+		return transaction.entry(key);
+	}
+
+	/**
+	 * Returns the cache that has to share the loads of this caller itself, because equal
+	 * keys may belong to different tenants, or null if they do not.
+	 */
+	default @Nullable Cache loadingCache() {
+		return null;
+	}
 
 	/**
 	 * Like {@link #readAsync}, but may also wait for a value that the store itself is

@@ -45,11 +45,12 @@ class CaffeineEntries extends LocalEntries {
 
 	/**
 	 * Returns the entries of a cache.
-	 * @param target the cache, which need not be one of Caffeine
+	 * @param original the cache, which need not be one of Caffeine
+	 * @param target what takes the calls for that cache
 	 * @param onLoad is told of each key that a loader adds
 	 */
-	static LocalEntries of(Cache target, Consumer<Object> onLoad) {
-		if (!(target instanceof CaffeineCache cache)) {
+	static LocalEntries of(Cache original, Cache target, Consumer<Object> onLoad) {
+		if (!(original instanceof CaffeineCache cache)) {
 			return new LocalEntries(target);
 		}
 		return (cache.getNativeCache() instanceof LoadingCache<Object, Object> loading)
@@ -58,7 +59,7 @@ class CaffeineEntries extends LocalEntries {
 
 	@Override
 	@Nullable ValueWrapper peek(Object key) {
-		return wrap(this.caffeine.policy().getIfPresentQuietly(key));
+		return hasChangedKeys() ? null : wrap(this.caffeine.policy().getIfPresentQuietly(key));
 	}
 
 	@Override

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.spring.cache.local;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.BoundedPublisher;
@@ -60,6 +60,10 @@ public final class Evictions {
 	/** Earlier releases ignore this name, as they do any cache that they lack. */
 	public static final String ALL_CACHES = "*";
 
+	/** The advice for an application whose tenants miss evictions. */
+	public static final String FORMS_FOR_TENANTS = "To keep tenants apart, let your CacheManager bean return "
+			+ "a separate cache for each tenant, or add the tenant to the keys with a KeyGenerator";
+
 	private static final Log logger = CacheLogs.of(Evictions.class);
 
 	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
@@ -78,7 +82,8 @@ public final class Evictions {
 
 	private final Duration timeout;
 
-	private final Map<String, Consumer<@Nullable List<Key>>> caches = new ConcurrentHashMap<>();
+	/** The caches under both of their names. */
+	private final Map<String, Set<Receiver>> caches = new ConcurrentHashMap<>();
 
 	/**
 	 * The caches of which an eviction has failed, until the next attempt to clear them.
@@ -93,6 +98,8 @@ public final class Evictions {
 	private final LongAdder failures = new LongAdder();
 
 	private final AtomicBoolean warnedOfLongWait = new AtomicBoolean();
+
+	private final AtomicBoolean warnedOfChangedKeys = new AtomicBoolean();
 
 	private volatile @Nullable Duration maxWait;
 
@@ -112,12 +119,27 @@ public final class Evictions {
 		this.timeout = timeout;
 	}
 
-	/**
-	 * Adds a cache.
-	 * @param receiver takes the keys that others have evicted, or null for all
-	 */
-	void add(String cache, Consumer<@Nullable List<Key>> receiver) {
-		this.caches.put(cache, receiver);
+	public void add(Receiver cache) {
+		List.of(cache.name(), cache.ownName()).forEach((name) -> this.caches.compute(name, (same, known) -> {
+			Set<Receiver> named = (known != null) ? known : ConcurrentHashMap.newKeySet();
+			named.add(cache);
+			return named;
+		}));
+	}
+
+	public void remove(Receiver cache) {
+		List.of(cache.name(), cache.ownName())
+			.forEach((name) -> this.caches.computeIfPresent(name,
+					(same, named) -> (named.remove(cache) && named.isEmpty()) ? null : named));
+	}
+
+	void warnOfChangedKeys(String cache, Class<?> type) {
+		if (!this.warnedOfChangedKeys.getAndSet(true)) {
+			logger.warn("Cache '" + cache + "' is a " + type.getName() + ", which does not seem to pass its keys "
+					+ "unchanged to the cache that getNativeCache() returns. If its entries depend on the caller's "
+					+ "tenant, evictions do not reach them on the other instances. " + FORMS_FOR_TENANTS
+					+ ". This is logged once");
+		}
 	}
 
 	public void setMaxWait(@Nullable Duration maxWait) {
@@ -127,7 +149,7 @@ public final class Evictions {
 	public void start() {
 		RetryingRegistration<Registration> retrying = RetryingRegistration.ofListener(this.scheduler,
 				"Listener of the evictions in '" + this.topic.name() + "'",
-				() -> this.topic.async().subscribeLeased(new Receiver()).thenApply(Registration.class::cast));
+				() -> this.topic.async().subscribeLeased(new Listener()).thenApply(Registration.class::cast));
 		this.registration = retrying;
 		retrying.open();
 		this.sessionListener = this.session.addListener((id, state) -> warnIfBypassed(state));
@@ -174,16 +196,17 @@ public final class Evictions {
 	 * Evicts on the other nodes, and waits until none of them answers the old value, or
 	 * for {@code maxWait}.
 	 * @param cache the name of the cache
+	 * @param ownName the name that the cache gives itself
 	 * @param keys the keys, or null for all
 	 * @param strict whether to fail if the cluster is unavailable
 	 * @return whether they have evicted; if not, they clear the cache later
 	 */
-	public boolean send(String cache, @Nullable List<Key> keys, boolean strict) {
+	public boolean send(String cache, String ownName, @Nullable List<Key> keys, boolean strict) {
 		boolean done = false;
 		try {
 			// Only the first eviction of an outage waits for the cluster.
 			done = (strict || isCurrent() || !this.failing.contains(cache))
-					&& publish(Eviction.of(this.sender, cache, keys), strict);
+					&& publish(Eviction.of(this.sender, cache, keys).from(ownName), strict);
 			return done;
 		}
 		finally {
@@ -308,8 +331,11 @@ public final class Evictions {
 	 * @param cache the name of the cache
 	 * @param key the key if there is exactly one, or null
 	 * @param keys the keys, or null if {@code key} is sufficient
+	 * @param ownName the name that the cache gives itself if that differs, such as one
+	 * with a tenant. Earlier releases neither send nor read it
 	 */
-	public record Eviction(UUID sender, String cache, byte @Nullable [] key, @Nullable List<Key> keys) {
+	public record Eviction(UUID sender, String cache, byte @Nullable [] key, @Nullable List<Key> keys,
+			@Nullable String ownName) {
 
 		/**
 		 * With more bytes of keys than this, the whole cache is cleared.
@@ -323,13 +349,17 @@ public final class Evictions {
 
 		static Eviction of(UUID sender, String cache, @Nullable List<Key> keys) {
 			if (keys == null || keys.stream().mapToLong((key) -> key.bytes().length + KEY_OVERHEAD).sum() > MAX_BYTES) {
-				return new Eviction(sender, cache, null, null);
+				return new Eviction(sender, cache, null, null, null);
 			}
 			if (keys.size() != 1) {
-				return new Eviction(sender, cache, null, keys);
+				return new Eviction(sender, cache, null, keys, null);
 			}
 			Key only = keys.get(0);
-			return new Eviction(sender, cache, only.bytes(), (only.fingerprint() != null) ? keys : null);
+			return new Eviction(sender, cache, only.bytes(), (only.fingerprint() != null) ? keys : null, null);
+		}
+
+		Eviction from(String name) {
+			return name.equals(this.cache) ? this : new Eviction(this.sender, this.cache, this.key, this.keys, name);
 		}
 
 		@Nullable List<Key> evictedKeys() {
@@ -345,23 +375,66 @@ public final class Evictions {
 	 * @param fingerprint the {@linkplain ValueFingerprint fingerprint} of the value that
 	 * may stay, or null if none may
 	 */
-	record Key(byte[] bytes, @Nullable UUID fingerprint) {
+	public record Key(byte[] bytes, @Nullable UUID fingerprint) {
 	}
 
-	private final class Receiver implements TopicListener<Eviction> {
+	/**
+	 * A cache that takes the evictions of other instances.
+	 */
+	public interface Receiver {
+
+		/**
+		 * Returns the name that its manager was asked for.
+		 */
+		String name();
+
+		String ownName();
+
+		/**
+		 * Applies an eviction.
+		 * @param keys the keys, or null for all
+		 */
+		void received(@Nullable List<Key> keys);
+
+	}
+
+	private final class Listener implements TopicListener<Eviction> {
 
 		@Override
 		public void onMessage(Eviction eviction) {
-			Consumer<@Nullable List<Key>> cache = Evictions.this.caches.get(eviction.cache());
 			if (Evictions.this.sender.equals(eviction.sender())) {
 				return;
 			}
 			if (ALL_CACHES.equals(eviction.cache())) {
-				Evictions.this.caches.values().forEach((each) -> each.accept(null));
+				clearAll();
 			}
-			else if (cache != null) {
-				cache.accept(eviction.evictedKeys());
+			else {
+				receivers(eviction.cache(), eviction.ownName())
+					.forEach((cache) -> cache.received(eviction.evictedKeys()));
 			}
+		}
+
+		private Set<Receiver> receivers(String name, @Nullable String ownName) {
+			Set<Receiver> found = new HashSet<>((ownName != null) ? named(ownName) : Set.of());
+			found.removeIf((cache) -> !cache.name().equals(name) && !cache.name().equals(ownName));
+			// An unknown name need not be a tenant's: it may differ by instance or
+			// version.
+			if (found.stream().noneMatch((cache) -> cache.name().equals(name))) {
+				found.addAll(named(name));
+			}
+			return found;
+		}
+
+		private Set<Receiver> named(String name) {
+			return Evictions.this.caches.getOrDefault(name, Set.of());
+		}
+
+		private void clearAll() {
+			Evictions.this.caches.values()
+				.stream()
+				.flatMap(Set::stream)
+				.distinct()
+				.forEach((cache) -> cache.received(null));
 		}
 
 		@Override
@@ -369,7 +442,7 @@ public final class Evictions {
 			if (Evictions.this.subscription != null) {
 				logger.info("Local caches are cleared, since this instance may have missed evictions");
 			}
-			Evictions.this.caches.values().forEach((cache) -> cache.accept(null));
+			clearAll();
 		}
 
 	}

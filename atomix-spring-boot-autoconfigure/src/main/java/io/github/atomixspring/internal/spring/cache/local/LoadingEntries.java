@@ -58,14 +58,22 @@ final class LoadingEntries extends CaffeineEntries {
 	@Override
 	@Nullable ValueWrapper find(Object key) {
 		long before = this.privateLoads.get();
-		ValueWrapper found = isLoading(key) ? null : wrap(this.caffeine.getIfPresent(key));
+		ValueWrapper found = isLoading(key) ? null : findPresent(key);
 		// A private load may have begun between the check and the read.
 		return (this.privateLoads.get() != before) ? null : found;
 	}
 
+	// Only a subclass of CaffeineCache knows which entry a key means for this caller.
+	private @Nullable ValueWrapper findPresent(Object key) {
+		if (this.target instanceof CustomCache && peek(key) != null) {
+			return this.target.get(key);
+		}
+		return hasChangedKeys() ? null : wrap(this.caffeine.getIfPresent(key));
+	}
+
 	@Override
 	boolean remove(Object key) {
-		return !isLoading(key) && super.remove(key);
+		return (hasChangedKeys() || !isLoading(key)) && super.remove(key);
 	}
 
 	@Override

@@ -131,6 +131,10 @@ class LocalEntries {
 		return this.lock.readLock();
 	}
 
+	final boolean hasChangedKeys() {
+		return this.target instanceof CustomCache custom && custom.hasChangedKeys();
+	}
+
 	final long stamp() {
 		return this.stamp;
 	}
@@ -199,11 +203,22 @@ class LocalEntries {
 	}
 
 	final boolean storeReserved(Object key, @Nullable Object value, Object owner) {
+		return ifReserved(key, owner, () -> store(key, value, this.stamp, null));
+	}
+
+	/**
+	 * Leaves the value of a transaction in its place, and keeps older loads out.
+	 */
+	final boolean keepReserved(Object key, Object owner) {
+		return ifReserved(key, owner, () -> this.evicted.set(slot(key), nextStamp(owner)));
+	}
+
+	final boolean ifReserved(Object key, Object owner, Runnable action) {
 		return exclusively(() -> {
 			Reserved place = this.reserved.get(key);
 			boolean held = place != null && place.owner() == owner;
 			if (held) {
-				store(key, value, this.stamp, null);
+				action.run();
 			}
 			return held;
 		});

@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.cache.CacheLogs;
@@ -56,7 +57,7 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	private static final Log logger = CacheLogs.of(LocalStore.class);
 
-	private static final boolean CAFFEINE = Stream
+	static final boolean CAFFEINE = Stream
 		.of("com.github.benmanes.caffeine.cache.Cache", "org.springframework.cache.caffeine.CaffeineCache")
 		.allMatch((name) -> ClassUtils.isPresent(name, LocalStore.class.getClassLoader()));
 
@@ -67,6 +68,10 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	private static final int EVICTING_PUTS_TO_WARN = 20;
 
 	private final String name;
+
+	private final String ownName;
+
+	private final boolean immediatePuts;
 
 	private final LocalEntries entries;
 
@@ -86,19 +91,59 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	/**
 	 * Creates a store.
+	 * @param immediatePuts whether puts do not wait for a commit
 	 * @param onLoad is told of each key that the target's own loader adds
 	 * @param onRefusal is told if the target refuses a value after a commit
 	 */
-	public LocalStore(String name, Cache target, Evictions evictions, Consumer<Object> onLoad,
+	public LocalStore(String name, Cache target, Evictions evictions, boolean immediatePuts, Consumer<Object> onLoad,
 			Consumer<RuntimeException> onRefusal) {
 		this.name = name;
-		this.target = target;
+		this.ownName = Objects.requireNonNullElse(target.getName(), name);
+		this.immediatePuts = immediatePuts;
+		this.target = NativeCaches.isAdapter(target) ? target : new CustomCache(target, (all) -> {
+			// The clear would also remove the puts that are meant to survive.
+			if (!immediatePuts) {
+				onLoad.accept(all);
+			}
+		}, this::watch, () -> evictions.warnOfChangedKeys(name, target.getClass()));
 		this.evictions = evictions;
 		this.onRefusal = onRefusal;
 		this.keys = new EvictedKeys(name);
-		this.entries = CAFFEINE ? CaffeineEntries.of(target, onLoad.andThen(this.keys::encode))
-				: new LocalEntries(target);
-		evictions.add(name, this::received);
+		this.entries = CAFFEINE ? CaffeineEntries.of(target, this.target, onLoad.andThen(this.keys::encode))
+				: new LocalEntries(this.target);
+	}
+
+	/**
+	 * Returns whether the target is a class of the application, which needs
+	 * {@link #callAs}.
+	 */
+	public boolean isCustom() {
+		return this.target instanceof CustomCache;
+	}
+
+	/**
+	 * Lets a call use the object that the application's manager has given to its caller.
+	 */
+	public <T extends @Nullable Object> T callAs(Cache own, Supplier<T> call) {
+		return ((CustomCache) this.target).callAs(own, call);
+	}
+
+	public boolean hasChangedKeys() {
+		return this.entries.hasChangedKeys();
+	}
+
+	@Override
+	public @Nullable Cache loadingCache() {
+		return (this.target instanceof CustomCache custom && custom.changesKeys()) ? custom : null;
+	}
+
+	@Override
+	public @Nullable ValueWrapper readOwn(PendingChanges<Object, ValueWrapper> transaction, Object key) {
+		ValueWrapper entry = transaction.entry(key);
+		if (entry != null && this.target instanceof CustomCache custom && custom.changesKeys()) {
+			return custom.readWritten(transaction, key);
+		}
+		return entry;
 	}
 
 	public long stamp() {
@@ -243,21 +288,32 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 			PendingChanges<Object, ValueWrapper> transaction) {
 		Long missed = (caller.direct()) ? this.misses.remove(key) : null;
 		UUID fingerprint = (missed != null && entry != null) ? fingerprint(entry.get(), true) : null;
+		hold(transaction, key);
 		this.entries.reserve(key, since(caller, missed), fingerprint, transaction);
+		if (entry != null && this.target instanceof CustomCache custom && custom.changesKeys()) {
+			this.entries.ifReserved(key, transaction, () -> custom.write(transaction, key, entry.get()));
+		}
 		return new LocalPendingPut(this, key, fingerprint, transaction);
+	}
+
+	private void hold(@Nullable Object transaction, @Nullable Object key) {
+		if (transaction != null && !this.immediatePuts && this.target instanceof CustomCache custom) {
+			custom.hold(transaction, key, false);
+		}
 	}
 
 	@Override
 	public boolean evict(@Nullable Object key, boolean immediately, Caller caller,
 			@Nullable PendingChanges<Object, ValueWrapper> transaction) {
 		this.misses.remove(key);
+		hold(transaction, key);
 		boolean present = this.entries.evict(key, transaction);
 		if (transaction == null || immediately) {
 			if (key != null) {
 				send(Collections.singletonMap(key, null), caller.strict());
 			}
 			else {
-				this.evictions.send(this.name, null, caller.strict());
+				this.evictions.send(this.name, this.ownName, null, caller.strict());
 			}
 		}
 		return present;
@@ -285,13 +341,16 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 				transaction.changes()
 					.forEach((key, change) -> fingerprints.put(key, evictAgain(key, change, transaction)));
 			}
-			if (!rolledBack && ((transaction.isCleared()) ? this.evictions.send(this.name, null, false)
+			if (!rolledBack && ((transaction.isCleared()) ? this.evictions.send(this.name, this.ownName, null, false)
 					: send(fingerprints, false))) {
 				transaction.changes().values().forEach(Change::commit);
 			}
 		}
 		finally {
 			this.entries.release(transaction);
+			if (this.target instanceof CustomCache custom) {
+				custom.release(transaction);
+			}
 		}
 	}
 
@@ -304,6 +363,10 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 		UUID fingerprint = (change.pendingPut() instanceof LocalPendingPut reserved) ? reserved.fingerprint() : null;
 		// The transaction may have modified the object since its put.
 		fingerprint = (fingerprint != null && entry != null) ? ValueFingerprint.of(entry.get()) : null;
+		if (entry != null && this.target instanceof CustomCache custom && custom.hasWritten(transaction, key)
+				&& this.entries.keepReserved(key, transaction)) {
+			return fingerprint;
+		}
 		if (fingerprint != null) {
 			this.entries.evictUnlessEqual(key, fingerprint, transaction);
 		}
@@ -321,7 +384,8 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 				encoded.add(new Key(bytes, fingerprint));
 			}
 		});
-		return this.evictions.send(this.name, (encoded.size() == fingerprints.size()) ? encoded : null, strict);
+		return this.evictions.send(this.name, this.ownName, (encoded.size() == fingerprints.size()) ? encoded : null,
+				strict);
 	}
 
 	/**

@@ -69,8 +69,8 @@ class CaffeineEntriesTests {
 		}
 
 		private static void load(Caffeine<Object, Object> caffeine) {
-			LocalStore store = new LocalStore("files", new CaffeineCache("files", caffeine.build()), mock(), mock(),
-					mock());
+			LocalStore store = new LocalStore("files", new CaffeineCache("files", caffeine.build()), mock(), false,
+					mock(), mock());
 			PendingChanges<Object, ValueWrapper> changes = new PendingChanges<>(store.limits());
 			changes.clear();
 			for (int key = 0; key < 200; key++) {
