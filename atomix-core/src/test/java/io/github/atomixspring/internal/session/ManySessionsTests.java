@@ -82,15 +82,15 @@ class ManySessionsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "25, 5000, false", "26, 3750, true" })
-	void frozenLeaderIsLeftWithinOneIntervalAfterTheShortestSilence(int sessions, long silence, boolean avoided) {
+	@CsvSource({ "25, 5000, 7500, false", "26, 3750, 5000, true" })
+	void manySessionsLeaveAFrozenLeaderSooner(int sessions, long earliest, long latest, boolean avoided) {
 		start(sessions);
 		for (MemoryConnector network : this.networks) {
 			network.inject(new ServerFrame.Answer(0, 0, new Result.Done()));
 			network.dropAll();
 		}
-		assertThat(reconnectedAfter(silence - 1)).isZero();
-		assertThat(reconnectedAfter(2600)).isEqualTo(sessions);
+		assertThat(reconnectedAfter(earliest - 1)).isZero();
+		assertThat(reconnectedAfter(latest - earliest + 2)).isEqualTo(sessions);
 		assertThat(this.networks).extracting(MemoryConnector::hasAvoided).containsOnly(avoided);
 	}
 
