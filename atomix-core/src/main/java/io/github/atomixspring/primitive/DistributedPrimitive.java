@@ -166,8 +166,7 @@ public interface DistributedPrimitive extends AutoCloseable {
 	 * unless the thread that closes the application context does it, as in a
 	 * {@code @PreDestroy} method. That thread can close a queue, a latch or a barrier,
 	 * and also a task queue, topic, message bus or group that has consumers, subscribers,
-	 * members or waiting calls on this instance. This does not apply after a failed
-	 * start, so give the wait for a worker a timeout.
+	 * members or waiting calls on this instance.
 	 * <li><b>A thread that has ever tried to acquire a lock or a semaphore, or has
 	 * campaigned in an election, only gives up its own part.</b> So does a thread that
 	 * has got a lock by its name, as other code has, and closes it without trying to

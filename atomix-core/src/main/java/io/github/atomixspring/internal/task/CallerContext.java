@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.task;
 
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 import io.github.atomixspring.primitive.Registration;
@@ -47,6 +48,8 @@ public final class CallerContext {
 	private final CallerLocks locks = new CallerLocks();
 
 	private volatile @Nullable Thread shutdownThread;
+
+	private volatile BooleanSupplier undoesFailedStart = () -> false;
 
 	/**
 	 * Returns the context of the node that a session belongs to, or a new one for a mock.
@@ -102,7 +105,14 @@ public final class CallerContext {
 	 * Returns whether the calling thread is stopping and destroying the beans.
 	 */
 	public boolean isShutdownThread() {
-		return this.shutdownThread == Thread.currentThread();
+		return this.shutdownThread == Thread.currentThread() || this.undoesFailedStart.getAsBoolean();
+	}
+
+	/**
+	 * Sets the check of whether the calling thread is ending the beans of a failed start.
+	 */
+	public void detectFailedStart(BooleanSupplier check) {
+		this.undoesFailedStart = check;
 	}
 
 	/**

@@ -62,8 +62,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -216,6 +218,30 @@ class OpenPrimitivesTests {
 			context.close();
 			assertThat(worker.endedInTime).isTrue();
 		});
+	}
+
+	@Test
+	void beanAlsoEndsItsWorkerAfterAFailedStart() {
+		List<Worker> workers = new ArrayList<>();
+		this.runner.withUserConfiguration(Worker.class)
+			.withInitializer((context) -> context.getBeanFactory().addBeanPostProcessor(new BeanPostProcessor() {
+
+				@Override
+				public Object postProcessAfterInitialization(Object bean, String name) {
+					if (bean instanceof Worker worker) {
+						worker.orders.close();
+						assertThat(((AbstractPrimitive) worker.orders).isClosed()).isFalse();
+						workers.add(worker);
+					}
+					return bean;
+				}
+
+			}))
+			.withBean(SmartInitializingSingleton.class, () -> () -> {
+				throw new IllegalStateException("The port is in use");
+			})
+			.run((context) -> assertThat(context).getFailure().hasMessage("The port is in use"));
+		assertThat(workers).singleElement().matches((worker) -> worker.endedInTime);
 	}
 
 	@Test
