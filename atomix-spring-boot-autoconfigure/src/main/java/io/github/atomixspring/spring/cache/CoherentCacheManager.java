@@ -132,10 +132,11 @@ import org.springframework.util.ClassUtils;
  * logged, and the following applies:
  * <ul>
  * <li>The evictions of other instances arrive without a tenant.
- * <li>Your cache runs the loads with {@code sync = true}, without a load timeout. Their
- * futures are only cached if it supports {@code retrieve}.
+ * <li>Your cache runs the loads with {@code sync = true}, without a load timeout, and may
+ * let evictions wait for them. Their futures are only cached if it supports
+ * {@code retrieve}.
  * <li>A put in a transaction reaches your cache at once, but is hidden from others until
- * the commit. What a transaction loads for a key that it has changed is not kept.
+ * the commit. No load is stored for a key that an open transaction has changed.
  * <li>The entries of all tenants are cleared when a transaction commits a clear, or rolls
  * back a put or a load.
  * </ul>
