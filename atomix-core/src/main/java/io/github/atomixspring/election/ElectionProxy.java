@@ -71,7 +71,14 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 
 	private ElectionMessages.@Nullable Leadership last;
 
+	/**
+	 * The leadership of the last event after a suspension, which may be long outdated.
+	 */
+	private ElectionMessages.@Nullable Leadership unconfirmed;
+
 	private long sessionId;
+
+	private long suspensions;
 
 	private long events;
 
@@ -221,8 +228,12 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 			if (evicted != null) {
 				this.candidacies.evicted(evicted);
 			}
-			if (!this.stale) {
+			// An event after a RESYNC is newer than all that were dropped.
+			if (!this.stale || this.known != null) {
 				know(changed.leadership());
+			}
+			else {
+				this.unconfirmed = changed.leadership();
 			}
 		}
 		else if (event instanceof Event.Destroyed) {
@@ -266,7 +277,9 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 	private void markStale() {
 		this.stale = true;
 		this.events++;
+		this.suspensions++;
 		this.known = null;
+		this.unconfirmed = null;
 		ElectionMessages.Leadership old = this.last;
 		for (ListenerSet.Entry<ObserverState> entry : this.feed.listeners().entries()) {
 			if (entry.listener().markStale() && old != null) {
@@ -278,6 +291,7 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 	private void resync() {
 		this.stale = true;
 		this.events++;
+		this.unconfirmed = null;
 		this.feed.listeners().entries().forEach((entry) -> entry.listener().markStale());
 		readIfNeeded();
 	}
@@ -307,11 +321,12 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 		}
 		this.reading = true;
 		long before = this.events;
+		long suspensionsBefore = this.suspensions;
 		session().query(new ElectionMessages.Info(id()), ReadConsistency.LINEARIZABLE)
-			.whenComplete((result, ex) -> mailbox().execute(() -> answered(result, ex, before)));
+			.whenComplete((result, ex) -> mailbox().execute(() -> answered(result, ex, before, suspensionsBefore)));
 	}
 
-	private void answered(@Nullable Result result, @Nullable Throwable ex, long before) {
+	private void answered(@Nullable Result result, @Nullable Throwable ex, long before, long suspensionsBefore) {
 		this.reading = false;
 		if (ex != null) {
 			if (session().state() != SessionState.CLOSED) {
@@ -321,6 +336,9 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 		else if (this.events != before || !session().isLive()) {
 			// Not live: the read is repeated when the session is connected again.
 			if (session().isLive()) {
+				if (this.suspensions == suspensionsBefore && result instanceof ElectionMessages.Leadership read) {
+					confirm(read);
+				}
 				readIfNeeded();
 			}
 		}
@@ -331,7 +349,19 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 		}
 	}
 
+	/**
+	 * Trusts the events again once they have caught up with the leader of a read. While
+	 * candidates come and go, there may never be a read that no event overtakes.
+	 */
+	private void confirm(ElectionMessages.Leadership read) {
+		ElectionMessages.Leadership latest = this.unconfirmed;
+		if (latest != null && latest.term() == read.term() && Objects.equals(latest.leader(), read.leader())) {
+			know(latest);
+		}
+	}
+
 	private void know(ElectionMessages.Leadership leadership) {
+		this.unconfirmed = null;
 		boolean same = leadership.equals(this.last);
 		this.last = leadership;
 		this.known = leadership;

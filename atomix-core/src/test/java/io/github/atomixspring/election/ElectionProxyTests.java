@@ -66,6 +66,7 @@ class ElectionProxyTests {
 
 	private final List<LeadershipEvent> events = new CopyOnWriteArrayList<>();
 
+	@SuppressWarnings("deprecation")
 	private static DistributedLeaderElection create(FakeSession node) {
 		return Elections.create(node, "e", () -> {
 		});
@@ -418,6 +419,63 @@ class ElectionProxyTests {
 		this.session.withTransport(Runnable::run);
 		deliveries.forEach(Runnable::run);
 		assertThat(this.election.isLeader("a")).isFalse();
+	}
+
+	@Test
+	void changesOfTheLeaderAfterAGapAreSeenWhileCandidatesComeAndGo() {
+		this.election.campaign("a");
+		this.other.campaign("b");
+		Deque<Runnable> deliveries = new ArrayDeque<>();
+		this.session.withTransport(deliveries::add);
+		this.session.resync();
+		this.other.anoint("b");
+		deliveries.remove().run();
+		deliveries.remove().run();
+		assertThat(this.election.isLeader("a")).isFalse();
+		this.other.resign("b");
+		deliverWhileCandidatesChange(deliveries);
+		assertThat(this.election.isLeader("a")).isTrue();
+	}
+
+	@Test
+	void leaderComesBackFromASuspensionWhileCandidatesComeAndGo() {
+		this.election.campaign("a");
+		this.election.observe(this.events::add);
+		this.session.suspend();
+		Deque<Runnable> deliveries = new ArrayDeque<>();
+		this.session.withTransport(deliveries::add);
+		this.session.resume();
+		deliverWhileCandidatesChange(deliveries);
+		assertThat(this.election.isLeader("a")).isTrue();
+		assertThat(this.events).extracting(LeadershipEvent::type).startsWith(Type.RESYNC, Type.SUSPENDED, Type.RESYNC);
+	}
+
+	@Test
+	void oldEventAfterASuspensionDoesNotBringBackALostLeadership() {
+		this.election.campaign("a");
+		this.session.suspend();
+		Deque<Runnable> deliveries = new ArrayDeque<>();
+		this.session.withTransport(deliveries::add);
+		this.session.resume();
+		this.other.campaign("b");
+		this.other.anoint("b");
+		Runnable deposed = deliveries.removeLast();
+		deliveries.remove().run();
+		// The answer to the read overtakes the last event.
+		deliveries.add(deposed);
+		while (!deliveries.isEmpty()) {
+			deliveries.remove().run();
+			assertThat(this.election.isLeader("a")).isFalse();
+		}
+	}
+
+	// Each read of the leadership gets an event before its answer.
+	private void deliverWhileCandidatesChange(Deque<Runnable> deliveries) {
+		for (int i = 0; i < 20; i++) {
+			this.other.campaign("passing");
+			this.other.resign("passing");
+			deliveries.remove().run();
+		}
 	}
 
 	@Test

@@ -16,7 +16,9 @@
 
 package io.github.atomixspring.group;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
@@ -49,9 +51,26 @@ class GroupGapTests {
 
 	private List<Node> nodes = List.of();
 
+	@SuppressWarnings("deprecation")
 	private static DistributedGroup create(FakeSession session) {
 		return Groups.create(session, "g", GroupOptions.defaults(), () -> {
 		});
+	}
+
+	@Test
+	void changeOfTheLeaderAfterAGapIsSeenWhileMembersComeAndGo() {
+		FakeSession session = this.cluster.connect("n1");
+		LocalGroupMember first = this.operator.join();
+		LocalGroupMember next = create(session).join();
+		Deque<Runnable> deliveries = new ArrayDeque<>();
+		session.withTransport(deliveries::add);
+		session.resync();
+		first.leave();
+		for (int i = 0; i < 30; i++) {
+			this.operator.join().leave();
+			deliveries.remove().run();
+		}
+		assertThat(next.isLeader()).isTrue();
 	}
 
 	@Test
