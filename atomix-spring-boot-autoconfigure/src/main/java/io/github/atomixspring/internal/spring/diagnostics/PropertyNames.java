@@ -146,7 +146,7 @@ public final class PropertyNames {
 		return this.types.containsKey(name) || this.types.entrySet()
 			.stream()
 			.anyMatch((known) -> isList(known.getValue()) && known.getKey().isParentOf(name)
-					&& name.isNumericIndex(name.getNumberOfElements() - 1));
+					&& name.getLastElement(ConfigurationPropertyName.Form.UNIFORM).matches("\\d+"));
 	}
 
 	/**
