@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.settings.MemberRules;
+import org.slf4j.LoggerFactory;
 
 /**
  * A configured member of the cluster.
@@ -150,12 +151,32 @@ public record Member(String id, String host, int port, boolean listener) {
 		if (list.isEmpty()) {
 			return List.of();
 		}
-		List<String> entries = Stream.of(list.split("\\s*,\\s*|\\s*[\\r\\n]\\s*", -1))
-			.flatMap(Member::splitAtSpaces)
-			.toList();
+		List<String> lines = List.of(list.split("\\s*,\\s*|\\s*[\\r\\n]\\s*", -1));
+		lines.forEach((line) -> checkEqualsSign(line, lines));
+		List<String> entries = lines.stream().flatMap(Member::splitAtSpaces).toList();
 		return IntStream.range(0, entries.size())
 			.mapToObj((i) -> parseEntry(entries.get(i), "entry " + (i + 1) + " of " + entries.size()))
 			.toList();
+	}
+
+	// Two words can be two hosts, so they are only refused if all other entries have the
+	// form that these would have with an equals sign.
+	private static void checkEqualsSign(String line, List<String> lines) {
+		if (!line.matches("(?![\\d.]{7})[\\w.-]+\\s+[^=\\s]+")) {
+			return;
+		}
+		String problem = "'" + line + "' has a space where an equals sign may be missing. Write '"
+				+ line.replaceFirst("\\s+", "=") + "' for one member, or separate two members with a comma";
+		long complete = lines.stream().filter((other) -> other.matches(".+=.+:\\d+")).count();
+		if (complete > 1 && complete == lines.size() - 1 && line.matches("[\\w-]+\\s.+:\\d+")) {
+			throw new IllegalArgumentException(
+					"entry " + (lines.indexOf(line) + 1) + " of " + lines.size() + ": " + problem);
+		}
+		if (line.matches("[\\w-]+\\s.*[.:].*") || lines.stream().anyMatch((other) -> other.contains("="))) {
+			LoggerFactory.getLogger(Member.class)
+				.warn("An entry of '{}' or '{}' is read as two members: {}", MemberRules.MEMBERS, MemberRules.LISTENERS,
+						problem);
+		}
 	}
 
 	// YAML turns line breaks into spaces. If only some of the words have an id, the space

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.cluster;
 
+import io.github.atomixspring.internal.runtime.CapturedLog;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,6 +28,30 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
  * Tests for {@link Member}.
  */
 class MemberTests {
+
+	@RegisterExtension
+	private final CapturedLog log = new CapturedLog(Member.class);
+
+	@ParameterizedTest
+	@ValueSource(strings = { "a=h1:1, b h2:1, c=h3:1", "b h2:1\na=h1:1\nc=h3:1", "a=h1:1 b h2:1 c=h3:1" })
+	void spaceInPlaceOfAnEqualsSignIsRefusedAmongCompleteEntries(String list) {
+		assertThatIllegalArgumentException().isThrownBy(() -> Member.parseAll(list)).withMessageContaining("b h2:1");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "a=h1, b h2, c=h3", "a=h1, b h2:1, c=h3", "a=h1:1, b h2:1", "b h2:1", "b h2.internal" })
+	void spaceThatMaySeparateTwoHostsGetsAWarning(String list) {
+		assertThat(Member.parseAll(list)).contains(Member.parse("b:5679"));
+		assertThat(this.log.messages()).singleElement().asString().contains("'b=h2");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "h1 h2, h3", "h1 h2 h3", "a=h1 b=h2, c=h3", "a=h1:1, h2:1 h3:1", "h1.x h2.x, h3.x",
+			"a=h1, 10.0.0.2 10.0.0.3" })
+	void spacesBetweenMembersGetNoWarning(String list) {
+		assertThat(Member.parseAll(list)).hasSize(3);
+		assertThat(this.log.messages()).isEmpty();
+	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "a=h:1", "h:1", " a = h:01 ", "a\t=\n[::1]:+1", "[::1]:1", "h:001", "a=[h]:1",
