@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.election.ElectionNames;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.BeanExpressionContext;
@@ -38,11 +39,14 @@ import org.springframework.context.expression.EnvironmentAccessor;
 import org.springframework.context.expression.MethodBasedEvaluationContext;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.ParameterNameDiscoverer;
+import org.springframework.core.ResolvableType;
 import org.springframework.expression.EvaluationContext;
 import org.springframework.expression.Expression;
 import org.springframework.expression.ParseException;
 import org.springframework.expression.ParserContext;
+import org.springframework.expression.TypedValue;
 import org.springframework.expression.common.CompositeStringExpression;
+import org.springframework.expression.common.ExpressionUtils;
 import org.springframework.expression.common.LiteralExpression;
 import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.ast.VariableReference;
@@ -51,6 +55,7 @@ import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.MapAccessor;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
 import org.springframework.expression.spel.support.StandardTypeLocator;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -71,6 +76,8 @@ public final class NameTemplate {
 
 	private final BeanExpressionContext root;
 
+	private final Consumer<String> warnings;
+
 	/**
 	 * Lends its accessors and resolvers to each call, which so finds a getter or a type
 	 * in their caches instead of by reflection.
@@ -78,8 +85,9 @@ public final class NameTemplate {
 	private final StandardEvaluationContext shared = new StandardEvaluationContext();
 
 	private NameTemplate(GuardedMethod<?> method, String noun, List<Expression> parts,
-			ConfigurableBeanFactory beanFactory) {
+			ConfigurableBeanFactory beanFactory, Consumer<String> warnings) {
 		this.method = method;
+		this.warnings = warnings;
 		this.noun = noun;
 		this.parts = parts;
 		this.root = new BeanExpressionContext(beanFactory, null);
@@ -115,13 +123,46 @@ public final class NameTemplate {
 					"Correct the expression, or write a name without #{...}", ex);
 		}
 		NameTemplate parsed = new NameTemplate(method, noun, (expression instanceof CompositeStringExpression composite)
-				? List.of(composite.getExpressions()) : List.of(expression), beanFactory);
+				? List.of(composite.getExpressions()) : List.of(expression), beanFactory, warnings);
 		parsed.check(name);
 		String problem = NameTemplateCheck.findProblem(parsed.parts, parsed.parameters(), beanFactory);
 		if (problem != null) {
 			warnings.accept("The " + noun + " '" + name + "' of " + method.describe() + " " + problem);
 		}
+		parsed.parts.stream().filter(SpelExpression.class::isInstance).forEach(parsed::checkType);
 		return parsed;
+	}
+
+	private void checkType(Expression part) {
+		try {
+			ResolvableType type = declaredType(part.getExpressionString().split("\\??\\."));
+			if (NameValues.lacksText(type)) {
+				this.warnings.accept(describe(part) + " has the type " + type + ", which cannot be converted to text, "
+						+ "so calls with such a value fail. Use one of its properties, such as its ID");
+			}
+		}
+		catch (IllegalStateException | LinkageError | TypeNotPresentException ex) {
+			// A class that refers to an absent library must not fail the start.
+			LogFactory.getLog(NameTemplate.class).debug(describe(part) + " cannot be checked", ex);
+		}
+	}
+
+	// Only a parameter and a path of its properties have a known type.
+	private ResolvableType declaredType(String[] path) {
+		Method method = this.method.method();
+		String[] names = PARAMETER_NAMES.getParameterNames(method);
+		ResolvableType type = ResolvableType.NONE;
+		for (int i = 0; i < method.getParameterCount(); i++) {
+			if (path[0].matches("#[pa]" + i) || (names != null && i < names.length && path[0].equals("#" + names[i]))) {
+				type = ResolvableType.forMethodParameter(method, i);
+			}
+		}
+		for (int i = 1; i < path.length && type != ResolvableType.NONE; i++) {
+			Method getter = ReflectionUtils.findMethod(type.toClass(),
+					(type.toClass().isRecord()) ? path[i] : "get" + StringUtils.capitalize(path[i]));
+			type = (getter != null) ? ResolvableType.forMethodReturnType(getter, type.toClass()) : ResolvableType.NONE;
+		}
+		return type;
 	}
 
 	private void check(String name) {
@@ -196,16 +237,33 @@ public final class NameTemplate {
 		EvaluationContext context = createContext(arguments);
 		StringBuilder name = new StringBuilder();
 		for (Expression part : this.parts) {
-			String text = part.getValue(context, String.class);
+			String text = textOf(part, context, arguments);
 			// An empty text for null would be the same lock for all that have none.
 			if (!StringUtils.hasText(text) && !(part instanceof LiteralExpression)) {
-				throw new IllegalArgumentException("The expression '" + part.getExpressionString()
-						+ "' in the name of the " + this.noun + " of " + this.method.describe() + " evaluated to "
-						+ ((text != null) ? "blank" : "null") + " in this call");
+				throw new IllegalArgumentException(
+						describe(part) + " evaluated to " + ((text != null) ? "blank" : "null") + " in this call");
 			}
 			name.append(text);
 		}
 		return name.toString();
+	}
+
+	private @Nullable String textOf(Expression part, EvaluationContext context, @Nullable Object[] arguments) {
+		Object value = part.getValue(context);
+		String text = (value instanceof String string) ? string : ExpressionUtils.convertTypedValue(context,
+				new TypedValue(NameValues.printTimes(value)), String.class);
+		if (text != null && text.indexOf('@') > 0) {
+			NameValues.findIdentity(text, value, arguments)
+				.ifPresent((type) -> this.warnings
+					.accept(describe(part) + " prints the identity of a " + type + ", so each such object gets its own "
+							+ this.noun + ". Use one of its properties, such as its ID"));
+		}
+		return text;
+	}
+
+	private String describe(Expression part) {
+		return "The expression '" + part.getExpressionString() + "' in the name of the " + this.noun + " of "
+				+ this.method.describe();
 	}
 
 	private EvaluationContext createContext(@Nullable Object[] arguments) {

@@ -17,6 +17,21 @@
 package io.github.atomixspring.internal.spring.guard;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.Month;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.Date;
+import java.util.GregorianCalendar;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
 
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.Locked;
@@ -32,6 +47,8 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.expression.Expression;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -131,6 +148,55 @@ class NameTemplateTests {
 	}
 
 	@Test
+	void datesAndTimesHaveTheirIsoText() {
+		NameTemplate name = parseReport("#{#any}");
+		LocalDate day = LocalDate.of(2027, 1, 31);
+		ZonedDateTime time = day.atStartOfDay(ZoneId.of("Asia/Tokyo"));
+		assertThat(List.of(day, time, time.toInstant(), time.toLocalDateTime(), time.toLocalTime(),
+				time.toOffsetDateTime(), time.getZone(), YearMonth.from(day), Duration.ofHours(1), day.until(day)))
+			.allSatisfy((value) -> assertThat(evaluate(name, value)).isEqualTo(value.toString()));
+		assertThat(evaluate(name, GregorianCalendar.from(time))).isEqualTo("2027-01-30T15:00:00Z");
+		assertThat(evaluate(name, List.of(day, 7))).isEqualTo("2027-01-31,7");
+		assertThat(evaluate(name, new LocalDate[] { day })).isEqualTo("2027-01-31");
+		assertThat(evaluate(name, Optional.of(day))).isEqualTo("2027-01-31");
+	}
+
+	@Test
+	void valuesThatSpelConvertsKeepTheirText(CapturedOutput output) {
+		NameTemplate name = parseReport("#{#any}");
+		Expression spel = new SpelExpressionParser().parseExpression("#root");
+		assertThat(List.of("ann@cafe", 1.5, ChronoUnit.DAYS, Month.MAY, ZoneOffset.UTC, new Date(0), Locale.US,
+				UUID.randomUUID(), Arrays.asList(1, null, "a"), new int[] { 1, 2 }, new String[] { "a", "b" },
+				Optional.of(7)))
+			.allSatisfy((value) -> assertThat(evaluate(name, value)).isEqualTo(spel.getValue(value, String.class)));
+		assertThat(output).doesNotContain("Orders.report");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "c-#{#any}", "#{'c-' + #any}", "#{#any.toString()}", "#{{#any, 1}}" })
+	void identityOfAnObjectInANameWarnsOnce(String template, CapturedOutput output) {
+		NameTemplate name = parseReport(template);
+		assertThat(evaluate(name, Customer.of("ann"))).contains("Customer@");
+		evaluate(name, Customer.of("ann"));
+		assertThat(output).containsOnlyOnce(Customer.class.getName()).contains("Orders.report");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "#order", "#p1", "#a1", "#orders", "#order.previous" })
+	void typeWithoutATextWarnsAtTheStart(String expression, CapturedOutput output) {
+		parseReport("order-#{" + expression + "}");
+		assertThat(output).contains("'" + expression + "'", Order.class.getName());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "#any", "#order.id", "#order.day", "#order.toString()", "#orders.size()", "#key",
+			"'a' + #order", "#orders.![id]" })
+	void typeThatMayHaveATextDoesNotWarn(String expression, CapturedOutput output) {
+		parseReport("order-#{" + expression + "}");
+		assertThat(output).doesNotContain("Orders.report");
+	}
+
+	@Test
 	void badNamesAreRefused() {
 		assertThatExceptionOfType(InvalidAnnotationException.class).isThrownBy(() -> parse(""))
 			.withMessageContaining("has no name");
@@ -155,11 +221,34 @@ class NameTemplateTests {
 				name, this.beanFactory, this.warnings::once);
 	}
 
+	private NameTemplate parseReport(String name) {
+		return parse(ReflectionUtils.findMethod(Orders.class, "report", (Class<?>[]) null), name);
+	}
+
+	private static String evaluate(NameTemplate name, Object any) {
+		return name.evaluate(new Object[] { any, null, null, null });
+	}
+
 	private static Object[] arguments(String id) {
 		return new Object[] { id, 3 };
 	}
 
+	record Order(long id, LocalDate day, Order previous) {
+	}
+
+	// SpEL prints a class that has such a factory method.
+	public static final class Customer {
+
+		public static Customer of(String name) {
+			return new Customer();
+		}
+
+	}
+
 	static class Orders {
+
+		void report(Object any, Order order, List<Order> orders, Comparable<?> key) {
+		}
 
 		@Locked("orders")
 		void ship(String id, int amount) {
