@@ -197,7 +197,7 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 				: found;
 		boolean severalBeans = this.beansAtStart.getOrDefault(method.name(), Set.of()).size() > 1;
 		List<JobDefinition> definitions = annotations.read((severalBeans) ? ":" + key.beanName() : "",
-				new ScheduledWork(method, annotations.scheduler(), this.setup,
+				new ScheduledWork(method, annotations, this.setup,
 						annotations.isExactlyOnce() ? method.exactlyOnce(this.beanFactory) : null));
 		for (JobDefinition job : definitions) {
 			if (formerNames.contains(job.name())) {

@@ -142,6 +142,11 @@ final class JobAnnotations {
 		return (text.isEmpty()) ? null : positive(attribute, text);
 	}
 
+	boolean hasCronWithoutZone() {
+		return triggers().stream()
+			.anyMatch((trigger) -> !trigger.cron().isEmpty() && !trigger.isDisabled() && trigger.zone().isEmpty());
+	}
+
 	int springTasks() {
 		return (int) this.method.scheduled().stream().filter((scheduled) -> !trigger(scheduled).isDisabled()).count();
 	}

@@ -16,6 +16,9 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.time.Clock;
+import java.time.ZoneId;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
@@ -35,6 +38,8 @@ final class ScheduledWork implements JobDefinition.Work {
 
 	private final AtomicBoolean warned = new AtomicBoolean();
 
+	private final AtomicBoolean mustCheckZone;
+
 	private final JobMethod method;
 
 	private final String qualifier;
@@ -45,9 +50,11 @@ final class ScheduledWork implements JobDefinition.Work {
 
 	private volatile RunContext context = RunContext.NONE;
 
-	ScheduledWork(JobMethod method, String qualifier, SchedulingSetup setup, @Nullable ExactlyOnce exactlyOnce) {
+	ScheduledWork(JobMethod method, JobAnnotations annotations, SchedulingSetup setup,
+			@Nullable ExactlyOnce exactlyOnce) {
 		this.method = method;
-		this.qualifier = qualifier;
+		this.qualifier = annotations.scheduler();
+		this.mustCheckZone = new AtomicBoolean(annotations.hasCronWithoutZone());
 		this.setup = setup;
 		this.exactlyOnce = exactlyOnce;
 	}
@@ -72,8 +79,21 @@ final class ScheduledWork implements JobDefinition.Work {
 					+ " 'atomix.mode=client'. To turn off only the jobs, set 'atomix.jobs.auto-startup=false'."
 					+ " Otherwise add @EnableScheduling");
 		}
+		if (scheduler != null && this.mustCheckZone.getAndSet(false)) {
+			// A mock of a scheduler or of a clock returns null.
+			Optional.ofNullable(scheduler.getClock()).map(Clock::getZone).ifPresent(this::checkZone);
+		}
 		this.context = this.setup.runContext(scheduler);
 		return true;
+	}
+
+	private void checkZone(ZoneId zone) {
+		ZoneId used = ZoneId.systemDefault();
+		if (!zone.normalized().getRules().equals(used.normalized().getRules())) {
+			logger.warn(this.method + " reads its cron expression in the JVM's time zone " + used
+					+ ", although the Clock of its scheduler has the zone " + zone + ". Set the attribute zone = \""
+					+ zone + "\" to follow the Clock, or zone = \"" + used + "\" to keep the present times");
+		}
 	}
 
 	@Override
