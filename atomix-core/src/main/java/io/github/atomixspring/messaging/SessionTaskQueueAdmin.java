@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.RootCauses;
 import io.github.atomixspring.internal.protocol.TaskControlMessages;
 import io.github.atomixspring.internal.protocol.TaskControlMessages.Cursor;
 import io.github.atomixspring.internal.protocol.TaskControlMessages.WholeTask;
@@ -115,7 +116,15 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin, TaskTransfer {
 
 	@Override
 	public CompletableFuture<Optional<TaskDetails>> find(String queue, String key) {
-		Query find = new TaskControlMessages.Find(idOf(queue), TaskOptions.checkKey(key));
+		return find(queue, new TaskControlMessages.Find(idOf(queue), TaskOptions.checkKey(key)));
+	}
+
+	@Override
+	public CompletableFuture<Optional<TaskDetails>> findById(String queue, long id) {
+		return find(queue, new TaskControlMessages.Find(idOf(queue), "", id));
+	}
+
+	private CompletableFuture<Optional<TaskDetails>> find(String queue, Query find) {
 		PrimitiveSession session = this.sessions.of(queue);
 		return session.expose(
 				TaskFeatureLevel.explained(queue, "Finding a task", session.query(find, ReadConsistency.LINEARIZABLE))
@@ -150,7 +159,7 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin, TaskTransfer {
 	}
 
 	private static TaskInfo describe(TaskMessages.Listed task) {
-		TaskMessages.Failure failure = task.failure();
+		TaskMessages.Failure failure = (task.failure() != null) ? RootCauses.unpack(task.failure()) : null;
 		int size = task.size() - task.preview().length + ValueFormat.content(task.preview()).length;
 		return new TaskInfo(task.id(), task.key(), text(task), size, task.deliveries(),
 				(task.dueAt() != 0) ? Instant.ofEpochMilli(task.dueAt()) : null,

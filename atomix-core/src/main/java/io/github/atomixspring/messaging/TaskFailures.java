@@ -16,7 +16,9 @@
 
 package io.github.atomixspring.messaging;
 
+import io.github.atomixspring.internal.protocol.RootCauses;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
+import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.text.StackTraceText;
 
 /**
@@ -31,8 +33,12 @@ final class TaskFailures {
 	 * Describes a failure. Only a dead task keeps a stack trace.
 	 */
 	static Failure describe(Throwable failure, boolean dead, long time) {
-		return new Failure(StackTraceText.title(failure, Failure.MAX_EXCEPTION_LENGTH),
-				dead ? StackTraceText.of(failure, Failure.MAX_STACK_TRACE_LENGTH) : "", time);
+		String exception = StackTraceText.title(failure, Failure.MAX_EXCEPTION_LENGTH);
+		if (dead) {
+			return new Failure(exception, StackTraceText.of(failure, Failure.MAX_STACK_TRACE_LENGTH), time);
+		}
+		Throwable root = Causes.of(failure).distinct().reduce(failure, (outer, inner) -> inner);
+		return RootCauses.of(exception, StackTraceText.title(root, Failure.MAX_EXCEPTION_LENGTH), time);
 	}
 
 }

@@ -41,9 +41,12 @@ public record TaskInfo(long id, @Nullable String key, String payload, int size, 
 	 * Why a task has failed.
 	 *
 	 * @param exception the class and the message of the exception, in at most 300
-	 * characters
-	 * @param stackTrace the stack trace, in at most 8,000 characters. It is empty unless
-	 * the task is dead, and its queue had fewer than 1,000 dead tasks before it
+	 * characters. While the task is retried, a long text may be cut to 188 characters to
+	 * make room for the root cause
+	 * @param stackTrace the stack trace, in at most 8,000 characters. It only has frames
+	 * if the task is dead, and its queue had fewer than 1,000 dead tasks before it.
+	 * Otherwise it names the exception and its root cause, or is empty if there is no
+	 * cause to add
 	 * @param time when the task failed, by the clock of its consumer
 	 */
 	public record Failure(String exception, String stackTrace, Instant time) {

@@ -155,6 +155,16 @@ public interface TaskQueueAdmin {
 	}
 
 	/**
+	 * Like {@link #find}, by the {@linkplain Task#id() id} that the log prints. It looks
+	 * at each task of the queue.
+	 * @return empty if there is no such task, or if the leader runs a release without
+	 * this method
+	 */
+	default CompletableFuture<Optional<TaskDetails>> findById(String queue, long id) {
+		return unsupported("find tasks");
+	}
+
+	/**
 	 * Like {@link #tasks}, with the ordering key of each task.
 	 */
 	default CompletableFuture<List<TaskDetails>> details(String queue, TaskState state, int offset, int limit) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 
 import io.github.atomixspring.internal.protocol.OutboxMessages.Call;
+import io.github.atomixspring.internal.protocol.RootCauses;
 import io.github.atomixspring.internal.protocol.TaskControlMessages.WholeTask;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.protocol.ValueFormat;
@@ -49,7 +50,7 @@ final class TransferredTasks {
 		Call call = task.call();
 		byte[] value = Objects.requireNonNull(call.task());
 		ValueFormat format = ValueFormat.of(value);
-		Failure failure = task.failure();
+		Failure failure = (task.failure() != null) ? RootCauses.unpack(task.failure()) : null;
 		return new TaskTransfer.Item(
 				ValueFormat.content(value), (format != null) ? format.name() : null, call.key(), call.orderingKey(),
 				TaskHeaders.decode(call.headers()), call.dueAt(), task.deliveries(), (failure != null)
@@ -105,8 +106,8 @@ final class TransferredTasks {
 		Arguments.between("length of the exception", failure.exception().length(), 0, Failure.MAX_EXCEPTION_LENGTH);
 		Arguments.between("length of the stack trace", failure.stackTrace().length(), 0,
 				Failure.MAX_STACK_TRACE_LENGTH);
-		return new Failure(failure.exception(),
-				(task.content().length <= MAX_BYTES_WITH_STACK_TRACE) ? failure.stackTrace() : "", failure.time());
+		Failure whole = new Failure(failure.exception(), failure.stackTrace(), failure.time());
+		return (task.dead() && task.content().length <= MAX_BYTES_WITH_STACK_TRACE) ? whole : RootCauses.pack(whole);
 	}
 
 }

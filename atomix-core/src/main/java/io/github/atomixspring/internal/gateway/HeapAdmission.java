@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.RootCauses;
 import io.github.atomixspring.internal.protocol.TaskControlMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
@@ -144,7 +145,7 @@ final class HeapAdmission {
 	@Nullable Command shortened(TaskMessages.Fail fail) {
 		Failure failure = fail.failure();
 		HeapDemand demand = new HeapDemand(Purpose.OTHER, Footprint.of(failure));
-		String type = failure.exception().split(":", 2)[0];
+		String type = RootCauses.unpack(failure).exception().split(":", 2)[0];
 		String text = (type.length() + OMITTED.length() <= Failure.MAX_EXCEPTION_LENGTH) ? type + OMITTED : type;
 		return this.gateway.decide((state, index) -> take(fail.target(), demand, state, index) ? null
 				: fail.with(new Failure(text, "", failure.time())));

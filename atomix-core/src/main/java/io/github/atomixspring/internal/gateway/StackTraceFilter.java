@@ -20,6 +20,7 @@ import java.util.Arrays;
 
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ProtocolException;
+import io.github.atomixspring.internal.protocol.RootCauses;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.TaskMessages.Fail;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ final class StackTraceFilter {
 			return sequenced;
 		}
 		return new Sequenced(sequenced.sequence(),
-				MessageCodec.COMMAND.encode(fail.with(fail.failure().withoutStackTrace())));
+				MessageCodec.COMMAND.encode(fail.with(RootCauses.pack(fail.failure()))));
 	}
 
 	private static @Nullable Fail asFail(byte[] command) {

@@ -118,12 +118,18 @@ public final class TaskControlMessages {
 
 	/**
 	 * Finds the task that has a key. Answers {@link TaskMessages.Listing}.
+	 *
+	 * @param id the id to find instead, or zero. Earlier releases ignore it
 	 */
 	@Kind(223)
-	public record Find(PrimitiveId target, String key) implements Query {
+	public record Find(PrimitiveId target, String key, long id) implements Query {
 
 		public Find {
 			RequiredFields.check(target, key);
+		}
+
+		public Find(PrimitiveId target, String key) {
+			this(target, key, 0);
 		}
 
 	}

@@ -42,6 +42,13 @@ final class TaskListings {
 		return new TaskMessages.Listing(List.of(listed(task, running ? "RUNNING" : stateInBacklog(task))));
 	}
 
+	static Result withId(long id, TaskBacklog backlog, Stream<QueuedTask> running) {
+		return running.filter((task) -> task.id() == id)
+			.findFirst()
+			.map((task) -> found(task, true))
+			.orElseGet(() -> found(backlog.withId(id).stream().findFirst().orElse(null), false));
+	}
+
 	private static String stateInBacklog(QueuedTask task) {
 		if (task.dead()) {
 			return "DEAD";

@@ -737,6 +737,9 @@ final class TaskService extends Service {
 			return TaskListings.page(page, this.backlog, this.running.values().stream().map(Running::task));
 		}
 		if (query instanceof TaskControlMessages.Find find) {
+			if (find.id() != 0) {
+				return TaskListings.withId(find.id(), this.backlog, this.running.values().stream().map(Running::task));
+			}
 			Long token = this.runningKeys.get(find.key());
 			return TaskListings.found((token != null) ? running(token).task() : this.backlog.withKey(find.key()),
 					token != null);

@@ -20,6 +20,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.github.atomixspring.internal.runtime.Causes;
 
@@ -28,9 +30,12 @@ import io.github.atomixspring.internal.runtime.Causes;
  */
 public final class StackTraceText {
 
-	private static final int MAX_CAUSES = 5;
+	/**
+	 * What precedes each cause.
+	 */
+	public static final String CAUSED_BY = "\nCaused by: ";
 
-	private static final String OMISSION = "\n\t...";
+	private static final int MAX_CAUSES = 5;
 
 	private StackTraceText() {
 	}
@@ -44,22 +49,22 @@ public final class StackTraceText {
 		// Causes can form a cycle.
 		List<Throwable> causes = new ArrayList<>(Causes.of(failure).distinct().toList());
 		causes.subList(1, Math.max(1, causes.size() - MAX_CAUSES + 1)).clear();
-		int share = maxLength / causes.size();
-		StringBuilder text = new StringBuilder();
-		for (Throwable cause : causes) {
-			int end = text.length() + share;
-			text.append((text.isEmpty()) ? "" : "Caused by: ").append(title(cause, share / 2));
-			for (StackTraceElement frame : cause.getStackTrace()) {
-				String line = "\n\tat " + frame;
-				if (text.length() + line.length() + OMISSION.length() >= end) {
-					text.append(OMISSION);
-					break;
-				}
-				text.append(line);
-			}
-			text.append('\n');
-		}
-		return text.toString();
+		List<String> titles = causes.stream().map((cause) -> title(cause, maxLength / causes.size() / 2)).toList();
+		int room = maxLength - String.join(CAUSED_BY, titles).length() - 1;
+		List<String> frames = StackFrames.print(causes, room);
+		return IntStream.range(0, causes.size())
+			.mapToObj((i) -> titles.get(i) + frames.get(i))
+			.collect(Collectors.joining(CAUSED_BY, "", "\n"));
+	}
+
+	/**
+	 * Returns the class and the message of the last cause in a printed stack trace, or an
+	 * empty string if it has no cause.
+	 */
+	public static String rootCause(String stackTrace) {
+		int start = stackTrace.lastIndexOf(CAUSED_BY);
+		return (start < 0) ? ""
+				: stackTrace.substring(start + CAUSED_BY.length()).split("\n\t(at |\\.\\.\\.)|\n$", 2)[0];
 	}
 
 	/**

@@ -229,7 +229,7 @@ class HeapAdmissionTests {
 		assertThat(failureOf("k999").stackTrace()).hasSize(8000);
 		this.member.entries().clear();
 		killAll();
-		assertThat(failureOf("k1000").exception()).isEqualTo("MailException: down");
+		assertThat(failureOf("k1000").exception()).startsWith("MailException: down").endsWith("no route");
 		assertThat(this.member.entries()).isNotEmpty()
 			.allMatch((entry) -> MessageCodec.LOG_ENTRY.encode(entry).length < 500);
 	}
@@ -258,7 +258,7 @@ class HeapAdmissionTests {
 	}
 
 	private void killAll() {
-		Failure failure = new Failure("MailException: down", "x".repeat(8000), 0);
+		Failure failure = new Failure("MailException: down", "x".repeat(7980) + "\nCaused by: no route", 0);
 		((DeliveryMessages.Assignments) send(new DeliveryMessages.Consume(MAILS, 1, "", 1000)).get(0)).assignments()
 			.forEach(
 					(assignment) -> assertAccepted(new TaskMessages.Fail(MAILS, assignment.token(), true, 0, failure)));

@@ -20,9 +20,12 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
+import io.github.atomixspring.internal.text.StackTraceText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -42,7 +45,8 @@ import org.springframework.util.Assert;
  * <ul>
  * <li>{@code GET} lists the jobs, optionally with
  * {@code ?filter=report&offset=0&limit=50}.</li>
- * <li>{@code GET /{name}} shows one job and its history.</li>
+ * <li>{@code GET /{name}} shows one job and its history. If recent failures have causes,
+ * {@code rootCauses} has them by the fencing token of the run.</li>
  * <li>{@code GET /{name}/argument} shows the argument of a stored schedule. As for the
  * content of tasks, read-only access is enough.</li>
  * <li>{@code POST /{name}/pause}, {@code POST /{name}/resume}, {@code POST /{name}/run}
@@ -106,6 +110,13 @@ public class JobsEndpoint {
 	@ReadOperation
 	public JobDescriptor job(@Selector String name) {
 		return new JobDescriptor(this.jobs.job(name), this.jobs.history(name));
+	}
+
+	Map<Long, String> rootCauses(String name) {
+		Map<Long, String> causes = new TreeMap<>(this.jobs.stackTraces(name));
+		causes.replaceAll((token, trace) -> StackTraceText.rootCause(trace));
+		causes.values().removeIf(String::isEmpty);
+		return causes;
 	}
 
 	/**

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.primitive.UnavailableException;
@@ -23,6 +25,7 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.transaction.TransactionNotCommittedException;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -37,6 +40,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
  * @since 0.1.0
  */
 @EndpointWebExtension(endpoint = JobsEndpoint.class)
+@RegisterReflectionForBinding(JobsEndpointWebExtension.FailedJob.class)
 public class JobsEndpointWebExtension {
 
 	private final JobsEndpoint endpoint;
@@ -85,7 +89,11 @@ public class JobsEndpointWebExtension {
 	 */
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> job(@Selector String name) {
-		return respond(() -> this.endpoint.job(name));
+		return respond(() -> {
+			JobsEndpoint.JobDescriptor found = this.endpoint.job(name);
+			Map<Long, String> causes = this.endpoint.rootCauses(name);
+			return (causes.isEmpty()) ? found : new FailedJob(found.job(), found.history(), causes);
+		});
 	}
 
 	/**
@@ -133,6 +141,13 @@ public class JobsEndpointWebExtension {
 
 	private static WebEndpointResponse<OperationResponseBody> failure(RuntimeException ex, int status) {
 		return new WebEndpointResponse<>(new JobsEndpoint.MessageDescriptor(String.valueOf(ex.getMessage())), status);
+	}
+
+	/**
+	 * A job with the root causes of its recent failures, by fencing token.
+	 */
+	record FailedJob(JobInfo job, List<JobExecution> history,
+			Map<Long, String> rootCauses) implements OperationResponseBody {
 	}
 
 }

@@ -17,8 +17,10 @@
 package io.github.atomixspring.spring.schedule;
 
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -40,8 +42,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -281,6 +286,33 @@ class SpringSchedulingTests {
 			.run((context) -> assertThat(output).containsOnlyOnce("atomix.jobs.auto-startup=false"));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "+01:23, '', true", "+01:23, UTC, false", ", '', false" })
+	void cronWithoutAZoneWarnsOfAClockInAnotherZone(ZoneId clock, String zone, boolean warns, CapturedOutput output) {
+		ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
+		scheduler.setClock(Clock.system((clock != null) ? clock : ZoneId.systemDefault().normalized()));
+		this.runner.withBean(ThreadPoolTaskScheduler.class, () -> scheduler)
+			.withPropertyValues("zone=" + zone)
+			.withUserConfiguration(LeapDay.class)
+			.run((context) -> assertThat(context.getBean(ClusterJobs.class).job(this.name).schedule())
+				.contains(zone.isEmpty() ? ZoneId.systemDefault().getId() : zone));
+		assertThat(output.getAll().contains("zone = \"")).isEqualTo(warns);
+	}
+
+	@Test
+	void endpointShowsTheRootCauseBesideAnUnchangedMessage() {
+		this.runner.withUserConfiguration(LeapDay.class).run((context) -> {
+			ClusterJobs jobs = context.getBean(ClusterJobs.class);
+			jobs.runNow(this.name);
+			JobExecution run = awaitRun(context);
+			JsonNode body = new JsonMapper()
+				.valueToTree(new JobsEndpointWebExtension(new JobsEndpoint(jobs)).job(this.name).getBody());
+			assertThat(body.at("/history/0/message").asString()).isEqualTo("java.lang.IllegalStateException: outer");
+			assertThat(body.at("/rootCauses/" + run.fencingToken()).asString())
+				.isEqualTo("java.lang.ArithmeticException: root");
+		});
+	}
+
 	@Test
 	void noOpSchedulerSwitchesJobsOffWithAWarning(CapturedOutput output) {
 		this.runner.withBean(NoOpTaskScheduler.class)
@@ -310,6 +342,16 @@ class SpringSchedulingTests {
 
 	@EnableScheduling
 	static class Scheduling {
+
+	}
+
+	static class LeapDay {
+
+		@Scheduled(cron = "0 0 0 29 2 *", zone = "${zone:}")
+		@ClusterScheduled(name = "${job}")
+		void run() {
+			throw new IllegalStateException("outer", new ArithmeticException("root"));
+		}
 
 	}
 

@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
+import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.sample.Limits;
 import io.github.atomixspring.sample.SampleProcesses;
@@ -157,6 +158,7 @@ class ConsoleIntegrationTests {
 		assertThat(this.browser.text("#verdict h2")).isEqualTo("Needs attention");
 		assertThat(this.browser.text("#jobs .inset tbody tr:first-child > *"))
 			.containsPattern("\\d\\d:\\d\\d:\\d\\dstarted by hand [\\d,]+ m?s n1 Failed");
+		assertThat(this.browser.text("#jobs .inset .excerpt")).contains("Caused by IOException: The disk is full");
 		assertThat(this.browser.text("#jobs pre")).contains(MARKUP, "Failures.archive(");
 		assertThat(this.browser.text("#tasks .inset tbody th")).startsWith(MARKUP);
 		assertThat(this.browser.text("#tasks pre.payload")).contains("<img src=x>");
@@ -167,6 +169,9 @@ class ConsoleIntegrationTests {
 	private void fitsAPhone() {
 		this.browser.resize(390, 844);
 		assertThat(this.browser.evaluate("document.documentElement.scrollWidth")).isEqualTo(390L);
+		assertThat(this.browser
+			.evaluate("[...document.querySelectorAll('pre')].some((each) => each.scrollWidth > each.clientWidth)"))
+			.isEqualTo(false);
 		assertThat(this.browser.find("#locks tbody th").getAriaRole()).isEqualTo("rowheader");
 		this.browser.resize(1280, 1600);
 	}
@@ -322,6 +327,10 @@ class ConsoleIntegrationTests {
 		queue.submit("later", TaskOptions.after(Duration.ofDays(3)));
 		this.browser.awaitText("#problems", "'calls' has 1 task that keeps failing");
 		this.browser.awaitText("#tasks", "calls Failing1 retrying");
+		this.browser.press("[aria-label='Tasks: calls']");
+		this.browser.find("#tasks input[aria-label$=calls]").sendKeys(Long.toString(this.failures.call));
+		this.browser.awaitExactText("#tasks .inset:has(th .badge) code", "now");
+		this.browser.awaitText("#tasks .inset", "Caused by IOException: The partner answers 401");
 	}
 
 	private void showsClusterDetailsWithoutForbiddenButtons() {
@@ -354,6 +363,8 @@ class ConsoleIntegrationTests {
 
 		volatile boolean over;
 
+		volatile long call;
+
 		@Bean
 		static JobHandler<String> statement() {
 			return (customer, run) -> Assert.hasText(customer, "The customer is unknown");
@@ -367,12 +378,15 @@ class ConsoleIntegrationTests {
 
 		@ClusterScheduled(name = "archive", fixedRate = "1d", initialDelay = "1d")
 		void archive() {
-			Assert.state(this.over, MARKUP);
+			if (!this.over) {
+				throw new IllegalStateException(MARKUP, new IOException("The disk is full"));
+			}
 		}
 
 		@TaskListener(queue = "calls")
-		void call(String partner) {
-			throw new IllegalStateException("The partner answers 401");
+		void call(String partner, Task<String> task) {
+			this.call = task.id();
+			throw new IllegalStateException("The call has failed", new IOException("The partner answers 401"));
 		}
 
 		@TaskListener(queue = "mails", maxAttempts = "1")

@@ -50,8 +50,9 @@ import org.springframework.context.annotation.Import;
  * also shows whether it is paused, its concurrency for the whole cluster, and how many
  * ordering keys its dead tasks block. <em>Tasks</em> lists the tasks in each state, with
  * their keys, their ordering keys, their failures and the first 1,000 bytes of their
- * payloads. It also finds a task by its exact key. During a rolling update from an
- * earlier release, finding and pausing can be refused until the feature level has risen.
+ * payloads. It also finds a task by its exact key or its ID. During a rolling update from
+ * an earlier release, finding and pausing can be refused until the feature level has
+ * risen.
  * <li>Locks: The holder, for how long it has held the lock, its fencing token, how many
  * are waiting, and the first three of those.
  * <li>Leader elections, queues, maps and other shared data: The leaders and the sizes.

@@ -19,7 +19,9 @@ package io.github.atomixspring.boot.autoconfigure.console;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.console.ClusterView.Part;
@@ -74,9 +76,20 @@ final class DetailQueries {
 	private static Tasks readTasks(TaskQueueAdmin admin, TaskSelection selection) {
 		String key = selection.key();
 		return new Tasks(selection,
-				(key != null) ? admin.find(selection.queue(), key).join().stream().toList()
+				(key != null) ? search(admin, selection.queue(), key)
 						: admin.details(selection.queue(), selection.state(), selection.offset(), ClusterView.PAGE_SIZE)
 							.join());
+	}
+
+	// A number can be the key of one task and the id of another.
+	private static List<TaskDetails> search(TaskQueueAdmin admin, String queue, String text) {
+		Optional<TaskDetails> byKey = admin.find(queue, text).join();
+		Optional<TaskDetails> byId = Optional.of(text.strip())
+			.filter((digits) -> digits.matches("\\d{1,18}"))
+			.map(Long::valueOf)
+			.filter((id) -> byKey.isEmpty() || byKey.get().task().id() != id)
+			.flatMap((id) -> admin.findById(queue, id).join());
+		return Stream.concat(byKey.stream(), byId.stream()).toList();
 	}
 
 	/**
@@ -91,7 +104,8 @@ final class DetailQueries {
 	}
 
 	/**
-	 * A page of the tasks in one state or, if there is a key, the task that has it.
+	 * A page of the tasks in one state or, if there is a key, those that have it as their
+	 * key or id.
 	 */
 	record TaskSelection(String queue, TaskState state, int offset, @Nullable String key) {
 	}

@@ -16,8 +16,16 @@ export const name = (text) => h('bdi', text);
 export const badge = (severity, text) => h('span.badge', { 'data-severity': severity }, text);
 export const figure = (label, value, id) => h('div', h('dt', label), h('dd', { id }, value));
 
+const withoutPackage = (text) => name(text.replace(/^(?:[a-z_][\w]*\.)+(?=[A-Z])/, ''));
+
 /** Shortens the text of an exception to two lines, without the package of its class. */
-export const excerpt = (text) => h('small.line.excerpt', { title: text }, name(text.replace(/^(?:[a-z_][\w]*\.)+(?=[A-Z])/, '')));
+export const excerpt = (text) => h('small.line.excerpt', { title: text }, withoutPackage(text));
+
+/** Shows the last cause in a stack trace, if it has one. */
+export function rootCause(stackTrace) {
+	const text = stackTrace?.split('\nCaused by: ').slice(1).pop()?.split(/\n\t(?:at |\.\.\.)/)[0];
+	return text ? h('small.line.excerpt.cause', { title: text }, 'Caused by ', withoutPackage(text)) : null;
+}
 
 /** Writes the ISO 8601 instants in a text as local dates. */
 export const withDates = (text) => text.replace(/(?<= )\d{4}-\d\d-\d\dT[\d:.]+Z/g, (instant) => dates.format(new Date(instant)));

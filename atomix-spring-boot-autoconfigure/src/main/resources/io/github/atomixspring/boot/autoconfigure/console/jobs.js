@@ -1,7 +1,7 @@
 // The panel of jobs, with the history of each.
 
 import { h } from './dom.js';
-import { badge, clock, excerpt, name, NONE, number, relative, timeSpan, withDates, words } from './format.js';
+import { badge, clock, excerpt, name, NONE, number, relative, rootCause, timeSpan, withDates, words } from './format.js';
 import { button, expandable, FIRST_ROWS, lastKnown, onDemand, paged, panel, table, toggle } from './panels.js';
 
 const OUTCOMES = { RUNNING: 'INFO', SUCCEEDED: 'GOOD', MISSED: 'WARNING', SKIPPED: 'WARNING' };
@@ -79,7 +79,7 @@ function history(page, job, canRun) {
 			Planned: (run) => [clock(run.planned), h('small.line', kindOfRun(run))],
 			Duration: (run) => duration(run, page.state),
 			Instance: (run) => (run.started ? name(run.node) : NONE),
-			Outcome: (run) => [outcome(run), run.message && excerpt(run.message)],
+			Outcome: (run) => [outcome(run), run.message && excerpt(run.message), rootCause(run.stackTrace)],
 			Actions: (run) => h('div.actions', canRun && isOpen(run) && repeat(run), run.stackTrace && toggle(page, traceId(run), 'Stack trace', clock(run.planned))),
 		};
 		const trace = (run) => run.stackTrace && page.expanded.has(traceId(run)) && h('pre', { tabindex: 0 }, run.stackTrace);

@@ -1,7 +1,7 @@
 // The row of a task queue, and the tasks below it.
 
 import { h } from './dom.js';
-import { badge, clock, excerpt, name, NONE, number, relative } from './format.js';
+import { badge, clock, excerpt, name, NONE, number, relative, rootCause } from './format.js';
 import { button, choice, lastOffset, offsetOf, onDemand, paged, table, toggle } from './panels.js';
 
 const FIRST_TASKS = 3;
@@ -57,7 +57,7 @@ export function tasksOf(page, { name: queue, figures }) {
 	return h('div.inset',
 		h('div.toolbar', { 'data-key': 'toolbar' }, h('div.actions', tabs), h('input', {
 			type: 'search', value: key, 'data-choice': keyId, maxlength: 256, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false',
-			placeholder: 'Find a task by its key', 'aria-label': `Find a task by its key: ${queue}`,
+			placeholder: 'Find a task by its key or ID', 'aria-label': `Find a task by its key or ID: ${queue}`,
 		})),
 		onDemand(page, `tasks ${queue}`, `tasks?${new URLSearchParams(isSearch ? { queue, key } : { queue, state, offset })}`, (found) => list(page, found, figures)),
 		h('div.actions.all', !isSearch && queueActions(page, queue, state, figures)));
@@ -78,13 +78,13 @@ function list(page, { selection, tasks }, figures) {
 	const { queue, key, offset } = selection;
 	const state = (tasks[0] ?? selection).state.toLowerCase();
 	if (tasks.length === 0) {
-		return h('p.empty', key ? ['No task has exactly the key “', name(key), '”. Completed tasks are not kept.'] : `No task is ${STATES[state].toLowerCase()}.`);
+		return h('p.empty', key ? ['No task has exactly the key or ID “', name(key), '”. Completed tasks are not kept.'] : `No task is ${STATES[state].toLowerCase()}.`);
 	}
-	const items = tasks.map(({ task, orderingKey }) => ({ ...task, state, orderingKey }));
+	const items = tasks.map((found) => ({ ...found.task, state: found.state.toLowerCase(), orderingKey: found.orderingKey }));
 	const detailsId = (task) => `task ${task.id} ${queue}`;
 	const columns = {
-		Task: (task) => [key && [badge(state === 'dead' ? 'CRITICAL' : 'INFO', STATES[state]), ' '], describeTask(task)],
-		Due: state === 'delayed' && (({ dueAt }) => (dueAt ? [relative(dueAt, page.state), h('small.line', clock(dueAt))] : NONE)),
+		Task: (task) => [key && [badge(task.state === 'dead' ? 'CRITICAL' : 'INFO', STATES[task.state]), ' '], describeTask(task)],
+		Due: items.some((task) => task.state === 'delayed') && (({ dueAt }) => (dueAt ? [relative(dueAt, page.state), h('small.line', clock(dueAt))] : NONE)),
 		Attempts: items.some(wasAttempted) && ((task) => (wasAttempted(task) ? describeAttempts(task, page.state) : NONE)),
 		Actions: (task) => h('div.actions', taskActions(page, queue, task), toggle(page, detailsId(task), 'Details', `${queue}, task ${task.id}`)),
 	};
@@ -113,7 +113,7 @@ function describeTask({ id, key, state, orderingKey, payload, size }) {
 }
 
 function describeAttempts({ attempts, failure }, state) {
-	return [number(attempts), failure && [h('small', ', last failed ', relative(failure.time, state)), excerpt(failure.exception)]];
+	return [number(attempts), failure && [h('small', ', last failed ', relative(failure.time, state)), excerpt(failure.exception), rootCause(failure.stackTrace)]];
 }
 
 function taskDetails({ id, payload, size, failure }) {
