@@ -840,9 +840,9 @@ public final class AtomixReplica extends AbstractNode {
 		 * its start, and needs none after that. A follower's backup can lack the latest
 		 * writes.
 		 * <p>
-		 * Within a minute, the member also writes a backup after a restore, if all its
-		 * files are removed, or if the clock jumps back to before the newest. It writes
-		 * none during a restore, and a shutdown abandons a backup in progress.
+		 * The member also writes a backup within a minute if a restore has ended, if all
+		 * its files are removed, or if the clock jumps back to before the newest. It
+		 * writes none during a restore, and a shutdown abandons a backup in progress.
 		 * <p>
 		 * {@link AtomixReplica#scheduledBackupStatus()} reports a failure. The member
 		 * keeps working, and retries with pauses that grow to ten minutes.

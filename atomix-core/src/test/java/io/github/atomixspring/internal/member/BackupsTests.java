@@ -74,6 +74,13 @@ class BackupsTests {
 	}
 
 	@Test
+	void backupIsWrittenAlthoughTheDataDirectoryIsGone() throws IOException {
+		Files.delete(this.data);
+		write(this.backups.resolve("rescue"), SpaceProbe.FILE_STORE);
+		assertThat(this.backups.resolve("rescue")).isNotEmptyFile();
+	}
+
+	@Test
 	void onlyABackupInsideTheDataDirectoryGetsAWarning() {
 		try (LogWatch log = new LogWatch()) {
 			write(this.backups.resolve("outside"), (path) -> Long.MAX_VALUE);
