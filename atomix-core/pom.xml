@@ -286,6 +286,39 @@
 								<param>io.github.atomixspring.lock.AcquisitionsTests</param>
 							</targetTests>
 						</configuration>
+						<executions>
+							<!-- Single methods of larger classes. PIT can only select methods by name, for a whole run. -->
+							<execution>
+								<id>safeguards</id>
+								<goals>
+									<goal>mutationCoverage</goal>
+								</goals>
+								<phase>test</phase>
+								<configuration>
+									<!-- WaitStage.whenComplete may return null to orTimeout, which ignores the result. -->
+									<maxSurviving>1</maxSurviving>
+									<reportsDirectory>${project.build.directory}/pit-reports/safeguards</reportsDirectory>
+									<!-- Returning null is the only default mutation that applies to the overrides of WaitStage. -->
+									<features>-JSPECIFY</features>
+									<targetClasses combine.self="override">
+										<param>io.github.atomixspring.internal.member.LocalBackupSource</param>
+										<param>io.github.atomixspring.internal.member.Restores$Run</param>
+										<param>io.github.atomixspring.internal.proxy.WaitStage</param>
+										<param>io.github.atomixspring.internal.session.CallLimit</param>
+										<param>io.github.atomixspring.internal.storage.RestoreSpool</param>
+									</targetClasses>
+									<excludedMethods>
+										<param>~(?!(lambda\$)?(isReady|requireRoom|reserve|sendAndSwitch\$0|guarded|(then|handle|whenComplete|runAfter|exceptionally)\w*)\b).*</param>
+									</excludedMethods>
+									<targetTests combine.self="override">
+										<param>io.github.atomixspring.internal.member.LocalBackupSourceTests</param>
+										<param>io.github.atomixspring.internal.member.RestoresTests</param>
+										<param>io.github.atomixspring.internal.proxy.WaitChainTests</param>
+										<param>io.github.atomixspring.internal.session.CallLimitTests</param>
+									</targetTests>
+								</configuration>
+							</execution>
+						</executions>
 					</plugin>
 				</plugins>
 			</build>

@@ -23,6 +23,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -248,7 +249,9 @@ class WaitChainTests {
 			.filter((method) -> !method.isBridge() && !Modifier.isStatic(method.getModifiers()))
 			.filter((method) -> !method.getName().matches(".*Either(Async)?|completeAsync"))
 			.filter((method) -> Stream.of(method.getParameterTypes())
-				.anyMatch((type) -> type.isAnnotationPresent(FunctionalInterface.class)));
+				.anyMatch((type) -> type.isAnnotationPresent(FunctionalInterface.class)))
+			// PIT repeats a case by its index in another JVM, where the order can differ.
+			.sorted(Comparator.comparing(Method::toString));
 	}
 
 	@ParameterizedTest
