@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.tenants;
 
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -33,15 +34,19 @@ import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoCo
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
+import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
@@ -50,12 +55,14 @@ import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Tests the start with a {@link DataSource} that has no connection without a tenant.
  */
 @Tag("full-length")
+@ExtendWith(OutputCaptureExtension.class)
 class NoDefaultTenantTests {
 
 	private static final String URL = "atomix.registry.jdbc.url";
@@ -107,14 +114,23 @@ class NoDefaultTenantTests {
 	}
 
 	@Test
-	void laterCallOfTheRegistryAsksForItsOwnUrl() {
+	void laterCallOfTheRegistryKeepsItsFailure(CapturedOutput output) {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class))
 			.withBean(DataSource.class, NoDefaultTenantTests::routing)
 			.withPropertyValues("atomix.cluster.registry=jdbc", "atomix.registry.jdbc.initialize-schema=never")
-			.run((context) -> assertThatRuntimeException()
+			.run((context) -> assertThatIllegalStateException()
 				.isThrownBy(() -> context.getBean(ClusterRegistry.class).read("shop"))
-				.withMessageContaining(URL));
+				.withMessageNotContaining("tenant"));
+		assertThat(output.getAll()).contains(URL);
+	}
+
+	@Test
+	void fenceTableKeepsTheFailureOfItsDataSource() {
+		RuntimeException failure = new NoSuchElementException("No credentials");
+		assertThatRuntimeException()
+			.isThrownBy(new FenceDatabase(failing(failure), "ATOMIX_FENCE", "shop", () -> false)::dialect)
+			.isSameAs(failure);
 	}
 
 	@Test
@@ -123,12 +139,21 @@ class NoDefaultTenantTests {
 			.run((context) -> assertThat(context.getBean(Atomix.class).atomicLong("visits").incrementAndGet()).isOne());
 	}
 
-	@Test
-	void outageIsNotBlamedOnTenants() {
-		withRegistry(failing(new IllegalStateException(new SQLException("Connection refused"))))
-			.run((context) -> assertThat(context).getFailure()
-				.hasRootCauseMessage("Connection refused")
-				.hasMessageNotContaining("tenant"));
+	static Stream<Exception> outages() {
+		return Stream.of(new SQLException("Refused"), new IOException("No credentials"), new InterruptedException());
+	}
+
+	@ParameterizedTest
+	@MethodSource("outages")
+	void outageIsNotBlamedOnTenants(Exception cause) {
+		DataSource dataSource = failing(new IllegalStateException(cause));
+		for (ApplicationContextRunner runner : List.of(withRegistry(dataSource),
+				application(dataSource).withPropertyValues("atomix.fencing.enabled=true"))) {
+			runner.run((context) -> assertThat(context).getFailure()
+				.hasMessageNotContaining("tenant")
+				.rootCause()
+				.isSameAs(cause));
+		}
 	}
 
 	@ParameterizedTest

@@ -154,10 +154,10 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 			return reserves;
 		}, IDLE_TIMEOUT);
 		OwnConnections archive = new OwnConnections(copies, () -> size >= MIN_POOL_SIZE_FOR_ARCHIVE, IDLE_TIMEOUT);
-		return new RegistryDatabase(explainingRefusals(dataSource), explainingRefusals(registry), archive,
-				registry::close, archive::close);
+		return new RegistryDatabase(explainingRefusals(dataSource), registry, archive, registry::close, archive::close);
 	}
 
+	// Only for the start, which such a failure ends anyway. Later calls are retried.
 	private static DataSource explainingRefusals(DataSource dataSource) {
 		return new DelegatingDataSource(dataSource) {
 

@@ -27,7 +27,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -112,7 +111,8 @@ public final class FenceDatabase {
 					.anyMatch((candidate) -> candidate.sql().isTimeout(failure)));
 		this.table = table;
 		this.cluster = cluster;
-		this.dialect = SingletonSupplier.of(() -> setUp(create));
+		this.dialect = SingletonSupplier
+			.of(() -> callWithoutLimit("Looking for the table " + table, (connection) -> setUp(connection, create)));
 	}
 
 	/**
@@ -165,16 +165,16 @@ public final class FenceDatabase {
 			.formatHex(Sha256.of((this.cluster + "\n" + name).getBytes(StandardCharsets.UTF_8)), 0, DIGEST_BYTES);
 	}
 
-	private FenceDialect setUp(BooleanSupplier create) {
-		AtomicBoolean connected = new AtomicBoolean();
+	/**
+	 * Runs the first call of {@link #dialect()} while the application starts, and
+	 * explains a refused connection.
+	 */
+	public static void prepareAtStartup(Runnable firstCall) {
 		try {
-			return callWithoutLimit("Looking for the table " + this.table, (connection) -> {
-				connected.set(true);
-				return setUp(connection, create);
-			});
+			firstCall.run();
 		}
 		catch (RuntimeException ex) {
-			throw (!connected.get() && NoDefaultConnectionException.isRefusal(ex))
+			throw (NoDefaultConnectionException.isRefusal(ex) && !(ex instanceof FenceDialect.UnsupportedException))
 					? new NoDefaultConnectionException(ex) : ex;
 		}
 	}

@@ -52,9 +52,7 @@ public enum FenceDialect {
 			case MARIADB -> MARIADB;
 			case H2 -> H2;
 			case ORACLE, SQLSERVER -> null;
-		})
-			.orElseThrow(() -> new IllegalStateException(
-					"Fencing supports PostgreSQL, MySQL, MariaDB and H2, not " + product));
+		}).orElseThrow(() -> new UnsupportedException(product));
 	}
 
 	SqlDialect sql() {
@@ -131,6 +129,18 @@ public enum FenceDialect {
 
 	private boolean isMySql() {
 		return this == MYSQL || this == MARIADB;
+	}
+
+	/**
+	 * Tells an unsupported database from a failure of its data source.
+	 */
+	@SuppressWarnings("serial")
+	static final class UnsupportedException extends IllegalStateException {
+
+		UnsupportedException(String product) {
+			super("Fencing supports PostgreSQL, MySQL, MariaDB and H2, not " + product);
+		}
+
 	}
 
 }

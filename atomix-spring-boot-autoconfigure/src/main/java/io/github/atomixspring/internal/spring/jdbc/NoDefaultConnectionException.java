@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.spring.jdbc;
 
-import java.sql.SQLException;
-
 import io.github.atomixspring.internal.runtime.Causes;
 
 /**
@@ -30,18 +28,18 @@ public final class NoDefaultConnectionException extends IllegalStateException {
 	/**
 	 * The remedy, as a sentence without its period.
 	 */
-	public static final String ADVICE = "Give the DataSource a default for threads without a tenant, as with setDefaultTargetDataSource";
+	public static final String ADVICE = "Correct that failure. If the DataSource needs a tenant, give it a default, as with setDefaultTargetDataSource";
 
 	public NoDefaultConnectionException(RuntimeException cause) {
 		super("The DataSource has refused a connection, perhaps because it needs a tenant (" + cause + ")", cause);
 	}
 
 	/**
-	 * Returns whether a failure to connect is such a refusal. A pool that starts during
-	 * an outage throws an unchecked exception too.
+	 * Returns whether a failure to connect is such a refusal. An outage or an interrupt
+	 * has a checked exception among its causes.
 	 */
 	public static boolean isRefusal(RuntimeException failure) {
-		return Causes.of(failure).noneMatch(SQLException.class::isInstance);
+		return Causes.of(failure).allMatch(RuntimeException.class::isInstance);
 	}
 
 }

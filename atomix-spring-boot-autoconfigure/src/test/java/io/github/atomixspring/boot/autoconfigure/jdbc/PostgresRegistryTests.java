@@ -253,7 +253,7 @@ class PostgresRegistryTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void aWrappedPoolIsCopiedUnlessARowPolicyApplies(boolean policy) throws Exception {
+	void aWrappedPoolIsCopiedUnlessARowPolicyApplies(boolean policy) {
 		String name = "tenant_" + policy;
 		this.operator.execute("""
 				CREATE ROLE %1$s; CREATE TABLE %1$s (LIKE ATOMIX_CLUSTER INCLUDING ALL); GRANT ALL ON %1$s TO %1$s;
@@ -273,7 +273,7 @@ class PostgresRegistryTests {
 		try (RegistryDatabase database = RegistryDatabase.derivedFrom(wrapper, null, null, name, (unknown) -> null)) {
 			assertThat(new JdbcClusterRegistry(database.dataSource(), name).compareAndSet("shop", null, "text"))
 				.isNotNull();
-			assertThat(database.dataSource().unwrap(OwnConnections.class).areShared()).isEqualTo(policy);
+			assertThat(((OwnConnections) database.dataSource()).areShared()).isEqualTo(policy);
 		}
 	}
 
