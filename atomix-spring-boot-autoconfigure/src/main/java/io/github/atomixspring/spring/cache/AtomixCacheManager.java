@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 import io.github.atomixspring.Atomix;
@@ -85,6 +86,8 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 	 * ones.
 	 */
 	private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+	private final AtomicBoolean warnedOfThread = new AtomicBoolean();
 
 	private final boolean dynamic;
 
@@ -193,7 +196,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 					() -> isTransactionAware() && !immediate, options.loadTimeout(), () -> false,
 					() -> this.warned.add((declared) ? name : ""));
 			return new AtomixCache(name, options.allowNullValues(), store,
-					new CacheRules<>(this.atomix, name, store, policy));
+					new CacheRules<>(this.atomix, name, store, policy), this.warnedOfThread);
 		});
 	}
 

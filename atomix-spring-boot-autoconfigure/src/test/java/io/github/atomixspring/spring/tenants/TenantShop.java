@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.tenants;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,8 @@ import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfigurat
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.spring.cache.AtomixCacheManager;
+import io.github.atomixspring.spring.cache.AtomixCacheResolver;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -49,6 +52,7 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.KeyGenerator;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -110,6 +114,18 @@ class TenantShop {
 	}
 
 	@Bean
+	CacheResolver atomixTenantCaches(AtomixCacheManager caches) {
+		return new AtomixCacheResolver(caches) {
+
+			@Override
+			protected Collection<String> getCacheNames(CacheOperationInvocationContext<?> call) {
+				return List.of(TenantDatabases.tenant() + "-futures");
+			}
+
+		};
+	}
+
+	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static Advisor tenantOfTheFirstArgument() {
 		NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor((MethodInterceptor) (call) -> {
@@ -139,6 +155,21 @@ class TenantShop {
 		@Cacheable(cacheResolver = "tenantCaches")
 		String name() {
 			return find(Customer.class).name;
+		}
+
+		@Cacheable(cacheResolver = "atomixTenantCaches")
+		CompletableFuture<String> futureName() {
+			return CompletableFuture.completedFuture(name());
+		}
+
+		@Cacheable(cacheResolver = "tenantCaches", key = "'greeting'")
+		CompletableFuture<String> greeting() {
+			return CompletableFuture.completedFuture("Hello");
+		}
+
+		@Cacheable(cacheResolver = "tenantCaches", key = "'greeting'", sync = true)
+		CompletableFuture<String> syncGreeting() {
+			return greeting();
 		}
 
 		@Locked("customers")
