@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 import javax.sql.DataSource;
 
@@ -91,6 +92,15 @@ final class TenantDatabases implements AutoCloseable {
 
 	JdbcTemplate of(String tenant) {
 		return new JdbcTemplate(this.pools.get(tenant));
+	}
+
+	void changeUrl(String tenant, UnaryOperator<String> change) {
+		try (HikariDataSource former = this.pools.get(tenant)) {
+			HikariDataSource pool = new HikariDataSource();
+			pool.setJdbcUrl(change.apply(former.getJdbcUrl()));
+			pool.setMinimumIdle(0);
+			this.pools.put(tenant, pool);
+		}
 	}
 
 	DataSource defaultPool() {

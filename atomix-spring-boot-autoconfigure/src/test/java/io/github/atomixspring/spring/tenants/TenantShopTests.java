@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.CodecException;
@@ -53,6 +54,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -96,6 +99,54 @@ class TenantShopTests {
 		try (this.secondServer) {
 			this.server.close();
 		}
+	}
+
+	@Test
+	void tenantsUnderAnotherHostNameKeepTheOutboxAcrossAFailover() throws Exception {
+		try (DatabaseServer standby = new DatabaseServer();
+				TenantDatabases tenants = new TenantDatabases(this.url, this.secondUrl, true)) {
+			String standbyUrl = standby.postgresStandby(this.server);
+			UnaryOperator<String> both = (first) -> first.replace("/shop", "," + standbyUrl.split("/")[2] + "/shop");
+			tenants.changeUrl(TenantDatabases.DEFAULT, both);
+			UnaryOperator<String> alias = (first) -> both.apply(first).replace("127.0.0.1", "localhost");
+			TENANTS.forEach((tenant) -> tenants.changeUrl(tenant, alias));
+			try (AnnotationConfigApplicationContext shop = TenantShop.start(tenants.defaultPool(),
+					tenants.hibernateProperties())) {
+				assertThat(submitAndCountCallsFromMemory(shop, "north")).isZero();
+				String name = tenants.of("west").queryForObject("SELECT CURRENT_DATABASE()", String.class);
+				new JdbcTemplate(new DriverManagerDataSource(standbyUrl)).execute("SELECT PG_PROMOTE()");
+				JdbcTemplate former = new JdbcTemplate(new DriverManagerDataSource(this.url));
+				former.execute("DROP DATABASE " + name + " WITH (FORCE)");
+				tenants.changeUrl("north", UnaryOperator.identity());
+				assertThat(submitAndCountCallsFromMemory(shop, "north")).isZero();
+				// The lookup from before this quick failover may not have expired yet.
+				await().untilAsserted(() -> {
+					long before = shop.getBean(OutboxLifecycle.class).callsFromMemory().total();
+					assertThat(submitAndCountCallsFromMemory(shop, "south")).isEqualTo(before);
+				});
+			}
+		}
+	}
+
+	@Test
+	void tenantThatMayNotIdentifyItsDatabaseStillCommits() {
+		try (TenantDatabases tenants = new TenantDatabases(this.url, this.secondUrl, false)) {
+			tenants.of("south")
+				.execute("CREATE USER clerk; GRANT ALL ON customer TO clerk;"
+						+ " REVOKE ALL ON FUNCTION PG_POSTMASTER_START_TIME FROM PUBLIC");
+			tenants.changeUrl("south", (first) -> first.replace("user=postgres", "user=clerk"));
+			try (AnnotationConfigApplicationContext shop = TenantShop.start(tenants.defaultPool(),
+					tenants.hibernateProperties())) {
+				assertThat(submitAndCountCallsFromMemory(shop, "south")).isOne();
+				assertThat(tenants.of("south").queryForObject("SELECT visits FROM customer", Integer.class)).isOne();
+			}
+		}
+	}
+
+	private static long submitAndCountCallsFromMemory(AnnotationConfigApplicationContext shop, String tenant) {
+		DistributedTaskQueue<String> mails = shop.getBean(Atomix.class).taskQueue("mails", String.class);
+		shop.getBean(Customers.class).commitAsTenant(tenant, () -> mails.submit(tenant));
+		return shop.getBean(OutboxLifecycle.class).callsFromMemory().total();
 	}
 
 	private static <T> T as(String tenant, Supplier<T> work) {
@@ -217,6 +268,20 @@ class TenantShopTests {
 				assertThat(as(tenant, this.customers::name)).isEqualTo(tenant);
 				this.tenants.of(tenant).update("UPDATE customer SET name = 'not cached'");
 			}
+		}
+
+		@Test
+		void futureKeepsItsTenantOrGetsOneWarning(CapturedOutput output) {
+			int start = output.length();
+			for (String tenant : TENANTS) {
+				assertThat(as(tenant, this.customers::futureName).join()).isEqualTo(tenant);
+			}
+			this.shop.getBean(CacheManager.class).getCache("direct").retrieve(1).join();
+			assertThat(output.getAll().substring(start)).doesNotContain("extend AtomixCacheResolver");
+			TENANTS
+				.forEach((tenant) -> as(tenant, this.schemas ? this.customers::greeting : this.customers::syncGreeting)
+					.join());
+			assertThat(output.getAll().substring(start)).containsOnlyOnce("extend AtomixCacheResolver");
 		}
 
 		@Test

@@ -96,6 +96,26 @@ final class OutboxDatabase {
 		return dialect().reportsSchemaAsCatalog() || Objects.equals(this.catalog, connection.getCatalog());
 	}
 
+	/**
+	 * Returns a query whose answer is the same on all connections that reach the same
+	 * schemas, under whatever address.
+	 */
+	String selectIdentity() {
+		return "SELECT " + switch (dialect()) {
+			// The system identifier would be the same on a server that began as a copy.
+			case POSTGRESQL -> "CONCAT_WS('/', EXTRACT(EPOCH FROM PG_POSTMASTER_START_TIME()), CURRENT_DATABASE())";
+			case MYSQL, MARIADB -> "CONCAT_WS('/', @@HOSTNAME, @@PORT, @@DATADIR)";
+			case H2 -> "CONCAT_WS('/', DATABASE_PATH(), DATABASE())";
+			case SQLSERVER -> "CONCAT(@@SERVERNAME, '/', DB_NAME())";
+			case ORACLE ->
+				"SYS_CONTEXT('USERENV', 'DB_UNIQUE_NAME') || '/' || SYS_CONTEXT('USERENV', 'CON_NAME') FROM DUAL";
+		};
+	}
+
+	String identity(OutboxStatements jdbc) {
+		return jdbc.query(sql(selectIdentity()), (row) -> row.getString(1)).get(0);
+	}
+
 	SqlDialect dialect() {
 		return isolation().dialect();
 	}

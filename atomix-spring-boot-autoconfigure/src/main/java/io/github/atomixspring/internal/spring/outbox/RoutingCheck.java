@@ -17,9 +17,12 @@
 package io.github.atomixspring.internal.spring.outbox;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -48,7 +51,15 @@ final class RoutingCheck {
 
 	private static final long LOOKUP_LIFETIME = TimeUnit.MILLISECONDS.toNanos(500);
 
-	/** The lookup that callers share, until a moment after its end. */
+	private static final int MAX_ALIASES = 10_000;
+
+	/** The URLs of tenants that reach the database of the outbox, as through a proxy. */
+	private final Set<String> aliases = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * The lookup that callers share, until a moment after its end. It finds the identity
+	 * of the database for a plain pool, and otherwise the URL.
+	 */
 	private final AtomicReference<@Nullable CompletableFuture<String>> lookup = new AtomicReference<>();
 
 	private final OutboxSource.Connections connections;
@@ -66,48 +77,58 @@ final class RoutingCheck {
 	 * Compares the URL of a transaction with the one that the application had at first.
 	 * @param table the table as the outbox's own connections have found it, if they have
 	 */
-	boolean isSameDatabase(String firstUrl, String url, @Nullable OutboxTable table) {
+	boolean isSameDatabase(RowWriter caller, String firstUrl, String url, @Nullable OutboxTable table) {
 		if (url.equals(firstUrl) || url.equals(this.confirmedUrl) || withoutLogin(url).equals(withoutLogin(firstUrl))) {
 			return true;
 		}
-		// Hibernate can bypass the pool. RowWriter then compares the databases of a
-		// server.
-		boolean plain = this.connections.isPlainPool();
-		if (plain && (serverOf(url).equals(serverOf(firstUrl)) || !TenantConnections.areUsedByCurrentTransaction())) {
-			return true;
+		if (this.connections.isPlainPool()) {
+			// Hibernate can bypass the pool.
+			return this.aliases.contains(url) || !TenantConnections.areUsedByCurrentTransaction()
+					|| (serverOf(url).equals(serverOf(firstUrl)) && caller.isInDefaultCatalog())
+					|| isAlias(caller, url, table);
 		}
 		// A wrapper may route although it unwraps to one pool. So another server only
 		// counts if the outbox's own connections have moved there too.
-		boolean moved = table != null && (plain || withoutServer(url).equals(withoutServer(firstUrl)))
-				&& serverOf(url).equals(serverOf(lookUpOwnUrl(table).join()));
+		boolean moved = table != null && withoutServer(url).equals(withoutServer(firstUrl))
+				&& serverOf(url).equals(serverOf(lookUp(table::currentUrl).join()));
 		if (moved) {
 			this.confirmedUrl = url;
 		}
 		return moved;
 	}
 
+	// A failover changes the identity, so only the URL is remembered.
+	private boolean isAlias(RowWriter caller, String url, @Nullable OutboxTable table) {
+		String own = lookUp((table != null) ? table::currentIdentity : caller::identityOfPool).join();
+		boolean same = !own.isEmpty() && ask(caller::identityOfTransaction).filter(own::equals).isPresent();
+		if (same && this.aliases.size() < MAX_ALIASES) {
+			this.aliases.add(url);
+		}
+		return same;
+	}
+
 	// The caller's thread may have a tenant, and that of the outbox may wait for the
-	// cluster. An empty URL stands for no answer.
-	private CompletableFuture<String> lookUpOwnUrl(OutboxTable table) {
-		CompletableFuture<String> url = new CompletableFuture<>();
-		CompletableFuture<String> running = this.lookup.compareAndExchange(null, url);
+	// cluster. An empty text stands for no answer.
+	private CompletableFuture<String> lookUp(Supplier<String> query) {
+		CompletableFuture<String> answer = new CompletableFuture<>();
+		CompletableFuture<String> running = this.lookup.compareAndExchange(null, answer);
 		if (running != null) {
 			return running;
 		}
 		DaemonThreads.named("atomix-outbox-lookup").newThread(() -> {
 			// The first attempt may only evict a connection that the failover has broken.
-			url.complete(ownUrl(table).or(() -> ownUrl(table)).orElse(""));
+			answer.complete(ask(query).or(() -> ask(query)).orElse(""));
 			this.clock.schedule(LOOKUP_LIFETIME, () -> this.lookup.set(null));
 		}).start();
-		return this.clock.completeOnTimeout(url, "", LOOKUP_TIMEOUT);
+		return this.clock.completeOnTimeout(answer, "", LOOKUP_TIMEOUT);
 	}
 
-	private static Optional<String> ownUrl(OutboxTable table) {
+	private static Optional<String> ask(Supplier<String> query) {
 		try {
-			return Optional.of(table.currentUrl());
+			return Optional.of(query.get());
 		}
 		catch (RuntimeException ex) {
-			logger.debug("The outbox cannot tell which server it reads", ex);
+			logger.debug("The outbox cannot tell which database a connection reaches", ex);
 			return Optional.empty();
 		}
 	}

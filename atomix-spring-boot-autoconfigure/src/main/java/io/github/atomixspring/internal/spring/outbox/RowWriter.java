@@ -31,7 +31,6 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
-import io.github.atomixspring.internal.spring.jpa.TenantConnections;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.internal.task.OutboxCall;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +110,7 @@ final class RowWriter {
 		}
 		String url = this.transaction
 			.execute((ConnectionCallback<String>) (connection) -> connection.getMetaData().getURL());
-		if (!isSameDatabase.test(this.database.url(), String.valueOf(url)) || isInDatabaseOfTenant(url)) {
+		if (!isSameDatabase.test(this.database.url(), String.valueOf(url))) {
 			throw new NoRowException(
 					"the transaction was routed to another database, where no instance would find a row");
 		}
@@ -122,9 +121,27 @@ final class RowWriter {
 		}
 	}
 
-	private boolean isInDatabaseOfTenant(@Nullable String url) {
-		return !this.database.url().equals(url) && TenantConnections.areUsedByCurrentTransaction()
-				&& !this.transaction.execute(this.database::isInCatalogOf);
+	boolean isInDefaultCatalog() {
+		return this.transaction.execute(this.database::isInCatalogOf);
+	}
+
+	String identityOfPool() {
+		return this.database.call(this.database::identity);
+	}
+
+	String identityOfTransaction() {
+		return this.transaction.execute((ConnectionCallback<String>) (connection) -> {
+			Savepoint savepoint = (survivesFailures() || connection.getAutoCommit()) ? null : connection.setSavepoint();
+			try {
+				return String.valueOf(this.transaction.queryForObject(this.database.selectIdentity(), String.class));
+			}
+			finally {
+				if (savepoint != null) {
+					connection.rollback(savepoint);
+					connection.releaseSavepoint(savepoint);
+				}
+			}
+		});
 	}
 
 	/**
