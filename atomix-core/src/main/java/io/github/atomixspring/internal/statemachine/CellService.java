@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A service whose state is cells.
  */
-abstract class CellService extends Service {
+abstract class CellService extends PublishingService {
 
 	private final Cells cells = new Cells(this);
 
@@ -52,6 +52,11 @@ abstract class CellService extends Service {
 	 */
 	final long timeToLive(long ofWrite) {
 		return (ofWrite != 0) ? ofWrite : Math.max(0, setting(Setting.TIME_TO_LIVE, 0));
+	}
+
+	@Override
+	EventContent eventContent() {
+		return EventContent.DATA;
 	}
 
 	@Override

@@ -48,7 +48,7 @@ final class Cells {
 
 	private static final int BYTES_PER_PART = 1 << 20;
 
-	private final Service service;
+	private final PublishingService service;
 
 	private final NavigableMap<Bytes, Cell> cells = new TreeMap<>();
 
@@ -63,7 +63,7 @@ final class Cells {
 
 	private long claimBytes;
 
-	Cells(Service service) {
+	Cells(PublishingService service) {
 		this.service = service;
 	}
 

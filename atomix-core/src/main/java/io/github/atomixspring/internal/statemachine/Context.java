@@ -88,7 +88,7 @@ interface Context {
 	 * limited by the {@link EventFanout}.
 	 * @param event creates the event before this method returns, unless it is not needed
 	 */
-	void publish(Service service, Supplier<Event> event);
+	void publish(PublishingService service, Supplier<Event> event);
 
 	/**
 	 * Counts a message, or a possible change of a leader, that should reach each of its

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * The replicated state of an election: candidates in the order of succession, of which
  * the first leads. Whenever another becomes the first, a new term begins.
  */
-final class ElectionService extends Service {
+final class ElectionService extends PublishingService {
 
 	private static final int MAX_CANDIDATES = 10_000;
 
@@ -47,6 +47,11 @@ final class ElectionService extends Service {
 
 	ElectionService(PrimitiveId id) {
 		super(id);
+	}
+
+	@Override
+	EventContent eventContent() {
+		return EventContent.STATE;
 	}
 
 	@Override
@@ -157,8 +162,13 @@ final class ElectionService extends Service {
 	/**
 	 * Returns the event that shows the present state.
 	 */
-	Event change(Context context) {
+	private Event change(Context context) {
 		return new ElectionMessages.Changed(id(), leadership(context), null);
+	}
+
+	@Override
+	Event mergedEvent(Context context) {
+		return change(context);
 	}
 
 	@Override

@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.statemachine.PublishingService.EventContent;
 
 /**
  * Distributes the events of one log entry to the sessions, so that the work does not grow
@@ -123,7 +124,7 @@ final class EventFanout {
 	 * Sends an event to the {@linkplain Service#recipients() recipients} of a primitive.
 	 * @param event creates the event at once, or never if it is merged
 	 */
-	void publish(Service service, Supplier<Event> event) {
+	void publish(PublishingService service, Supplier<Event> event) {
 		Publisher publisher = this.publishers.get(service.id());
 		// A primitive that is destroyed and created again has another service.
 		if (publisher == null || publisher.service != service) {
@@ -206,7 +207,7 @@ final class EventFanout {
 
 		private final ArrayDeque<Publication> waiting = new ArrayDeque<>();
 
-		private final Service service;
+		private final PublishingService service;
 
 		/**
 		 * The position of its first event in the entry, which is unique.
@@ -221,14 +222,13 @@ final class EventFanout {
 
 		private int sent;
 
-		Publisher(Service service, int position) {
+		Publisher(PublishingService service, int position) {
 			this.service = service;
 			this.position = position;
 		}
 
 		boolean hasData() {
-			return !(this.service instanceof TopicService || this.service instanceof GroupService
-					|| this.service instanceof ElectionService);
+			return this.service.eventContent() == EventContent.DATA;
 		}
 
 		void add(Supplier<Event> event) {
@@ -267,16 +267,16 @@ final class EventFanout {
 				Publication next = this.waiting.remove();
 				deliver(next.recipients(), next.event());
 			}
-			else if (this.service instanceof ElectionService election) {
+			else if (this.service.eventContent() == EventContent.STATE) {
 				// The merged event carries the final state. It goes last, because the
 				// event of an eviction carries an older state and must not follow it.
 				if (this.sent == this.published) {
-					deliver(election.recipients(), election.change(EventFanout.this.context));
+					deliver(this.service.recipients(), this.service.mergedEvent(EventFanout.this.context));
 				}
 			}
 			else if (this.sent == 1) {
 				// A near cache must be empty before a lock is granted after the changes.
-				deliver(this.service.recipients(), new Event.Resync(this.service.id()));
+				deliver(this.service.recipients(), this.service.mergedEvent(EventFanout.this.context));
 			}
 		}
 

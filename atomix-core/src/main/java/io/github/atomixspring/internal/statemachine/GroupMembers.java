@@ -51,7 +51,7 @@ final class GroupMembers {
 
 	private static final int FIXED_WEIGHT = 32;
 
-	private final Service service;
+	private final PublishingService service;
 
 	private final Map<String, Member> members = new LinkedHashMap<>();
 
@@ -73,7 +73,7 @@ final class GroupMembers {
 	 * Creates an empty group.
 	 * @param service the service whose members they are
 	 */
-	GroupMembers(Service service) {
+	GroupMembers(PublishingService service) {
 		this.service = service;
 	}
 

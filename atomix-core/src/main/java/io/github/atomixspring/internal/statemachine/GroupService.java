@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The replicated state of a group.
  */
-final class GroupService extends Service {
+final class GroupService extends PublishingService {
 
 	private final GroupMembers members = new GroupMembers(this);
 
@@ -41,6 +41,11 @@ final class GroupService extends Service {
 
 	GroupService(PrimitiveId id) {
 		super(id);
+	}
+
+	@Override
+	EventContent eventContent() {
+		return EventContent.MESSAGES;
 	}
 
 	@Override

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * The replicated state of a number. Additions keep its time to live; a set without one
  * ends it.
  */
-final class LongService extends Service {
+final class LongService extends PublishingService {
 
 	private long value;
 
@@ -41,6 +41,11 @@ final class LongService extends Service {
 
 	LongService(PrimitiveId id) {
 		super(id);
+	}
+
+	@Override
+	EventContent eventContent() {
+		return EventContent.DATA;
 	}
 
 	@Override

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * Both orders of values are kept, as the configuration that chooses one may come after
  * the first entry.
  */
-final class MultimapService extends Service {
+final class MultimapService extends PublishingService {
 
 	private static final byte[] NOTHING = new byte[0];
 
@@ -69,6 +69,11 @@ final class MultimapService extends Service {
 
 	MultimapService(PrimitiveId id) {
 		super(id);
+	}
+
+	@Override
+	EventContent eventContent() {
+		return EventContent.DATA;
 	}
 
 	@Override

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * back finds its place again. After each command nobody waits for an element while there
  * is one, and nobody for room while there is some.
  */
-final class QueueService extends Service {
+final class QueueService extends PublishingService {
 
 	private static final byte[] NOTHING = new byte[0];
 
@@ -95,6 +95,11 @@ final class QueueService extends Service {
 
 	QueueService(PrimitiveId id) {
 		super(id);
+	}
+
+	@Override
+	EventContent eventContent() {
+		return EventContent.DATA;
 	}
 
 	@Override

@@ -780,7 +780,7 @@ public final class ReplicatedState {
 		}
 
 		@Override
-		public void publish(Service service, Supplier<Event> event) {
+		public void publish(PublishingService service, Supplier<Event> event) {
 			ReplicatedState.this.fanout.publish(service, event);
 		}
 

@@ -252,6 +252,10 @@ abstract class Service {
 		return copy;
 	}
 
+	final boolean hasListeners() {
+		return !this.listeners.isEmpty();
+	}
+
 	final void addListener(long session) {
 		if (this.listeners.add(session)) {
 			this.listenerList = null;
@@ -330,15 +334,6 @@ abstract class Service {
 			}
 		}
 		return defaultValue;
-	}
-
-	/**
-	 * Sends a change to the listeners.
-	 */
-	final void publish(Event event, Context context) {
-		if (!this.listeners.isEmpty()) {
-			context.publish(this, () -> event);
-		}
 	}
 
 	/**

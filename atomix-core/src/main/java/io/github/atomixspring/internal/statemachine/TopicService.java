@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * listening sessions. For an awaited message, the state records which sessions have yet
  * to receive it.
  */
-final class TopicService extends Service {
+final class TopicService extends PublishingService {
 
 	/**
 	 * The messages of one topic for which {@code publishAndAwait} is waiting.
@@ -64,6 +64,11 @@ final class TopicService extends Service {
 
 	TopicService(PrimitiveId id) {
 		super(id);
+	}
+
+	@Override
+	EventContent eventContent() {
+		return EventContent.MESSAGES;
 	}
 
 	@Override
