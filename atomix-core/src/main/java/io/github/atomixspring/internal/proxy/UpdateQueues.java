@@ -63,6 +63,12 @@ public final class UpdateQueues<S> {
 	private static final long MAX_REVIEW_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
 	/**
+	 * A thread that waits for its turn may hold a monitor, a row lock or a connection
+	 * that the running function needs, so it must overtake that function soon.
+	 */
+	private static final long BLOCKING_REVIEW_INTERVAL = TimeUnit.MILLISECONDS.toNanos(5);
+
+	/**
 	 * Once functions have run this long in total without a write, further functions may
 	 * start beside them. A few hits of {@code computeIfAbsent} take less, so the writes
 	 * behind them stay in turn.
@@ -303,8 +309,8 @@ public final class UpdateQueues<S> {
 			}
 			if (this.review == null && !this.waiting.isEmpty() && !this.running.isEmpty()) {
 				PrimitiveSession session = UpdateQueues.this.session;
-				long interval = Math.min(MAX_REVIEW_INTERVAL,
-						session.operationTimeout().toNanos() / REVIEWS_PER_TIMEOUT);
+				long interval = (this.waiting.element().isBlocking()) ? BLOCKING_REVIEW_INTERVAL
+						: Math.min(MAX_REVIEW_INTERVAL, session.operationTimeout().toNanos() / REVIEWS_PER_TIMEOUT);
 				this.review = session.scheduler().schedule(interval, () -> execute(this::review));
 			}
 		}

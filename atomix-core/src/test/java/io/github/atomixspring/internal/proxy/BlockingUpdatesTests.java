@@ -83,7 +83,7 @@ class BlockingUpdatesTests {
 	@EnumSource
 	@Tag("full-length")
 	void burstTakesAboutTwoWritesForEachCallOnItsOwnThread(Kind kind) {
-		Counter counter = kind.open(this.session);
+		Counter counter = kind.open(withoutReviews());
 		counter.update((old) -> 0);
 		Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
 		this.session.withTransport(answers::add).submitted().clear();
@@ -129,12 +129,25 @@ class BlockingUpdatesTests {
 	}
 
 	@Test
-	@Tag("full-length")
 	void functionMayUpdateItsOwnKey() {
 		Counter counter = Kind.MAP.open(this.session);
 		assertThat(counter.update(afterConflict(Kind.MAP,
 				(old) -> (old == 100) ? counter.update(afterConflict(Kind.MAP, (inner) -> inner + 10)) : old + 1)))
 			.isEqualTo(211);
+	}
+
+	@Test
+	void functionThatWaitsForALaterCallIsOvertakenWithinMilliseconds() {
+		VirtualTime time = new VirtualTime(1);
+		Counter counter = Kind.MAP.open(this.session.withScheduler(time.newProcess("a")));
+		assertThat(counter.update(afterConflict(Kind.MAP, (old) -> {
+			if (old == 100) {
+				FutureTask<Long> behind = startWaitingCall(counter);
+				time.runFor(Duration.ofMillis(20));
+				assertThat(behind).succeedsWithin(TIMEOUT).isEqualTo(201L);
+			}
+			return old + 10;
+		}))).isEqualTo(211);
 	}
 
 	@Test
