@@ -17,6 +17,8 @@
 package io.github.atomixspring.benchmarks;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -51,8 +53,8 @@ final class InstanceKey {
 	static void create(Path directory) throws IOException {
 		Path log = directory.resolve("keytool.log");
 		List<String> command = List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-				"-genkeypair", "-keyalg", "EC", "-dname", NAME, "-ext", "san=ip:" + Topology.HOST, "-storepass",
-				PASSWORD, "-keystore", directory.resolve(FILE).toString());
+				"-genkeypair", "-keyalg", "EC", "-dname", NAME, "-ext", "san=dns:localhost,ip:" + Topology.HOST,
+				"-storepass", PASSWORD, "-keystore", directory.resolve(FILE).toString());
 		if (Server.launch(command, log).onExit().join().exitValue() != 0) {
 			throw new IOException("keytool has failed: see " + log);
 		}
@@ -65,9 +67,16 @@ final class InstanceKey {
 	/**
 	 * Has the servers and clients of ZooKeeper in this process use mutual TLS.
 	 */
-	static void useForZooKeeper(Path instanceDirectory) {
+	static void useForZooKeeper(Path instanceDirectory) throws IOException, GeneralSecurityException {
+		// ZooKeeper only trusts a certificate that has an entry of its own.
+		KeyStore keys = KeyStore.getInstance(file(instanceDirectory).toFile(), PASSWORD.toCharArray());
+		keys.setCertificateEntry("trusted", keys.getCertificate(keys.aliases().nextElement()));
+		Path copy = Files.createDirectories(instanceDirectory).resolve(FILE);
+		try (OutputStream output = Files.newOutputStream(copy)) {
+			keys.store(output, PASSWORD.toCharArray());
+		}
 		for (String store : List.of("keyStore", "trustStore", "quorum.keyStore", "quorum.trustStore")) {
-			System.setProperty("zookeeper.ssl." + store + ".location", file(instanceDirectory).toString());
+			System.setProperty("zookeeper.ssl." + store + ".location", copy.toString());
 			System.setProperty("zookeeper.ssl." + store + ".password", PASSWORD);
 		}
 		System.setProperty("zookeeper.serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
