@@ -92,7 +92,7 @@ class MultimapProxyTests {
 	}
 
 	@Test
-	void defectOf108ContainsWorks() {
+	void containsFindsOnlyStoredKeysValuesAndEntries() {
 		this.multimap.put("a", "1");
 		assertThat(this.other.containsKey("a")).isTrue();
 		assertThat(this.other.containsKey("b")).isFalse();

@@ -114,7 +114,7 @@ class QueueProxyTests {
 	}
 
 	@Test
-	void defectOf108ElementDoesNotLoseTheEntry() {
+	void elementLeavesTheHeadInTheQueue() {
 		this.queue.add("a");
 		assertThat(this.other.element()).isEqualTo("a");
 		assertThat(this.other.element()).isEqualTo("a");
