@@ -66,7 +66,6 @@ class ElectionProxyTests {
 
 	private final List<LeadershipEvent> events = new CopyOnWriteArrayList<>();
 
-	@SuppressWarnings("deprecation")
 	private static DistributedLeaderElection create(FakeSession node) {
 		return Elections.create(node, "e", () -> {
 		});

@@ -51,7 +51,6 @@ class GroupGapTests {
 
 	private List<Node> nodes = List.of();
 
-	@SuppressWarnings("deprecation")
 	private static DistributedGroup create(FakeSession session) {
 		return Groups.create(session, "g", GroupOptions.defaults(), () -> {
 		});

@@ -43,7 +43,6 @@ class TaskFailuresTests {
 
 	private final FakeSession session = new FakeCluster(FeatureLevel.TASK_CONTROL).connect("n1");
 
-	@SuppressWarnings("deprecation")
 	private final DistributedTaskQueue<String> queue = Messaging.createTaskQueue(this.session, "q",
 			TaskQueueOptions.of(Codecs.strings()), () -> {
 			});

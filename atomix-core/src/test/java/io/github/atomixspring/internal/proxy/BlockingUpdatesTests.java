@@ -63,7 +63,6 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for the blocking calls that {@link UpdateQueues} repeats after a conflict.
  */
-@SuppressWarnings("deprecation")
 class BlockingUpdatesTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

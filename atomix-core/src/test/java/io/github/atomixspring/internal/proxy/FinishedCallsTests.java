@@ -54,7 +54,6 @@ import static org.awaitility.Awaitility.await;
  * of each round of a loop with {@code thenCompose}.
  */
 @Tag("full-length")
-@SuppressWarnings("deprecation")
 class FinishedCallsTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -58,7 +58,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link UpdateQueues} behind maps, values and numbers.
  */
-@SuppressWarnings("deprecation")
 class UpdateQueuesTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -48,7 +48,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for {@link CallLimit} in a real session, in virtual time.
  */
-@SuppressWarnings("deprecation")
 class CallLimitTests {
 
 	private static final long HEAP = 3 << 20;
