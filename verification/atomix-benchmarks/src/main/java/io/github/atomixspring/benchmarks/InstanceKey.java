@@ -81,6 +81,8 @@ final class InstanceKey {
 		}
 		System.setProperty("zookeeper.serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
 		System.setProperty("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
+		System.setProperty("zookeeper.authProvider.x509",
+				"org.apache.zookeeper.server.auth.X509AuthenticationProvider");
 		System.setProperty("zookeeper.client.portUnification", "true");
 		System.setProperty("zookeeper.client.secure", "true");
 	}
