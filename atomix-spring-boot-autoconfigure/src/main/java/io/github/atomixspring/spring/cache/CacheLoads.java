@@ -115,7 +115,7 @@ final class CacheLoads<K, E> {
 		return waitFor(call, load.loading, blocking)
 			.thenCompose((loading) -> waitFor(call, load.value, call.waiting() == Waiting.FOR_VALUE))
 			.thenCompose((shared) -> {
-				if (shared != null) {
+				if (shared != null && (call.waiting() != Waiting.FOR_VALUE || !this.store.hasChangedKeys())) {
 					return CompletableFuture.completedFuture(shared);
 				}
 				long asked = now();

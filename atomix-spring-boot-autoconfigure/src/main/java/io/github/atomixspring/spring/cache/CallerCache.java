@@ -95,7 +95,7 @@ record CallerCache(CoherentCache wrapper, Cache own, Cache delegate) implements 
 	@Override
 	public void evict(Object key) {
 		// Such a cache may wait for its own load, which must not happen under our lock.
-		if (this.wrapper.store().hasChangedKeys()) {
+		if (this.wrapper.store().isLoadingItself(key)) {
 			this.own.evict(key);
 		}
 		run(() -> this.delegate.evict(key));

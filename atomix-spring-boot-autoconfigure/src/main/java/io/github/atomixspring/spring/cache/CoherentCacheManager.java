@@ -138,8 +138,14 @@ import org.springframework.util.ClassUtils;
  * <li>A put in a transaction reaches your cache at once, but is hidden from others until
  * the commit. No load is stored for a key that an open transaction has changed.
  * <li>The entries of all tenants are cleared when a transaction commits a clear, or rolls
- * back a put or a load.
+ * back a value that its thread no longer finds.
  * </ul>
+ * <p>
+ * That key does not reveal a class that changes only some types of keys, or that returns
+ * one native cache and uses another. Atomix notices those from the values that they
+ * store, if the native cache is a Caffeine cache or a hash map. Until then, <strong>a
+ * load with {@code sync = true} or a put in a transaction can reach another
+ * tenant.</strong> To prevent that, return {@code this} from {@code getNativeCache()}.
  *
  * <h2>Several cache managers</h2>
  * <p>

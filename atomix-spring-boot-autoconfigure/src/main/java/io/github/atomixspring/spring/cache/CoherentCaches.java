@@ -98,8 +98,11 @@ final class CoherentCaches {
 				return null;
 			}
 			if (slot == null) {
+				// A new first level for each call must not clear a common second level
+				// each time.
+				boolean stale = !this.latest.containsKey(name) || !NativeCaches.isEmpty(values);
 				sweep(name);
-				slot = this.slots.computeIfAbsent(identity, (absent) -> new Slot(identity, values));
+				slot = this.slots.computeIfAbsent(identity, (absent) -> new Slot(identity, values, stale));
 			}
 			if (slot.values.refersTo((values != null) ? values : slot)) {
 				CoherentCache pinned = slot.pinned;
@@ -169,10 +172,11 @@ final class CoherentCaches {
 
 		private volatile @Nullable CoherentCache pinned;
 
-		/** Whether the cache may have missed an eviction, as a new one has. */
-		private boolean stale = true;
+		/** Whether the cache may have missed an eviction. */
+		private boolean stale;
 
-		Slot(Identity identity, @Nullable Object values) {
+		Slot(Identity identity, @Nullable Object values, boolean stale) {
+			this.stale = stale;
 			this.identity = identity;
 			this.values = new WeakReference<>((values != null) ? values : this);
 			CoherentCaches.this.evictions.add(this);

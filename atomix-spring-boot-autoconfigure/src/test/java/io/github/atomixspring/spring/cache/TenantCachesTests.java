@@ -19,10 +19,13 @@ package io.github.atomixspring.spring.cache;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -34,6 +37,7 @@ import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.cache.CachingInstance.Prices;
 import io.github.atomixspring.spring.cache.CoherentCacheManagerTests.EarlierEviction;
 import io.github.atomixspring.spring.testing.OneMember;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -280,6 +284,122 @@ class TenantCachesTests {
 		assertThat(target.getCache("prices").get("tea", Integer.class)).isEqualTo(1);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "prefix", "hidden" })
+	void rollbackLeavesTheOtherKeysOfACacheWithoutTenants(String kind) {
+		Cache cache = wrap(withoutTenants(kind)).getCache("prices");
+		cache.put("milk", 1);
+		transactions.executeWithoutResult((status) -> {
+			status.setRollbackOnly();
+			cache.get("tea", () -> 2);
+			cache.put("rice", 3);
+		});
+		assertThat(Stream.of("milk", "tea", "rice").filter((key) -> cache.get(key) != null)).containsExactly("milk");
+	}
+
+	@Test
+	void rollbackAsAnotherTenantRemovesThePut() {
+		Prices prices = prices(TenantSetup.KEYS_IN_ONE_OBJECT, true);
+		south(() -> prices.get("tea", () -> 2));
+		south(() -> transactions.execute((status) -> {
+			status.setRollbackOnly();
+			return north(() -> prices.put("tea", () -> 9));
+		}));
+		assertThat(north(() -> prices.get("tea", () -> 1))).isEqualTo(1);
+	}
+
+	@Test
+	void decoratorThatChangesKeysSeesAnEvictionOnce() {
+		List<Object> keys = new ArrayList<>();
+		Cache cache = wrap(TenantSetup.decorate(TenantSetup.caffeine("prices"), (key) -> {
+			keys.add(key);
+			return "v2:" + key;
+		}));
+		cache.put("milk", 1);
+		cache.evict("tea");
+		assertThat(keys).containsOnlyOnce("tea");
+	}
+
+	@Test
+	void newFirstLevelDoesNotClearTheSecond() {
+		Cache second = TenantSetup.caffeine("prices");
+		CacheManager manager = wrap(
+				TenantSetup.manager(List::of, (name) -> withNativeCache(second, Caffeine.newBuilder().build())));
+		manager.getCache("prices").put("tea", 1);
+		assertThat(manager.getCache("prices").get("tea", Integer.class)).isEqualTo(1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "strings", "default", "map", "nested", "hash" })
+	void firstValueOfATenantShowsThatKeysChange(String kind) {
+		Cache cache = wrap(withSubtleTenants(kind));
+		cache.put("rice", 0);
+		north(() -> cache.get("milk", () -> 1));
+		south(() -> transactions.execute((status) -> {
+			north(() -> cache.putIfAbsent("tea", 1));
+			return assertThat(cache.get("tea", () -> 2)).isEqualTo(2);
+		}));
+		assertThat(south(() -> cache.get("tea", () -> 2))).isEqualTo(2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "strings", "default", "map", "nested", "hash" })
+	void firstCommitStoresNothingForAnotherTenant(String kind) {
+		Cache cache = wrap(withSubtleTenants(kind));
+		south(() -> transactions.execute((status) -> north(() -> cache.putIfAbsent("tea", 1))));
+		assertThat(south(() -> cache.get("tea"))).isNull();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "strings", "default", "map", "nested", "hash" })
+	void firstLoadIsNotSharedWithAnotherTenant(String kind) throws Exception {
+		Cache cache = wrap(withSubtleTenants(kind));
+		FutureTask<Integer> second = new FutureTask<>(() -> south(() -> cache.get("tea", () -> 2)));
+		Thread thread = new Thread(second);
+		north(() -> cache.get("tea", () -> {
+			thread.start();
+			await().until(() -> thread.getState() != Thread.State.RUNNABLE);
+			return 1;
+		}));
+		assertThat(second.get()).isEqualTo(2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "strings", "default", "hash" })
+	void futureThatEndsWithoutItsTenantShowsThatKeysChange(String kind) {
+		Cache cache = wrap(withSubtleTenants(kind));
+		CompletableFuture<Integer> first = new CompletableFuture<>();
+		north(() -> cache.retrieve("milk", () -> first));
+		first.complete(1);
+		north(() -> cache.get("milk"));
+		assertThat(cache.get("milk")).isNull();
+		List<Integer> seen = new ArrayList<>();
+		overlap((load) -> cache.retrieve("tea", () -> load), seen);
+		assertThat(seen).containsExactly(1, 2);
+	}
+
+	private static Cache withSubtleTenants(String kind) {
+		Map<Object, Cache> caches = new HashMap<>(Map.of("", TenantSetup.caffeine("prices")));
+		Cache common = caches.get("");
+		Cache routed = TenantSetup.decorate(
+				() -> caches.computeIfAbsent(TenantSetup.prefixed(""), (tenant) -> TenantSetup.caffeine("prices")),
+				(key) -> key, false);
+		return switch (kind) {
+			case "strings" ->
+				TenantSetup.decorate(common, (key) -> (key instanceof String) ? TenantSetup.prefixed(key) : key);
+			case "hash" -> TenantSetup.decorate(common, (key) -> TenantSetup.prefixed(key.hashCode()));
+			case "default" -> withNativeCache(routed, common.getNativeCache());
+			default -> withNativeCache(routed, kind.equals("nested") ? caches : new HashMap<>());
+		};
+	}
+
+	private static Cache withNativeCache(Cache cache, Object nativeCache) {
+		ProxyFactory proxy = new ProxyFactory(cache);
+		proxy.addAdvice((MethodInterceptor) (call) -> call.getMethod().getName().equals("getNativeCache") ? nativeCache
+				: call.proceed());
+		return (Cache) proxy.getProxy();
+	}
+
 	@Test
 	void subclassWithALoaderKeepsTenantsApart() {
 		Cache loading = new CaffeineCache("prices", Caffeine.newBuilder().build((key) -> "price of " + key)) {
@@ -353,6 +473,10 @@ class TenantCachesTests {
 			System.gc();
 			return references.stream().allMatch((reference) -> reference.refersTo(null));
 		});
+	}
+
+	private Cache wrap(Cache target) {
+		return wrap(TenantSetup.manager(List::of, (name) -> target)).getCache("prices");
 	}
 
 	private CoherentCacheManager wrap(CacheManager target) {

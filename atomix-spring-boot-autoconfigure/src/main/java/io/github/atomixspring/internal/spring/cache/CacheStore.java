@@ -70,6 +70,13 @@ public interface CacheStore<K, E> {
 	}
 
 	/**
+	 * Returns whether it has turned out that equal keys may belong to different tenants.
+	 */
+	default boolean hasChangedKeys() {
+		return false;
+	}
+
+	/**
 	 * Returns the cache that has to share the loads of this caller itself, because equal
 	 * keys may belong to different tenants, or null if they do not.
 	 */

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.spring.cache.local;
 
+import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -74,6 +75,9 @@ final class CustomCache implements Cache {
 	/** The keys of the running loads, by the test of whether they are still current. */
 	private final Map<BooleanSupplier, Object> loads = new ConcurrentHashMap<>();
 
+	/** The last key that was stored without a caller, until a caller looks it up. */
+	private volatile @Nullable Object unconfirmed;
+
 	private volatile boolean examined;
 
 	private volatile boolean changesKeys;
@@ -113,10 +117,18 @@ final class CustomCache implements Cache {
 	boolean changesKeys() {
 		this.examined = true;
 		if (!this.changesKeys && (!KeyProbe.passes(current()) || isRouted() || holdsCaches())) {
-			this.changesKeys = true;
-			this.warning.run();
+			noteChangedKeys();
 		}
 		return this.changesKeys;
+	}
+
+	private void noteChangedKeys() {
+		this.changesKeys = true;
+		this.warning.run();
+	}
+
+	boolean isLoading(Object key) {
+		return this.loads.containsValue(key);
 	}
 
 	private boolean isRouted() {
@@ -139,7 +151,7 @@ final class CustomCache implements Cache {
 
 	void write(PendingChanges<Object, ValueWrapper> transaction, Object key, @Nullable Object value) {
 		hold(transaction, key, true);
-		transaction.addLoaded(new AllEntries(current()), true);
+		transaction.addLoaded(new Stored(current(), key, value), true);
 		current().put(key, value);
 	}
 
@@ -181,7 +193,17 @@ final class CustomCache implements Cache {
 
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
+		Object expected = (key.equals(this.unconfirmed) && this.caller.get() != null)
+				? NativeCaches.peek(this.nativeCache, key) : null;
 		ValueWrapper found = isHidden(key) ? null : callOrClear((cache) -> cache.get(key));
+		if (expected != null) {
+			this.unconfirmed = null;
+			if (found == null && expected == NativeCaches.peek(this.nativeCache, key)) {
+				// The values of tenants were stored without them.
+				noteChangedKeys();
+				NativeCaches.entries(this.nativeCache).clear();
+			}
+		}
 		if (found != null && !this.examined) {
 			// A cache with a loader gets no put that would show it.
 			changesKeys();
@@ -204,12 +226,14 @@ final class CustomCache implements Cache {
 	public <T> @Nullable T get(Object key, Callable<T> loader) {
 		BooleanSupplier unchanged = this.watches.apply(key);
 		Cache own = current();
-		if (!beginLoad(key, unchanged)) {
+		if (!mayLoad(key, unchanged)) {
 			return callAs(null, () -> new NoOpCache(own.getName()).get(key, loader));
 		}
 		this.loads.put(unchanged, key);
 		try {
-			return callAs(null, () -> own.get(key, loader));
+			T value = callAs(null, () -> own.get(key, loader));
+			this.evictOnRollback.accept(new Stored(own, key, value));
+			return value;
 		}
 		finally {
 			endLoad(own, key, unchanged);
@@ -236,11 +260,13 @@ final class CustomCache implements Cache {
 		Cache own = current();
 		AtomicBoolean called = new AtomicBoolean();
 		try {
-			if (beginLoad(key, this.watches.apply(key))) {
-				return callAs(null, () -> own.retrieve(key, () -> {
+			if (mayLoad(key, this.watches.apply(key))) {
+				CompletableFuture<T> load = callAs(null, () -> own.retrieve(key, () -> {
 					called.set(true);
 					return loader.get();
 				}));
+				this.evictOnRollback.accept(new Stored(own, key, load));
+				return load;
 			}
 		}
 		catch (UnsupportedOperationException | IllegalStateException ex) {
@@ -252,12 +278,8 @@ final class CustomCache implements Cache {
 		return callAs(null, loader);
 	}
 
-	private boolean beginLoad(Object key, BooleanSupplier unchanged) {
-		if (!unchanged.getAsBoolean() || isHeld(key) || isHidden(key)) {
-			return false;
-		}
-		this.evictOnRollback.accept(new AllEntries(current()));
-		return true;
+	private boolean mayLoad(Object key, BooleanSupplier unchanged) {
+		return unchanged.getAsBoolean() && !isHeld(key) && !isHidden(key);
 	}
 
 	@Override
@@ -265,14 +287,35 @@ final class CustomCache implements Cache {
 		if ((this.caller.get() == null || isHeld(key)) && changesKeys()) {
 			return;
 		}
-		Map<?, ?> entries = NativeCaches.entries(this.nativeCache);
-		boolean absent = !entries.containsKey(key);
+		Object before = NativeCaches.peek(this.nativeCache, key);
 		this.examined = true;
 		current().put(key, value);
+		Object after = NativeCaches.peek(this.nativeCache, key);
 		// A key that is seen to arrive spares the cache the probe.
-		if (this.changesKeys || (!(absent && entries.containsKey(key)) && changesKeys())) {
-			this.evictOnRollback.accept(new AllEntries(current()));
+		if (after == before && !changesKeys() && isElsewhere(key, value, before)) {
+			noteChangedKeys();
 		}
+		if (this.changesKeys && this.caller.get() == null) {
+			this.first.evict(key);
+		}
+		else if (this.changesKeys) {
+			this.evictOnRollback.accept(new Stored(current(), key, value));
+		}
+		else if (this.caller.get() == null && after == value) {
+			this.unconfirmed = key;
+		}
+	}
+
+	// The probe overlooks a cache that changes only some types of keys, or that passes
+	// them to another native cache.
+	private boolean isElsewhere(Object key, @Nullable Object value, @Nullable Object stored) {
+		return value != null && stored != NativeCaches.UNKNOWN && !value.equals(stored) && has(current(), key, value)
+				&& NativeCaches.peek(this.nativeCache, key) == stored;
+	}
+
+	private static boolean has(Cache cache, Object key, @Nullable Object value) {
+		ValueWrapper found = cache.get(key);
+		return found != null && Objects.equals(found.get(), value);
 	}
 
 	@Override
@@ -282,11 +325,11 @@ final class CustomCache implements Cache {
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		if (key instanceof AllEntries all) {
-			all.clear();
+		if (key instanceof Stored stored) {
+			stored.remove();
 			return false;
 		}
-		if (this.caller.get() == null && this.loads.containsValue(key)) {
+		if (this.caller.get() == null && isLoading(key)) {
 			// The eviction would wait for the load, which removes its own value.
 			return false;
 		}
@@ -339,21 +382,35 @@ final class CustomCache implements Cache {
 	}
 
 	/**
-	 * A key whose eviction clears a caller's cache. A rollback evicts it, since the
-	 * tenant may be another by then.
+	 * A key that a rollback evicts to remove a value. If the value is not found, the
+	 * tenant may be another by then, so the caller's cache is cleared.
 	 */
-	private final class AllEntries {
+	final class Stored {
 
 		private final Cache cache;
 
+		private final Object key;
+
+		/** A long transaction must not keep what the cache has dropped. */
+		private final WeakReference<@Nullable Object> value;
+
 		private final Map<?, ?> entries;
 
-		AllEntries(Cache cache) {
+		Stored(Cache cache, Object key, @Nullable Object value) {
 			this.cache = cache;
+			this.key = key;
+			this.value = new WeakReference<>(value);
 			this.entries = NativeCaches.entries(NativeCaches.of(cache));
 		}
 
-		void clear() {
+		void remove() {
+			// A lookup would run the cache's own loader, and an eviction would wait for a
+			// load.
+			if (!NativeCaches.hasLoader(CustomCache.this.nativeCache) && !isLoading(this.key)
+					&& Boolean.TRUE.equals(callOrClear((unused) -> has(this.cache, this.key, this.value.get())))) {
+				this.cache.evict(this.key);
+				return;
+			}
 			this.entries.clear();
 			callOrClear((unused) -> this.cache.invalidate());
 		}

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,6 +129,11 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 		return ((CustomCache) this.target).callAs(own, call);
 	}
 
+	public boolean isLoadingItself(Object key) {
+		return this.target instanceof CustomCache custom && custom.isLoading(key);
+	}
+
+	@Override
 	public boolean hasChangedKeys() {
 		return this.entries.hasChangedKeys();
 	}
@@ -322,7 +328,10 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	@Override
 	public void unload(@Nullable Collection<Object> loaded) {
 		if (loaded != null) {
-			loaded.forEach(this.entries::evict);
+			// A stored value has to be found before its plain key is evicted.
+			loaded.stream()
+				.sorted(Comparator.comparing((key) -> !(key instanceof CustomCache.Stored)))
+				.forEach(this.entries::evict);
 		}
 		else {
 			this.entries.evict(null);

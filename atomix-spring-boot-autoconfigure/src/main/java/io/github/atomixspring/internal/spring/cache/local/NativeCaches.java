@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.spring.cache.local;
 
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +35,9 @@ public final class NativeCaches {
 	/** These classes pass each key to their native cache, whoever calls them. */
 	private static final List<String> ADAPTERS = List.of("org.springframework.cache.", "org.cache2k.",
 			"org.infinispan.", "com.hazelcast.");
+
+	/** Stands for a value that cannot be looked at. */
+	static final Object UNKNOWN = new Object();
 
 	private NativeCaches() {
 	}
@@ -58,6 +62,30 @@ public final class NativeCaches {
 			// The method may be a stub, which throws an Error in Kotlin.
 			return null;
 		}
+	}
+
+	/**
+	 * Returns the value of a key or {@link #UNKNOWN}, without counting it as a use.
+	 */
+	static @Nullable Object peek(@Nullable Object cache, Object key) {
+		if (LocalStore.CAFFEINE && cache instanceof com.github.benmanes.caffeine.cache.Cache<?, ?>) {
+			@SuppressWarnings("unchecked")
+			com.github.benmanes.caffeine.cache.Cache<Object, ?> caffeine = (com.github.benmanes.caffeine.cache.Cache<Object, ?>) cache;
+			return caffeine.policy().getIfPresentQuietly(key);
+		}
+		if (cache instanceof ConcurrentHashMap<?, ?> map) {
+			return map.get(key);
+		}
+		// A get could reorder a LinkedHashMap outside the lock of its owner.
+		return (cache instanceof HashMap<?, ?> map && !map.containsKey(key)) ? null : UNKNOWN;
+	}
+
+	public static boolean isEmpty(@Nullable Object cache) {
+		return entries(cache) instanceof ConcurrentMap<?, ?> map && map.isEmpty();
+	}
+
+	static boolean hasLoader(@Nullable Object cache) {
+		return LocalStore.CAFFEINE && cache instanceof com.github.benmanes.caffeine.cache.LoadingCache;
 	}
 
 	static boolean isCache(Object value) {
