@@ -60,12 +60,13 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 	/**
 	 * Returns options for a task that is due after a delay.
 	 * <p>
-	 * The time during which the cluster was down counts toward the delay. With the JDBC
-	 * registry and persistence, it is measured as follows:
+	 * The time during which the cluster was down counts toward the delay. It is measured
+	 * as follows:
 	 * <ul>
-	 * <li>If all instances were stopped, the database's clock measures the downtime.
-	 * <li>If the only instance is killed and restarts on its machine, the clock of that
-	 * machine measures it. The task can be one second late.
+	 * <li>If all instances of a cluster with the JDBC registry and persistence were
+	 * stopped, the database's clock measures the downtime.
+	 * <li>If the only instance of a cluster with a registry is killed and restarts on its
+	 * machine, the clock of that machine measures it. The task can be one second late.
 	 * <li>If the cluster has no Raft leader for a while, each instance that connects
 	 * again corrects the due times of the tasks that it has delayed, by its own clock.
 	 * They can still be one second late. The instance must have the same

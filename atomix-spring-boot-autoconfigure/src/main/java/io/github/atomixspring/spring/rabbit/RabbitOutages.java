@@ -25,7 +25,7 @@ import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer
  * Lets RabbitMQ listeners wait for an unavailable cluster although their containers have
  * advice, retries or transactions. The auto-configuration covers all other containers.
  * <p>
- * The following applies to all listeners that wait:
+ * In all containers, the waiting has these limits:
  * <ul>
  * <li>A listener does not wait if it wraps the outage in an
  * {@code AmqpRejectAndDontRequeueException} or an
