@@ -135,8 +135,8 @@ public final class UpdateQueues<S> {
 			Supplier<CompletableFuture<S>> read, Function<S, CompletableFuture<Outcome<S, R>>> attempt) {
 		CompletableFuture<S> turn = new CompletableFuture<>();
 		CompletableFuture<Outcome<S, R>> end = new CompletableFuture<>();
-		Update<R> update = new Update<>(read, (stored) -> {
-			turn.complete(stored);
+		Update<R> update = new Update<>(read, (current) -> {
+			turn.complete(current);
 			return end;
 		}, found);
 		update.result.exceptionally((failure) -> {
@@ -148,7 +148,10 @@ public final class UpdateQueues<S> {
 			if (!turn.isDone()) {
 				this.session.addTurn(this.primitive, turn);
 			}
-			CompletableFuture<Outcome<S, R>> write = attempt.apply(this.session.await(turn));
+			S stored = this.session.await(turn);
+			long began = this.session.scheduler().nanoTime();
+			CompletableFuture<Outcome<S, R>> write = attempt.apply(stored);
+			update.functionTime = this.session.scheduler().nanoTime() - began;
 			update.writing = true;
 			return this.session
 				.await(write.whenComplete((outcome, failure) -> Futures.complete(end, outcome, failure)));
@@ -203,6 +206,8 @@ public final class UpdateQueues<S> {
 		private @Nullable Registration room;
 
 		private boolean hadConflict;
+
+		private volatile long functionTime;
 
 		private long number;
 
@@ -275,6 +280,12 @@ public final class UpdateQueues<S> {
 
 		private long timeWithoutWrite;
 
+		/**
+		 * The shortest time that a blocking function has taken before a write, or -1. A
+		 * function that takes about as long is not blocked.
+		 */
+		private long usualFunctionTime = -1;
+
 		private @Nullable Registration review;
 
 		KeyQueue(Object key) {
@@ -309,8 +320,11 @@ public final class UpdateQueues<S> {
 			}
 			if (this.review == null && !this.waiting.isEmpty() && !this.running.isEmpty()) {
 				PrimitiveSession session = UpdateQueues.this.session;
-				long interval = (this.waiting.element().isBlocking()) ? BLOCKING_REVIEW_INTERVAL
-						: Math.min(MAX_REVIEW_INTERVAL, session.operationTimeout().toNanos() / REVIEWS_PER_TIMEOUT);
+				long interval = Math.min(MAX_REVIEW_INTERVAL,
+						session.operationTimeout().toNanos() / REVIEWS_PER_TIMEOUT);
+				if (this.waiting.element().isBlocking()) {
+					interval = Math.min(interval, Math.max(BLOCKING_REVIEW_INTERVAL, 2 * this.usualFunctionTime));
+				}
 				this.review = session.scheduler().schedule(interval, () -> execute(this::review));
 			}
 		}
@@ -381,6 +395,9 @@ public final class UpdateQueues<S> {
 				this.wroteSinceReview = true;
 				this.stalls = 0;
 				this.timeWithoutWrite = 0;
+				if (this.usualFunctionTime < 0 || update.functionTime < this.usualFunctionTime) {
+					this.usualFunctionTime = update.functionTime;
+				}
 			}
 			if (outcome.done() || update.isBlocking()) {
 				remove(update);

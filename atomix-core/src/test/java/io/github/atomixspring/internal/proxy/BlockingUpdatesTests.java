@@ -21,23 +21,29 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -57,6 +63,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
@@ -147,6 +154,33 @@ class BlockingUpdatesTests {
 			}
 			return old + 10;
 		}))).isEqualTo(211);
+	}
+
+	@Test
+	void functionIsNotOvertakenWhileItTakesAsLongAsTheOthers() {
+		AtomicLong now = new AtomicLong();
+		Map<Long, Runnable> reviews = new ConcurrentHashMap<>();
+		Scheduler scheduler = mock();
+		willAnswer((call) -> now.get()).given(scheduler).nanoTime();
+		willAnswer((call) -> {
+			reviews.put(TimeUnit.NANOSECONDS.toMillis(call.getArgument(0)), call.getArgument(1));
+			return (Registration) NOTHING::run;
+		}).given(scheduler).schedule(anyLong(), any());
+		Counter counter = Kind.MAP.open(this.session.withScheduler(scheduler));
+		Queue<FutureTask<Long>> behind = new ArrayDeque<>();
+		counter.update(afterConflict(Kind.MAP, (old) -> {
+			if (behind.isEmpty()) {
+				now.addAndGet(TimeUnit.MILLISECONDS.toNanos(100));
+				behind.add(start(() -> counter.update(afterConflict(Kind.MAP, (later) -> {
+					reviews.get(5L).run();
+					await().until(() -> reviews.containsKey(200L));
+					return later + 1;
+				}))));
+				await().until(() -> reviews.containsKey(5L));
+			}
+			return old + 10;
+		}));
+		assertThat(behind.element()).succeedsWithin(TIMEOUT);
 	}
 
 	@Test
