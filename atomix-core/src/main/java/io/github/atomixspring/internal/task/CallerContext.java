@@ -49,7 +49,7 @@ public final class CallerContext {
 
 	private volatile @Nullable Thread shutdownThread;
 
-	private volatile BooleanSupplier undoesFailedStart = () -> false;
+	private volatile BooleanSupplier stopsBean = this::isShutdownThread;
 
 	/**
 	 * Returns the context of the node that a session belongs to, or a new one for a mock.
@@ -105,14 +105,19 @@ public final class CallerContext {
 	 * Returns whether the calling thread is stopping and destroying the beans.
 	 */
 	public boolean isShutdownThread() {
-		return this.shutdownThread == Thread.currentThread() || this.undoesFailedStart.getAsBoolean();
+		return this.shutdownThread == Thread.currentThread();
 	}
 
 	/**
-	 * Sets the check of whether the calling thread is ending the beans of a failed start.
+	 * Returns whether the caller is the code of a bean that is being stopped or
+	 * destroyed.
 	 */
-	public void detectFailedStart(BooleanSupplier check) {
-		this.undoesFailedStart = check;
+	public boolean isStoppingBean() {
+		return this.stopsBean.getAsBoolean();
+	}
+
+	public void detectStoppingBeans(BooleanSupplier check) {
+		this.stopsBean = check;
 	}
 
 	/**

@@ -68,6 +68,7 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -268,6 +269,20 @@ class OpenPrimitivesTests {
 						atomix.election("idle"), atomix.topic("idle", String.class),
 						atomix.taskQueue("idle", String.class), atomix.messageBus("idle"), atomix.group("idle"))))
 			.containsOnly(false);
+	}
+
+	@Test
+	void endOfAQueueBeanLeavesTheInjectedQueueOpen() {
+		List<Boolean> closed = new ArrayList<>();
+		this.runner.run((context) -> {
+			DistributedQueue<String> queue = context.getBean(Atomix.class).queue("shared", String.class);
+			Declarations.keepOpen(queue);
+			DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
+			beans.registerDisposableBean("later", () -> closed.add(((AbstractPrimitive) queue).isClosed()));
+			beans.registerBeanDefinition("queue", new RootBeanDefinition(DistributedQueue.class, () -> queue));
+			beans.getBean("queue");
+		});
+		assertThat(closed).containsExactly(false);
 	}
 
 	@Test

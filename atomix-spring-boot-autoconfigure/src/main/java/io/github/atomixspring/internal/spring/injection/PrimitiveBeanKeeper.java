@@ -19,11 +19,7 @@ package io.github.atomixspring.internal.spring.injection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.github.atomixspring.Atomix;
-import io.github.atomixspring.AtomixClient;
-import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.internal.bridge.Declarable;
-import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.primitive.Registration;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -50,22 +46,7 @@ final class PrimitiveBeanKeeper implements DestructionAwareBeanPostProcessor {
 				&& this.beanFactory.getMergedBeanDefinition(beanName).isSingleton()) {
 			this.kept.computeIfAbsent(beanName, (name) -> primitive.keepOpen());
 		}
-		if (bean instanceof AtomixReplica || bean instanceof AtomixClient) {
-			Thread starter = Thread.currentThread();
-			CallerContext.of(((Atomix) bean).session())
-				.detectFailedStart(() -> Thread.currentThread() == starter && isEndingFailedStart());
-		}
 		return bean;
-	}
-
-	// Spring publishes no event before it stops and destroys the beans of a failed start.
-	private static boolean isEndingFailedStart() {
-		return StackWalker.getInstance()
-			.walk((frames) -> frames
-				.filter((frame) -> frame.getClassName().startsWith("org.springframework.context.support."))
-				.map(StackWalker.StackFrame::getMethodName)
-				.dropWhile((method) -> !method.equals("stopBeans") && !method.equals("destroyBeans"))
-				.anyMatch("refresh"::equals));
 	}
 
 	@Override

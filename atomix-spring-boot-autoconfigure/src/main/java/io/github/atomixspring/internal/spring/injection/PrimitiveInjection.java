@@ -67,6 +67,7 @@ public final class PrimitiveInjection implements ObjectFactory<Object> {
 		beanFactory.registerResolvableDependency(DistributedPrimitive.class, injection);
 		beanFactory.addBeanPostProcessor(new PrimitiveFieldCheck(beanFactory, injection));
 		beanFactory.addBeanPostProcessor(new PrimitiveBeanKeeper(beanFactory));
+		beanFactory.addBeanPostProcessor(new StoppingBeans());
 	}
 
 	/**
