@@ -17,9 +17,12 @@
 package io.github.atomixspring.internal.spring.work;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -51,17 +54,23 @@ final class ConnectionWatchdog {
 
 	private final ConnectionHolder holder;
 
+	private final LongSupplier nanoClock;
+
 	private @Nullable PhysicalConnection watched;
 
-	/** When the last probe began, or else when the watch began. */
+	/** When the last probe began or was overtaken, or else when the watch began. */
 	private long since;
 
-	private volatile boolean probing;
+	private @Nullable Thread probe;
+
+	/** How often the probe has waited for the lock of the driver. */
+	private long probeWaits;
 
 	private boolean aborted;
 
-	private ConnectionWatchdog(ConnectionHolder holder) {
+	ConnectionWatchdog(ConnectionHolder holder, LongSupplier nanoClock) {
 		this.holder = holder;
+		this.nanoClock = nanoClock;
 	}
 
 	/**
@@ -72,7 +81,7 @@ final class ConnectionWatchdog {
 			.values()
 			.stream()
 			.filter(ConnectionHolder.class::isInstance)
-			.map((holder) -> new ConnectionWatchdog((ConnectionHolder) holder))
+			.map((holder) -> new ConnectionWatchdog((ConnectionHolder) holder, Schedulers.fallback()::nanoTime))
 			.toList();
 	}
 
@@ -100,17 +109,23 @@ final class ConnectionWatchdog {
 	}
 
 	private boolean abortIfSilent(PhysicalConnection connection) {
-		long now = Schedulers.fallback().nanoTime();
+		long now = this.nanoClock.getAsLong();
 		// A driver that fails over may go on with the work on another server.
 		if (!connection.equals(this.watched)) {
 			this.watched = connection;
 			this.since = now;
 			this.aborted = false;
 		}
-		else if (!this.probing && now - this.since >= PROBE_DELAY.toNanos()) {
+		else if (this.probe == null || !this.probe.isAlive()) {
+			if (now - this.since >= PROBE_DELAY.toNanos()) {
+				this.since = now;
+				this.probeWaits = 1;
+				this.probe = DaemonThreads.named("atomix-connection-probe").newThread(() -> probe(connection));
+				this.probe.start();
+			}
+		}
+		else if (wasOvertaken(this.probe)) {
 			this.since = now;
-			this.probing = true;
-			DaemonThreads.named("atomix-connection-probe").newThread(() -> probe(connection)).start();
 		}
 		else if (!this.aborted && now - this.since >= PROBE_TIMEOUT.toNanos()) {
 			this.aborted = true;
@@ -122,16 +137,24 @@ final class ConnectionWatchdog {
 	// A probe waits behind the running statement. Unlike the stack of the thread, it
 	// tells one stuck statement from a series of them, and from one on another
 	// connection.
-	private void probe(PhysicalConnection connection) {
+	private static void probe(PhysicalConnection connection) {
 		try {
 			connection.awaitStatement();
 		}
 		catch (SQLException | RuntimeException ex) {
 			logger.debug("The connection of work that was given up cannot be probed", ex);
 		}
-		finally {
-			this.probing = false;
+	}
+
+	// The locks of the drivers are unfair. The end of a statement wakes the probe, but on
+	// a busy CPU, the next statement takes the lock first, and the probe waits again.
+	private boolean wasOvertaken(Thread waiting) {
+		ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(waiting.getId());
+		if (info == null || info.getWaitedCount() <= this.probeWaits) {
+			return false;
 		}
+		this.probeWaits = info.getWaitedCount();
+		return true;
 	}
 
 	private static void abort(PhysicalConnection connection) {
