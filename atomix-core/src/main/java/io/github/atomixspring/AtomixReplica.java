@@ -506,9 +506,9 @@ public final class AtomixReplica extends AbstractNode {
 	 * of the values in the cluster and in the backup. Entries keep the time to live that
 	 * they had left in the backup.
 	 * <p>
-	 * The members hold the backup beside their present data until they switch to it. An
-	 * empty cluster has room for whatever a cluster with the same heap has accepted. A
-	 * backup that does not fit is refused with
+	 * The members hold the backup beside their present data until they switch to it. A
+	 * nearly empty cluster, with up to 1 MB of data, has room for whatever a cluster with
+	 * the same heap has accepted. A backup that does not fit is refused with
 	 * {@link io.github.atomixspring.primitive.InsufficientMemoryException}. A large
 	 * restore takes minutes, and {@link #restoreStatus()} shows its progress.
 	 * <p>

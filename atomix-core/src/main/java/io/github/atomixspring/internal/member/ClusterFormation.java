@@ -111,7 +111,7 @@ final class ClusterFormation {
 		return "the members " + joining + " wait to join an existing cluster, and find no leader. If its members with "
 				+ "data are only down, start them with their directories, and keep waiting. To form a new cluster "
 				+ "instead, stop all members, move each directory (atomix.storage.directory) away, including those of "
-				+ joining + ", and start them again. Delete no directory: 'Recover from one member' in the manual "
+				+ joining + ", and start them again. Delete no directory: 'Restore fixed members' in the manual "
 				+ "restores the data from one";
 	}
 

@@ -57,7 +57,7 @@ final class ClusterHealthMonitor {
 
 	private static final String NO_MAJORITY = "a majority must run with its data, so bring the other members back "
 			+ "with their directories. Only if those are lost for good, stop all members, keep the directory of this "
-			+ "one, and restore a copy of it into a new cluster, as 'Recover from one member' in the manual describes";
+			+ "one, and restore a copy of it into a new cluster, as 'Restore fixed members' in the manual describes";
 
 	private final ServerConfig config;
 

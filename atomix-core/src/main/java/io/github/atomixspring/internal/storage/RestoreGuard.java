@@ -145,7 +145,7 @@ public final class RestoreGuard {
 		return hasData()
 				? "The backup was not restored, because it does not fit beside the data that the cluster has. Both "
 						+ "must fit into the " + StorageGuard.megabytes(allowed) + " of heap that "
-						+ "atomix.memory.max-heap-use allows. Restore it into an empty cluster, or give all members "
+						+ "atomix.memory.max-heap-use allows. Restore it into a nearly empty cluster, or give all members "
 						+ "twice the heap (-Xmx)"
 				: "The backup was not restored, because it does not fit into the heap, where "
 						+ "atomix.memory.max-heap-use allows " + StorageGuard.megabytes(allowed)
