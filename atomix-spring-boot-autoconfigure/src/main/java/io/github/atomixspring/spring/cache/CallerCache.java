@@ -94,10 +94,6 @@ record CallerCache(CoherentCache wrapper, Cache own, Cache delegate) implements 
 
 	@Override
 	public void evict(Object key) {
-		// Such a cache may wait for its own load, which must not happen under our lock.
-		if (this.wrapper.store().isLoadingItself(key)) {
-			this.own.evict(key);
-		}
 		run(() -> this.delegate.evict(key));
 	}
 
@@ -114,7 +110,8 @@ record CallerCache(CoherentCache wrapper, Cache own, Cache delegate) implements 
 
 	@Override
 	public boolean invalidate() {
-		return call(this.delegate::invalidate);
+		boolean present = this.wrapper.store().hasChangedKeys() && this.own.invalidate();
+		return call(this.delegate::invalidate) || present;
 	}
 
 }

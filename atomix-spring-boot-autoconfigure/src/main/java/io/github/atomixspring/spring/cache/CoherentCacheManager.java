@@ -135,8 +135,10 @@ import org.springframework.util.ClassUtils;
  * <li>Your cache runs the loads with {@code sync = true}, without a load timeout, and may
  * let evictions wait for them. Their futures are only cached if it supports
  * {@code retrieve}.
- * <li>A put in a transaction reaches your cache at once, but is hidden from others until
- * the commit. No load is stored for a key that an open transaction has changed.
+ * <li>A put in a transaction reaches your cache at once, but is hidden from the other
+ * threads until the commit. If your cache writes to a level that all instances share, the
+ * other instances can read the value until a rollback evicts it. No load is stored for a
+ * key that an open transaction has changed.
  * <li>The entries of all tenants are cleared when a transaction commits a clear, or rolls
  * back a value that its thread no longer finds.
  * </ul>

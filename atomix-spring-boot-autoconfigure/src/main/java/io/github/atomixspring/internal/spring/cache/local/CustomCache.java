@@ -53,6 +53,8 @@ final class CustomCache implements Cache {
 
 	private static final Object ALL_KEYS = new Object();
 
+	private static final Cache UNCACHED = new NoOpCache("uncached");
+
 	/** Takes the place of the caller's object in commits and in evictions of others. */
 	private final Cache first;
 
@@ -77,6 +79,9 @@ final class CustomCache implements Cache {
 
 	/** The last key that was stored without a caller, until a caller looks it up. */
 	private volatile @Nullable Object unconfirmed;
+
+	/** Whether a value was seen to arrive in the native cache, under its own key. */
+	private volatile boolean holdsValues;
 
 	private volatile boolean examined;
 
@@ -116,7 +121,8 @@ final class CustomCache implements Cache {
 	 */
 	boolean changesKeys() {
 		this.examined = true;
-		if (!this.changesKeys && (!KeyProbe.passes(current()) || isRouted() || holdsCaches())) {
+		if (!this.changesKeys && (!KeyProbe.passes(current(), this.nativeCache instanceof ConcurrentHashMap)
+				|| isRouted() || holdsCaches())) {
 			noteChangedKeys();
 		}
 		return this.changesKeys;
@@ -127,7 +133,7 @@ final class CustomCache implements Cache {
 		this.warning.run();
 	}
 
-	boolean isLoading(Object key) {
+	private boolean isLoading(Object key) {
 		return this.loads.containsValue(key);
 	}
 
@@ -136,7 +142,7 @@ final class CustomCache implements Cache {
 	}
 
 	private boolean holdsCaches() {
-		return this.nativeCache instanceof ConcurrentHashMap<?, ?> map
+		return !this.holdsValues && this.nativeCache instanceof ConcurrentHashMap<?, ?> map
 				&& map.values().stream().limit(1).anyMatch(NativeCaches::isCache);
 	}
 
@@ -159,6 +165,10 @@ final class CustomCache implements Cache {
 		return this.held.getOrDefault(transaction, Map.of()).getOrDefault(key, false);
 	}
 
+	boolean hasWritten(Object transaction) {
+		return this.held.getOrDefault(transaction, Map.of()).containsValue(true);
+	}
+
 	@Nullable ValueWrapper readWritten(Object transaction, Object key) {
 		ValueWrapper found = hasWritten(transaction, key) ? current().get(key) : null;
 		return this.held.keySet().stream().anyMatch((other) -> other != transaction && hasWritten(other, key)) ? null
@@ -176,9 +186,13 @@ final class CustomCache implements Cache {
 		return this.held.values()
 			.stream()
 			.anyMatch((keys) -> keys.getOrDefault(key, false) || keys.getOrDefault(ALL_KEYS, false))
-				|| this.loads.entrySet()
-					.stream()
-					.anyMatch((load) -> load.getValue().equals(key) && !load.getKey().getAsBoolean());
+				|| hasOvertakenLoad(key);
+	}
+
+	private boolean hasOvertakenLoad(Object key) {
+		return this.loads.entrySet()
+			.stream()
+			.anyMatch((load) -> load.getValue().equals(key) && !load.getKey().getAsBoolean());
 	}
 
 	@Override
@@ -227,16 +241,58 @@ final class CustomCache implements Cache {
 		BooleanSupplier unchanged = this.watches.apply(key);
 		Cache own = current();
 		if (!mayLoad(key, unchanged)) {
-			return callAs(null, () -> new NoOpCache(own.getName()).get(key, loader));
+			return callAs(null, () -> UNCACHED.get(key, loader));
 		}
 		this.loads.put(unchanged, key);
 		try {
-			T value = callAs(null, () -> own.get(key, loader));
+			T value = callAs(null, () -> load(own, key, loader));
 			this.evictOnRollback.accept(new Stored(own, key, value));
 			return value;
 		}
 		finally {
 			endLoad(own, key, unchanged);
+		}
+	}
+
+	private static <T> @Nullable T load(Cache own, Object key, Callable<T> loader) {
+		AtomicBoolean called = new AtomicBoolean();
+		try {
+			T value = own.get(key, () -> {
+				called.set(true);
+				return loader.call();
+			});
+			if (value != null || called.get() || own.get(key) != null) {
+				return value;
+			}
+		}
+		catch (UnsupportedOperationException | IllegalStateException ex) {
+			if (called.get()) {
+				throw ex;
+			}
+			if (ex instanceof IllegalStateException) {
+				// A hash map refuses a load within another, and would refuse a put too.
+				return UNCACHED.get(key, loader);
+			}
+		}
+		// The method is a stub.
+		T value = UNCACHED.get(key, loader);
+		own.put(key, value);
+		return value;
+	}
+
+	/**
+	 * Stores a value without a lock, and removes it again if it was overtaken meanwhile.
+	 */
+	void putIf(Object key, @Nullable Object value, BooleanSupplier unchanged) {
+		Cache own = this.caller.get();
+		if (own != null && mayLoad(key, unchanged)) {
+			this.loads.put(unchanged, key);
+			try {
+				put(key, value);
+			}
+			finally {
+				endLoad(own, key, unchanged);
+			}
 		}
 	}
 
@@ -250,6 +306,11 @@ final class CustomCache implements Cache {
 				own.evict(key);
 			}
 		}
+		catch (RuntimeException ex) {
+			// A future may end on a thread without the tenant that the cache demands.
+			logger.debug("A cache has refused to evict an outdated value, so its native cache is cleared", ex);
+			NativeCaches.entries(this.nativeCache).clear();
+		}
 		finally {
 			this.loads.remove(unchanged);
 		}
@@ -257,25 +318,43 @@ final class CustomCache implements Cache {
 
 	@Override
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+		BooleanSupplier unchanged = this.watches.apply(key);
 		Cache own = current();
+		CompletableFuture<T> load = mayLoad(key, unchanged) ? callAs(null, () -> beginLoad(own, key, loader, unchanged))
+				: null;
+		return (load != null) ? load : callAs(null, loader);
+	}
+
+	/**
+	 * Returns the future of the cache, or null if it does not support futures.
+	 */
+	private <T> @Nullable CompletableFuture<T> beginLoad(Cache own, Object key, Supplier<CompletableFuture<T>> loader,
+			BooleanSupplier unchanged) {
 		AtomicBoolean called = new AtomicBoolean();
+		CompletableFuture<T> load = null;
+		this.loads.put(unchanged, key);
 		try {
-			if (mayLoad(key, this.watches.apply(key))) {
-				CompletableFuture<T> load = callAs(null, () -> own.retrieve(key, () -> {
-					called.set(true);
-					return loader.get();
-				}));
-				this.evictOnRollback.accept(new Stored(own, key, load));
-				return load;
-			}
+			load = own.retrieve(key, () -> {
+				called.set(true);
+				return loader.get();
+			});
 		}
 		catch (UnsupportedOperationException | IllegalStateException ex) {
-			// Unless it comes from the loader, the cache does not support futures.
 			if (called.get()) {
 				throw ex;
 			}
 		}
-		return callAs(null, loader);
+		finally {
+			if (load == null) {
+				endLoad(own, key, unchanged);
+			}
+		}
+		if (load == null) {
+			return null;
+		}
+		this.evictOnRollback.accept(new Stored(own, key, load));
+		// A copy, because the end of the load must be noted even if its caller cancels.
+		return load.whenComplete((value, ex) -> endLoad(own, key, unchanged)).copy();
 	}
 
 	private boolean mayLoad(Object key, BooleanSupplier unchanged) {
@@ -291,6 +370,9 @@ final class CustomCache implements Cache {
 		this.examined = true;
 		current().put(key, value);
 		Object after = NativeCaches.peek(this.nativeCache, key);
+		if (after == value && value != null) {
+			this.holdsValues = true;
+		}
 		// A key that is seen to arrive spares the cache the probe.
 		if (after == before && !changesKeys() && isElsewhere(key, value, before)) {
 			noteChangedKeys();
@@ -329,7 +411,7 @@ final class CustomCache implements Cache {
 			stored.remove();
 			return false;
 		}
-		if (this.caller.get() == null && isLoading(key)) {
+		if (this.caller.get() == null && hasOvertakenLoad(key)) {
 			// The eviction would wait for the load, which removes its own value.
 			return false;
 		}

@@ -16,12 +16,14 @@
 
 package io.github.atomixspring.internal.spring.cache.local;
 
+import java.lang.StackWalker.StackFrame;
 import java.util.List;
 
 import io.github.atomixspring.internal.spring.Libraries;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -38,6 +40,8 @@ final class KeyProbe {
 
 	private boolean hashedByProvider;
 
+	private boolean removed;
+
 	private boolean wrapped;
 
 	private boolean printed;
@@ -45,13 +49,14 @@ final class KeyProbe {
 	/**
 	 * Returns whether the cache leaves the keys of the calling thread as they are. In
 	 * doubt, the answer is no, which is safe for any cache.
+	 * @param ownMap whether the native cache is a plain hash map
 	 */
-	static boolean passes(Cache cache) {
+	static boolean passes(Cache cache, boolean ownMap) {
 		KeyProbe key = new KeyProbe();
 		try {
 			cache.evict(key);
-			if (!key.hashed && key.waitsForCommit(cache)) {
-				cache.evictIfPresent(key);
+			if (!key.hashed && Libraries.TRANSACTIONS) {
+				key.evictOutsideTransaction(cache);
 			}
 		}
 		catch (RuntimeException ex) {
@@ -59,16 +64,23 @@ final class KeyProbe {
 			return false;
 		}
 		// A decorator may print a key for its log, or look it up in a map of its own.
-		return !key.wrapped && (key.hashedByProvider || (key.hashed && !key.printed));
+		return !key.wrapped && (key.hashedByProvider || (ownMap && key.removed) || (key.hashed && !key.printed));
 	}
 
-	private boolean waitsForCommit(Cache cache) {
-		if (!Libraries.TRANSACTIONS || !TransactionSynchronizationManager.isSynchronizationActive()) {
-			return false;
+	// A decorator may hold evictions back until the commit.
+	private void evictOutsideTransaction(Cache cache) {
+		if (!TransactionSynchronizationManager.isSynchronizationActive()) {
+			return;
 		}
-		int before = TransactionSynchronizationManager.getSynchronizations().size();
-		cache.evict(this);
-		return TransactionSynchronizationManager.getSynchronizations().size() > before;
+		List<TransactionSynchronization> suspended = TransactionSynchronizationManager.getSynchronizations();
+		TransactionSynchronizationManager.clearSynchronization();
+		try {
+			cache.evict(this);
+		}
+		finally {
+			TransactionSynchronizationManager.initSynchronization();
+			suspended.forEach(TransactionSynchronizationManager::registerSynchronization);
+		}
 	}
 
 	@Override
@@ -78,11 +90,12 @@ final class KeyProbe {
 
 	@Override
 	public int hashCode() {
-		List<String> callers = StackWalker.getInstance()
-			.walk((frames) -> frames.skip(1).limit(3).map(StackWalker.StackFrame::getClassName).toList());
-		this.wrapped |= !callers.get(0).endsWith("HashMap");
+		List<StackFrame> callers = StackWalker.getInstance().walk((frames) -> frames.skip(1).limit(3).toList());
+		this.wrapped |= !callers.get(0).getClassName().endsWith("HashMap");
 		this.hashed = true;
-		this.hashedByProvider |= callers.stream().anyMatch((type) -> PROVIDERS.stream().anyMatch(type::startsWith));
+		this.removed |= callers.get(1).getMethodName().equals("remove");
+		this.hashedByProvider |= callers.stream()
+			.anyMatch((caller) -> PROVIDERS.stream().anyMatch(caller.getClassName()::startsWith));
 		return 0;
 	}
 

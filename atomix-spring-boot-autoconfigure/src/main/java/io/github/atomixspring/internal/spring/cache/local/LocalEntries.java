@@ -16,7 +16,9 @@
 
 package io.github.atomixspring.internal.spring.cache.local;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -24,6 +26,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.spring.cache.encoding.ValueFingerprint;
@@ -57,6 +60,11 @@ class LocalEntries {
 	 * By key and not by slot, or the puts of a large transaction would cancel each other.
 	 */
 	private final Map<Object, Reserved> reserved = new HashMap<>();
+
+	/**
+	 * The removals that the holder of the write lock makes once it has unlocked.
+	 */
+	private final List<BooleanSupplier> postponed = new ArrayList<>();
 
 	/**
 	 * The transaction that has made all changes since {@link #lastOwnerSince}, if any.
@@ -117,7 +125,7 @@ class LocalEntries {
 	}
 
 	/**
-	 * Removes a key from the target, while the write lock is held.
+	 * Removes a key from the target, after its eviction has got its stamp.
 	 * @return whether something was there
 	 */
 	boolean remove(Object key) {
@@ -155,6 +163,10 @@ class LocalEntries {
 	 * @param fingerprint the fingerprint of the value, or null if it is not known
 	 */
 	final void store(Object key, @Nullable Object value, long since, @Nullable UUID fingerprint) {
+		if (this.target instanceof CustomCache custom && custom.hasChangedKeys()) {
+			custom.putIf(key, value, () -> isUnchanged(key, since, fingerprint));
+			return;
+		}
 		this.lock.readLock().lock();
 		try {
 			// A put would wait for the loader, and evictions for the put.
@@ -213,7 +225,12 @@ class LocalEntries {
 		return ifReserved(key, owner, () -> this.evicted.set(slot(key), nextStamp(owner)));
 	}
 
-	final boolean ifReserved(Object key, Object owner, Runnable action) {
+	final boolean isReserved(Object key, Object owner) {
+		return ifReserved(key, owner, () -> {
+		});
+	}
+
+	private boolean ifReserved(Object key, Object owner, Runnable action) {
 		return exclusively(() -> {
 			Reserved place = this.reserved.get(key);
 			boolean held = place != null && place.owner() == owner;
@@ -246,18 +263,20 @@ class LocalEntries {
 			if (key == null) {
 				this.reserved.values().removeIf((place) -> place.owner() != owner);
 				this.cleared = nextStamp(owner);
-				return this.target.invalidate();
+				return removeOrPostpone(this.target::invalidate);
 			}
 			this.reserved.computeIfPresent(key, (same, place) -> (place.owner() != owner) ? null : place);
 			this.evicted.set(slot(key), nextStamp(owner));
-			return remove(key);
+			return removeOrPostpone(() -> remove(key));
 		});
 	}
 
 	final void evictAllExcept(Set<Object> keys, Object owner) {
 		exclusively(() -> {
 			Map<Object, ValueWrapper> kept = new HashMap<>();
-			keys.forEach((key) -> kept.computeIfAbsent(key, this::peek));
+			if (!hasChangedKeys()) {
+				keys.forEach((key) -> kept.computeIfAbsent(key, this::peek));
+			}
 			evict(null, owner);
 			kept.forEach((key, value) -> store(key, value.get(), this.stamp, null));
 			return kept;
@@ -280,9 +299,21 @@ class LocalEntries {
 				this.evicted.accumulateAndGet(slot(key), previous.stamp(), Math::max);
 			}
 			this.lastPuts.set(slot(key), new LastPut(nextStamp(owner), fingerprint));
-			ValueWrapper held = peek(key);
-			return (held == null || !fingerprint.equals(ValueFingerprint.of(held.get()))) && remove(key);
+			return removeOrPostpone(() -> {
+				ValueWrapper held = peek(key);
+				return (held == null || !fingerprint.equals(ValueFingerprint.of(held.get()))) && remove(key);
+			});
 		});
+	}
+
+	// A cache that changes keys runs its loads itself, and a removal may wait for one.
+	// That would be a deadlock if the loader needs our lock, as a cached method does.
+	private boolean removeOrPostpone(BooleanSupplier removal) {
+		if (!hasChangedKeys()) {
+			return removal.getAsBoolean();
+		}
+		this.postponed.add(removal);
+		return false;
 	}
 
 	private long nextStamp(@Nullable Object owner) {
@@ -299,8 +330,18 @@ class LocalEntries {
 			return action.get();
 		}
 		finally {
-			this.lock.writeLock().unlock();
+			unlockAndRemove();
 		}
+	}
+
+	private void unlockAndRemove() {
+		List<BooleanSupplier> due = List.of();
+		if (!this.postponed.isEmpty() && this.lock.getWriteHoldCount() == 1) {
+			due = List.copyOf(this.postponed);
+			this.postponed.clear();
+		}
+		this.lock.writeLock().unlock();
+		due.forEach(BooleanSupplier::getAsBoolean);
 	}
 
 	private static int slot(Object key) {

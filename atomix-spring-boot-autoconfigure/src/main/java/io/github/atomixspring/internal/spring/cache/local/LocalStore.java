@@ -129,10 +129,6 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 		return ((CustomCache) this.target).callAs(own, call);
 	}
 
-	public boolean isLoadingItself(Object key) {
-		return this.target instanceof CustomCache custom && custom.isLoading(key);
-	}
-
 	@Override
 	public boolean hasChangedKeys() {
 		return this.entries.hasChangedKeys();
@@ -296,8 +292,9 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 		UUID fingerprint = (missed != null && entry != null) ? fingerprint(entry.get(), true) : null;
 		hold(transaction, key);
 		this.entries.reserve(key, since(caller, missed), fingerprint, transaction);
-		if (entry != null && this.target instanceof CustomCache custom && custom.changesKeys()) {
-			this.entries.ifReserved(key, transaction, () -> custom.write(transaction, key, entry.get()));
+		if (entry != null && this.target instanceof CustomCache custom && custom.changesKeys()
+				&& this.entries.isReserved(key, transaction)) {
+			custom.write(transaction, key, entry.get());
 		}
 		return new LocalPendingPut(this, key, fingerprint, transaction);
 	}
@@ -350,9 +347,12 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 				transaction.changes()
 					.forEach((key, change) -> fingerprints.put(key, evictAgain(key, change, transaction)));
 			}
-			if (!rolledBack && ((transaction.isCleared()) ? this.evictions.send(this.name, this.ownName, null, false)
-					: send(fingerprints, false))) {
+			if (!rolledBack && sendChanges(transaction, fingerprints)) {
 				transaction.changes().values().forEach(Change::commit);
+			}
+			// Others may have copied a written value from a level that they share.
+			if (rolledBack && this.target instanceof CustomCache custom && custom.hasWritten(transaction)) {
+				sendChanges(transaction, fingerprints);
 			}
 		}
 		finally {
@@ -361,6 +361,11 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 				custom.release(transaction);
 			}
 		}
+	}
+
+	private boolean sendChanges(PendingChanges<Object, ValueWrapper> ended, Map<Object, @Nullable UUID> fingerprints) {
+		return (ended.isCleared()) ? this.evictions.send(this.name, this.ownName, null, false)
+				: send(fingerprints, false);
 	}
 
 	/**
