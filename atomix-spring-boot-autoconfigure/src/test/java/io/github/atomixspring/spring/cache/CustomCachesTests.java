@@ -113,12 +113,60 @@ class CustomCachesTests {
 	@Test
 	void cacheThatAlsoPrintsItsKeysIsNotTakenForOneWithTenants(CapturedOutput output) {
 		Cache cache = wrap(new TwoLevels(false));
+		cache.put("milk", 0);
 		transactions.executeWithoutResult((status) -> {
 			cache.put("tea", 1);
-			assertThat(this.secondLevel).isEmpty();
+			assertThat(this.secondLevel).doesNotContainValue(1);
 		});
 		assertThat(this.secondLevel).containsValue(1);
 		assertThat(output).doesNotContain(WARNING);
+	}
+
+	@Test
+	void removalFromAnotherMapDoesNotHideTheTenants() {
+		Map<Object, Integer> misses = new ConcurrentHashMap<>();
+		Cache cache = wrap(TenantSetup.decorate(new ConcurrentMapCache("prices"), (key) -> {
+			misses.remove(key);
+			return TenantSetup.prefixed(key);
+		}));
+		transactions.executeWithoutResult((status) -> {
+			TenantSetup.as("north", () -> cache.putIfAbsent("tea", 1));
+			assertThat(TenantSetup.as("south", () -> cache.get("tea"))).isNull();
+		});
+	}
+
+	@Test
+	void overtakenLoadIsRemovedBehindADecoratorThatWaitsForTheCommit() {
+		Cache target = new TransactionAwareCacheDecorator(new ConcurrentMapCache("prices"));
+		Cache here = wrap(TenantSetup.decorate(target, (key) -> "v2:" + key));
+		Cache there = wrap(new ConcurrentMapCache("prices"));
+		transactions.executeWithoutResult((status) -> {
+			here.get("tea", () -> there.evictIfPresent("tea"));
+			assertThat(target.get("v2:tea")).isNull();
+		});
+	}
+
+	@Test
+	void futureThatNeverEndsDoesNotKeepItsKeyOutOfTheCache() {
+		Cache cache = wrap(new TwoLevels(true));
+		cache.retrieve("tea", CompletableFuture::new);
+		cache.evict("tea");
+		cache.put("tea", 1);
+		assertThat(cache.get("tea", Integer.class)).isEqualTo(1);
+	}
+
+	@Test
+	void stubForLoadsReturnsWhatAnotherCallerHasJustStored() {
+		Cache cache = wrap(new TwoLevels(true) {
+
+			@Override
+			public <T> T get(Object key, Callable<T> loader) {
+				put(key, 2);
+				return null;
+			}
+
+		});
+		assertThat(cache.get("tea", () -> 1)).isEqualTo(2);
 	}
 
 	@Test
@@ -216,7 +264,7 @@ class CustomCachesTests {
 	/**
 	 * A map in front of a store that all instances share.
 	 */
-	private final class TwoLevels extends AbstractValueAdaptingCache {
+	private class TwoLevels extends AbstractValueAdaptingCache {
 
 		private final Map<Object, Object> firstLevel = new ConcurrentHashMap<>();
 

@@ -121,8 +121,7 @@ final class CustomCache implements Cache {
 	 */
 	boolean changesKeys() {
 		this.examined = true;
-		if (!this.changesKeys && (!KeyProbe.passes(current(), this.nativeCache instanceof ConcurrentHashMap)
-				|| isRouted() || holdsCaches())) {
+		if (!this.changesKeys && (!KeyProbe.passes(current(), this.holdsValues) || isRouted() || holdsCaches())) {
 			noteChangedKeys();
 		}
 		return this.changesKeys;
@@ -254,6 +253,7 @@ final class CustomCache implements Cache {
 		}
 	}
 
+	@SuppressWarnings("unchecked")
 	private static <T> @Nullable T load(Cache own, Object key, Callable<T> loader) {
 		AtomicBoolean called = new AtomicBoolean();
 		try {
@@ -261,7 +261,7 @@ final class CustomCache implements Cache {
 				called.set(true);
 				return loader.call();
 			});
-			if (value != null || called.get() || own.get(key) != null) {
+			if (value != null || called.get()) {
 				return value;
 			}
 		}
@@ -274,7 +274,11 @@ final class CustomCache implements Cache {
 				return UNCACHED.get(key, loader);
 			}
 		}
-		// The method is a stub.
+		// Either another caller has loaded null, or the method is a stub.
+		ValueWrapper present = own.get(key);
+		if (present != null) {
+			return (T) present.get();
+		}
 		T value = UNCACHED.get(key, loader);
 		own.put(key, value);
 		return value;
@@ -285,26 +289,31 @@ final class CustomCache implements Cache {
 	 */
 	void putIf(Object key, @Nullable Object value, BooleanSupplier unchanged) {
 		Cache own = this.caller.get();
-		if (own != null && mayLoad(key, unchanged)) {
-			this.loads.put(unchanged, key);
-			try {
+		if (own == null) {
+			return;
+		}
+		this.loads.put(unchanged, key);
+		try {
+			if (mayLoad(key, unchanged)) {
 				put(key, value);
 			}
-			finally {
-				endLoad(own, key, unchanged);
-			}
+		}
+		finally {
+			endLoad(own, key, unchanged);
 		}
 	}
 
 	// An overtaken value stays hidden until it is removed.
 	private void endLoad(Cache own, Object key, BooleanSupplier unchanged) {
-		if (unchanged.getAsBoolean()) {
-			this.loads.remove(unchanged);
+		// An eviction that has found this load leaves the key to it.
+		synchronized (this.loads) {
+			if (unchanged.getAsBoolean()) {
+				this.loads.remove(unchanged);
+				return;
+			}
 		}
 		try {
-			if (!unchanged.getAsBoolean()) {
-				own.evict(key);
-			}
+			ImmediateEviction.evict(own, key);
 		}
 		catch (RuntimeException ex) {
 			// A future may end on a thread without the tenant that the cache demands.
@@ -313,6 +322,12 @@ final class CustomCache implements Cache {
 		}
 		finally {
 			this.loads.remove(unchanged);
+		}
+	}
+
+	private boolean isLeftToALoad(Object key) {
+		synchronized (this.loads) {
+			return hasOvertakenLoad(key);
 		}
 	}
 
@@ -331,12 +346,14 @@ final class CustomCache implements Cache {
 	private <T> @Nullable CompletableFuture<T> beginLoad(Cache own, Object key, Supplier<CompletableFuture<T>> loader,
 			BooleanSupplier unchanged) {
 		AtomicBoolean called = new AtomicBoolean();
+		CompletableFuture<@Nullable Void> loaded = new CompletableFuture<>();
+		// A future may never end, so it only counts as a load once its value is there.
+		CompletableFuture<Void> noted = loaded.thenRun(() -> this.loads.put(unchanged, key));
 		CompletableFuture<T> load = null;
-		this.loads.put(unchanged, key);
 		try {
 			load = own.retrieve(key, () -> {
 				called.set(true);
-				return loader.get();
+				return loader.get().whenComplete((value, ex) -> loaded.complete(null));
 			});
 		}
 		catch (UnsupportedOperationException | IllegalStateException ex) {
@@ -346,7 +363,7 @@ final class CustomCache implements Cache {
 		}
 		finally {
 			if (load == null) {
-				endLoad(own, key, unchanged);
+				noted.thenRun(() -> endLoad(own, key, unchanged));
 			}
 		}
 		if (load == null) {
@@ -354,7 +371,7 @@ final class CustomCache implements Cache {
 		}
 		this.evictOnRollback.accept(new Stored(own, key, load));
 		// A copy, because the end of the load must be noted even if its caller cancels.
-		return load.whenComplete((value, ex) -> endLoad(own, key, unchanged)).copy();
+		return load.whenComplete((value, ex) -> noted.thenRun(() -> endLoad(own, key, unchanged))).copy();
 	}
 
 	private boolean mayLoad(Object key, BooleanSupplier unchanged) {
@@ -411,7 +428,7 @@ final class CustomCache implements Cache {
 			stored.remove();
 			return false;
 		}
-		if (this.caller.get() == null && hasOvertakenLoad(key)) {
+		if (this.caller.get() == null && isLeftToALoad(key)) {
 			// The eviction would wait for the load, which removes its own value.
 			return false;
 		}

@@ -19,12 +19,9 @@ package io.github.atomixspring.internal.spring.cache.local;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
 
-import io.github.atomixspring.internal.spring.Libraries;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * A key that notices whether a decorator passes it on as it is. A hash map then asks for
@@ -49,14 +46,14 @@ final class KeyProbe {
 	/**
 	 * Returns whether the cache leaves the keys of the calling thread as they are. In
 	 * doubt, the answer is no, which is safe for any cache.
-	 * @param ownMap whether the native cache is a plain hash map
+	 * @param holdsValues whether real keys were seen to arrive in the native cache
 	 */
-	static boolean passes(Cache cache, boolean ownMap) {
+	static boolean passes(Cache cache, boolean holdsValues) {
 		KeyProbe key = new KeyProbe();
 		try {
 			cache.evict(key);
-			if (!key.hashed && Libraries.TRANSACTIONS) {
-				key.evictOutsideTransaction(cache);
+			if (!key.hashed && ImmediateEviction.mayBeHeldBack()) {
+				ImmediateEviction.evict(cache, key);
 			}
 		}
 		catch (RuntimeException ex) {
@@ -64,23 +61,7 @@ final class KeyProbe {
 			return false;
 		}
 		// A decorator may print a key for its log, or look it up in a map of its own.
-		return !key.wrapped && (key.hashedByProvider || (ownMap && key.removed) || (key.hashed && !key.printed));
-	}
-
-	// A decorator may hold evictions back until the commit.
-	private void evictOutsideTransaction(Cache cache) {
-		if (!TransactionSynchronizationManager.isSynchronizationActive()) {
-			return;
-		}
-		List<TransactionSynchronization> suspended = TransactionSynchronizationManager.getSynchronizations();
-		TransactionSynchronizationManager.clearSynchronization();
-		try {
-			cache.evict(this);
-		}
-		finally {
-			TransactionSynchronizationManager.initSynchronization();
-			suspended.forEach(TransactionSynchronizationManager::registerSynchronization);
-		}
+		return !key.wrapped && (key.hashedByProvider || (holdsValues && key.removed) || (key.hashed && !key.printed));
 	}
 
 	@Override
