@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
@@ -48,6 +49,12 @@ public final class OwnAddress {
 	private static final int MIN_PORT = 20_000;
 
 	private static final int MAX_PORT = 30_000;
+
+	// It has no common factor with the number of ports, so each port gets its turn.
+	private static final int PORT_STEP = 3001;
+
+	/** The port that this JVM has tried last, or 0. */
+	private static final AtomicInteger lastPort = new AtomicInteger();
 
 	private static final int ATTEMPTS = 100;
 
@@ -163,9 +170,16 @@ public final class OwnAddress {
 		}
 	}
 
+	// A port looks free until its node has started, so the nodes of one JVM, such as
+	// those of parallel tests, must not draw the same one.
+	private static int nextPort(Scheduler scheduler) {
+		return lastPort.updateAndGet((last) -> (last == 0) ? scheduler.random().nextInt(MIN_PORT, MAX_PORT)
+				: MIN_PORT + (last - MIN_PORT + PORT_STEP) % (MAX_PORT - MIN_PORT));
+	}
+
 	private static int freePort(Scheduler scheduler) {
 		for (int attempt = 1;; attempt++) {
-			try (ServerSocket socket = new ServerSocket(scheduler.random().nextInt(MIN_PORT, MAX_PORT))) {
+			try (ServerSocket socket = new ServerSocket(nextPort(scheduler))) {
 				return socket.getLocalPort();
 			}
 			catch (IOException ex) {

@@ -21,6 +21,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.internal.runtime.Scheduler;
@@ -103,6 +104,15 @@ class OwnAddressTests {
 		RegistryOptions options = RegistryOptions.defaults().withHost("127.0.0.1");
 		assertThat(OwnAddress.of(null, options, null, 0, Scheduler.system("a")).id())
 			.isNotEqualTo(OwnAddress.of(null, options, null, 0, Scheduler.system("a")).id());
+	}
+
+	@Test
+	void nodesOfOneJvmThatHaveYetToStartHaveDifferentPorts() {
+		RegistryOptions options = RegistryOptions.defaults().withHost("127.0.0.1");
+		Scheduler scheduler = Scheduler.system("a");
+		assertThat(Stream.generate(() -> OwnAddress.of("a", options, null, 0, scheduler).port()).limit(500))
+			.doesNotHaveDuplicates()
+			.allMatch((port) -> port >= 20_000 && port < 30_000);
 	}
 
 	@ParameterizedTest
