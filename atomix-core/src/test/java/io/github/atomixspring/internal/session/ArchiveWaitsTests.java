@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -34,6 +35,7 @@ import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.BackgroundWork;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -47,6 +49,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.withSettings;
 
 /**
  * Tests for {@link ArchiveWaits}, with the real gateway and state in virtual time.
@@ -155,6 +161,30 @@ class ArchiveWaitsTests {
 		assertFailed(calls, UnavailableException.class, DOWN);
 		recover();
 		assertCount(4);
+	}
+
+	@Test
+	void writesThatFallDueWhileOthersExpireNameTheOutageToo() {
+		Scheduler process = this.time.newProcess("slow");
+		Scheduler slow = mock(Scheduler.class, withSettings().stubOnly().defaultAnswer(delegatesTo(process)));
+		AtomicLong timeForEachReading = new AtomicLong();
+		AtomicLong lost = new AtomicLong();
+		willAnswer((call) -> process.nanoTime() + lost.addAndGet(timeForEachReading.get())).given(slow).nanoTime();
+		connect(SessionConfig.of("test", "n1", slow));
+		holdFourWrites();
+		beginOutage();
+		this.time.runFor(Duration.ofMillis(1050));
+		// Its deadline sets the alarm, just before those of the parked writes.
+		make(1, () -> this.session.submit(INCREMENT));
+		List<CompletableFuture<Result>> calls = new ArrayList<>();
+		for (int i = 0; i < 50; i++) {
+			calls.addAll(make(1, this::write));
+			this.time.runFor(Duration.ofNanos(10_000));
+		}
+		this.time.runFor(this.config.operationTimeout().minusMillis(1));
+		timeForEachReading.set(1000);
+		this.time.runFor(Duration.ofSeconds(1));
+		assertFailed(calls, UnavailableException.class, "atomix.session.operation-timeout");
 	}
 
 	@Test
