@@ -47,9 +47,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.AdditionalAnswers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.withSettings;
@@ -166,7 +166,8 @@ class ArchiveWaitsTests {
 	@Test
 	void writesThatFallDueWhileOthersExpireNameTheOutageToo() {
 		Scheduler process = this.time.newProcess("slow");
-		Scheduler slow = mock(Scheduler.class, withSettings().stubOnly().defaultAnswer(delegatesTo(process)));
+		Scheduler slow = mock(Scheduler.class,
+				withSettings().stubOnly().defaultAnswer(AdditionalAnswers.delegatesTo(process)));
 		AtomicLong timeForEachReading = new AtomicLong();
 		AtomicLong lost = new AtomicLong();
 		willAnswer((call) -> process.nanoTime() + lost.addAndGet(timeForEachReading.get())).given(slow).nanoTime();
