@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.released;
 
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +35,8 @@ import io.github.atomixspring.released.Samples.Sku;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tasks that have a key, are delayed, wait for their next attempt, or are dead.
+ * Tasks that have a key, are delayed, wait for their next attempt with a root cause, or
+ * are dead.
  */
 final class StoredTasks implements Stored {
 
@@ -64,6 +66,7 @@ final class StoredTasks implements Stored {
 							task.deadLetter(failure);
 						}
 						else {
+							failure.initCause(new SocketTimeoutException("The warehouse has not answered"));
 							task.retryAfter(CENTURY.plusDays(2), failure);
 						}
 					});
