@@ -52,6 +52,8 @@ import org.springframework.util.ReflectionUtils;
  */
 final class ListenerMethod {
 
+	private final Function<Method, Object> receivers;
+
 	private final Object bean;
 
 	private final String beanName;
@@ -71,11 +73,14 @@ final class ListenerMethod {
 	/**
 	 * Creates a listener method.
 	 * @param annotation the annotation, for messages
+	 * @param receivers gives the object on which to call a method of the bean
 	 * @param type the type of the bean behind its proxy
 	 * @param method the method of that type
 	 */
-	ListenerMethod(String annotation, Object bean, String beanName, Class<?> type, Method method) {
-		this.bean = bean;
+	ListenerMethod(String annotation, Function<Method, Object> receivers, String beanName, Class<?> type,
+			Method method) {
+		this.receivers = receivers;
+		this.bean = receivers.apply(method);
 		this.beanName = beanName;
 		this.type = type;
 		this.method = method;
@@ -151,7 +156,8 @@ final class ListenerMethod {
 			throw invalid("names the method '" + name + "' in '" + attribute + "', but " + this.type.getName()
 					+ " has no such method without parameters", "Correct the name, or add the method");
 		}
-		return new ListenerMethod(this.place + ", by '" + attribute + "',", this.bean, this.beanName, this.type, found);
+		return new ListenerMethod(this.place + ", by '" + attribute + "',", this.receivers, this.beanName, this.type,
+				found);
 	}
 
 	ExactlyOnce exactlyOnce(BeanFactory beans) {

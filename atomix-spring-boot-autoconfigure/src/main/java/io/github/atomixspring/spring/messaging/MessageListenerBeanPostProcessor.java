@@ -24,10 +24,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.PresentAnnotations;
+import io.github.atomixspring.internal.spring.guard.EarlyProxies;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
@@ -40,6 +42,7 @@ import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.MethodIntrospector;
@@ -57,14 +60,16 @@ import org.springframework.util.ClassUtils;
  *
  * @since 0.1.0
  */
-public class MessageListenerBeanPostProcessor
-		implements MergedBeanDefinitionPostProcessor, SmartInitializingSingleton, BeanFactoryAware, Ordered {
+public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPostProcessor,
+		SmartInstantiationAwareBeanPostProcessor, SmartInitializingSingleton, BeanFactoryAware, Ordered {
 
 	private final Supplier<MessageListeners> listeners;
 
 	private final Supplier<Atomix> atomix;
 
 	private final ListenerPrimitives primitives;
+
+	private final EarlyProxies earlyProxies = new EarlyProxies();
 
 	private final Set<Class<?>> typesWithout = ConcurrentHashMap.newKeySet();
 
@@ -104,13 +109,19 @@ public class MessageListenerBeanPostProcessor
 	}
 
 	@Override
+	public Object getEarlyBeanReference(Object bean, String beanName) {
+		return this.earlyProxies.add(bean, beanName);
+	}
+
+	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		Function<Method, Object> receivers = this.earlyProxies.receivers(bean, beanName);
 		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
 		if (bean instanceof AopInfrastructureBean || this.typesWithout.contains(type)
 				|| beanName.endsWith(AutowireCapableBeanFactory.ORIGINAL_INSTANCE_SUFFIX)) {
 			return bean;
 		}
-		List<AnnotatedListener> found = find(bean, beanName, type);
+		List<AnnotatedListener> found = find(receivers, beanName, type);
 		if (found.isEmpty()) {
 			this.typesWithout.add(type);
 		}
@@ -169,16 +180,16 @@ public class MessageListenerBeanPostProcessor
 				|| PresentAnnotations.contains(type, TaskListener.class);
 	}
 
-	private static List<AnnotatedListener> find(Object bean, String beanName, Class<?> type) {
+	private static List<AnnotatedListener> find(Function<Method, Object> receivers, String beanName, Class<?> type) {
 		List<AnnotatedListener> found = new ArrayList<>();
 		if (isCandidate(type)) {
 			Class<?> userType = ClassUtils.getUserClass(type);
 			select(userType, TopicListener.class)
 				.forEach((method, annotation) -> found.add(new TopicListenerMethod(annotation,
-						new ListenerMethod("@TopicListener", bean, beanName, userType, method))));
+						new ListenerMethod("@TopicListener", receivers, beanName, userType, method))));
 			select(userType, TaskListener.class)
 				.forEach((method, annotation) -> found.add(new TaskListenerMethod(annotation,
-						new ListenerMethod("@TaskListener", bean, beanName, userType, method))));
+						new ListenerMethod("@TaskListener", receivers, beanName, userType, method))));
 		}
 		return found;
 	}

@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.internal.spring.PresentAnnotations;
+import io.github.atomixspring.internal.spring.guard.EarlyProxies;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -37,6 +39,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ApplicationEvent;
@@ -62,8 +65,8 @@ import org.springframework.util.ReflectionUtils;
  *
  * @since 0.1.0
  */
-public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPostProcessor, SmartInitializingSingleton,
-		SchedulingConfigurer, SmartApplicationListener {
+public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPostProcessor,
+		SmartInstantiationAwareBeanPostProcessor, SmartInitializingSingleton, SchedulingConfigurer, SmartApplicationListener {
 
 	private static final Log logger = LogFactory.getLog(ClusterScheduledBeanPostProcessor.class);
 
@@ -84,6 +87,8 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 	private final Set<String> refreshScoped = ConcurrentHashMap.newKeySet();
 
 	private final LocalTasks localTasks = new LocalTasks();
+
+	private final EarlyProxies earlyProxies = new EarlyProxies();
 
 	private final Set<Class<?>> typesWithout = ConcurrentHashMap.newKeySet();
 
@@ -134,7 +139,13 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 	}
 
 	@Override
+	public Object getEarlyBeanReference(Object bean, String beanName) {
+		return this.earlyProxies.add(bean, beanName);
+	}
+
+	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		Function<Method, Object> receivers = this.earlyProxies.receivers(bean, beanName);
 		Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
 		if (bean instanceof AopInfrastructureBean || this.typesWithout.contains(type)
 				|| beanName.endsWith(AutowireCapableBeanFactory.ORIGINAL_INSTANCE_SUFFIX)) {
@@ -144,8 +155,10 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 		if (methods.isEmpty()) {
 			this.typesWithout.add(type);
 		}
-		methods.forEach((method) -> found(new BeanMethod(beanName, method),
-				new JobMethod(bean, lookup(bean, beanName), type, method)));
+		for (Method method : methods) {
+			Object receiver = receivers.apply(method);
+			found(new BeanMethod(beanName, method), new JobMethod(receiver, lookup(receiver, beanName), type, method));
+		}
 		return bean;
 	}
 

@@ -164,7 +164,7 @@ final class JobMethod {
 	 * its method by its text, which is also what the endpoint of scheduled tasks shows.
 	 */
 	List<String> taskNames() {
-		return List.of(ClassUtils.getQualifiedMethodName(this.method),
+		return List.of(name(), ClassUtils.getQualifiedMethodName(this.method),
 				ClassUtils.getQualifiedMethodName(this.invocable),
 				ClassUtils.getQualifiedMethodName(this.method, this.exposedType));
 	}
