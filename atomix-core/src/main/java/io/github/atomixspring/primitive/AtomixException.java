@@ -77,10 +77,8 @@ public class AtomixException extends RuntimeException {
 	 */
 	public static Throwable unwrap(Throwable failure) {
 		Throwable current = failure;
-		Throwable cause = current.getCause();
-		while (current instanceof CompletionException && cause != null) {
-			current = cause;
-			cause = current.getCause();
+		while (current instanceof CompletionException && current.getCause() != null) {
+			current = current.getCause();
 		}
 		return current;
 	}

@@ -64,7 +64,7 @@ final class StackFrames {
 	private static List<Frame> rank(Throwable cause, Set<StackTraceElement> seen) {
 		Map<String, Integer> turns = new HashMap<>();
 		List<Frame> frames = new ArrayList<>();
-		for (StackTraceElement element : cause.getStackTrace()) {
+		for (StackTraceElement element : elements(cause)) {
 			String type = element.getClassName();
 			boolean framework = FRAMEWORK.matcher(type).matches();
 			// A cause repeats most frames of the exception that wraps it.
@@ -74,6 +74,16 @@ final class StackFrames {
 			frames.add(new Frame("\n\tat " + element, (frames.isEmpty()) ? 0 : turn));
 		}
 		return frames;
+	}
+
+	private static List<StackTraceElement> elements(Throwable cause) {
+		try {
+			return List.of(cause.getStackTrace());
+		}
+		catch (RuntimeException | LinkageError | StackOverflowError ex) {
+			// The application can override the method. The title is then all there is.
+			return List.of();
+		}
 	}
 
 	private static String join(List<Frame> frames) {

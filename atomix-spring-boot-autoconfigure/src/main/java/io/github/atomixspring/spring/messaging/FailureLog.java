@@ -22,6 +22,7 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.runtime.LogThrottle;
+import io.github.atomixspring.internal.spring.SafeLog;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -67,10 +68,10 @@ final class FailureLog {
 		int count = this.counts.merge((failure != null) ? level + failure.getClass() : level, 1, Integer::sum);
 		String message = this.listener + " " + event;
 		if (count > MAX_PER_MINUTE) {
-			logger.debug(message, failure);
+			SafeLog.log(logger::debug, message, failure);
 		}
 		else {
-			output.accept(
+			SafeLog.log(output,
 					(count < MAX_PER_MINUTE) ? message
 							: message + ". For up to a minute, further messages of this kind have the level DEBUG",
 					failure);

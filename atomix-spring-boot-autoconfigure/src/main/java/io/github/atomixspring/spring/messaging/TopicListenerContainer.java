@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.atomixspring.internal.runtime.DaemonThreads;
+import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.messaging.TopicListener;
 import io.github.atomixspring.primitive.Registration;
@@ -117,7 +118,7 @@ final class TopicListenerContainer<T> extends AbstractListenerContainer {
 				call.run();
 			}
 			catch (RuntimeException ex) {
-				logger.warn(TopicListenerContainer.this + " failed", ex);
+				SafeLog.log(logger::warn, TopicListenerContainer.this + " failed", ex);
 			}
 		}
 

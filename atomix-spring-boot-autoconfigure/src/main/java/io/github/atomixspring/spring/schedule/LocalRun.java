@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.internal.spring.work.CompletionRecord;
 import io.github.atomixspring.internal.spring.work.Conclusion;
 import io.github.atomixspring.internal.spring.work.Grant;
@@ -146,17 +147,9 @@ final class LocalRun implements JobRun {
 			return new End(JobOutcome.SKIPPED, failure.getMessage(), null);
 		}
 		JobOutcome outcome = (this.lock.isHeld()) ? JobOutcome.FAILED : JobOutcome.ABANDONED;
-		try {
-			logger.error(this + " failed", failure);
-			return new End(outcome, failure.toString(), StackTraceText.of(failure, MAX_STACK_TRACE_LENGTH),
-					!(failure instanceof WorkInDoubtException));
-		}
-		catch (Throwable ex) {
-			// The exception is user code, so its getMessage() or toString() can throw
-			// too.
-			logger.error(this + " failed with a " + failure.getClass().getName() + ", which cannot be printed");
-			return new End(outcome, failure.getClass().getName(), null);
-		}
+		SafeLog.log(logger::error, this + " failed", failure);
+		return new End(outcome, StackTraceText.title(failure, MAX_STACK_TRACE_LENGTH),
+				StackTraceText.of(failure, MAX_STACK_TRACE_LENGTH), !(failure instanceof WorkInDoubtException));
 	}
 
 	private End interrupted() {

@@ -90,13 +90,15 @@ public final class AdvisedMethod {
 		AdvisedCall call = new AdvisedCall(maxLockWait, scope);
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
 		CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
-		result.whenComplete((value, failure) -> {
+		// Unlike whenComplete, handle does not wrap the failure, which would print it.
+		result.handle((value, failure) -> {
 			if (failure != null) {
 				outcome.complete(call.end(AtomixException.unwrap(failure)));
 			}
 			else {
-				call.rest().whenComplete((ended, ex) -> outcome.complete(end(call, ex)));
+				call.afterRest((ex) -> outcome.complete(end(call, ex)));
 			}
+			return null;
 		});
 		try {
 			follow(call.run(() -> watch(bean) ? call.passToProxy(invoker) : call.runMethod(invoker)), result);
@@ -200,14 +202,8 @@ public final class AdvisedMethod {
 
 	private static void follow(@Nullable Object result, CompletableFuture<@Nullable Object> end) {
 		if (result instanceof CompletionStage<?> work) {
-			work.whenComplete((value, failure) -> {
-				if (failure != null) {
-					end.completeExceptionally(failure);
-				}
-				else {
-					end.complete(value);
-				}
-			});
+			work.handle((value, failure) -> (failure != null) ? end.completeExceptionally(failure)
+					: end.complete(value));
 		}
 		else {
 			end.complete(result);

@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Mutex;
+import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.work.Conclusion.Kind;
 import io.github.atomixspring.primitive.AtomixException;
@@ -396,7 +397,8 @@ public final class WorkScope {
 		boolean interrupted = this.reason != null;
 		if (isCommitted() && (interrupted || this.recording)) {
 			if (failure != null) {
-				logger.warn("The work under the " + this.grant + " has failed after its commit, and counts as done",
+				SafeLog.log(logger::warn,
+						"The work under the " + this.grant + " has failed after its commit, and counts as done",
 						failure);
 			}
 			return new Conclusion(Kind.DONE, null);
