@@ -129,7 +129,9 @@ public final class PoolCopies {
 		try (Connection connection = dataSource.getConnection()) {
 			if (this.table == null) {
 				// The outbox also meets drivers that have no network timeout.
-				return identify(connection);
+				Identity identity = identify(connection);
+				ImplicitTransaction.end(connection);
+				return identity;
 			}
 			boolean autoCommit = connection.getAutoCommit();
 			int timeout = connection.getNetworkTimeout();

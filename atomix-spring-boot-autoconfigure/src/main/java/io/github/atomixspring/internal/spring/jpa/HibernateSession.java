@@ -75,6 +75,9 @@ final class HibernateSession {
 			if (mayChange && connection.isPhysicallyConnected() && hasEntities()) {
 				releasedTargets.put(this.session, SessionTarget.of(this.session));
 			}
+			if (connection.isPhysicallyConnected() && releasedTargets.containsKey(this.session)) {
+				SessionTarget.endQueries(this.session);
+			}
 			connection.manualDisconnect();
 		}
 	}

@@ -19,9 +19,11 @@ package io.github.atomixspring.internal.spring.jpa;
 import java.sql.Connection;
 import java.sql.SQLException;
 
+import io.github.atomixspring.internal.spring.jdbc.ImplicitTransaction;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.hibernate.engine.spi.SessionImplementor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the tenants of sessions apart, whether Hibernate or the data source chooses them.
@@ -41,20 +43,49 @@ final class SessionTarget {
 	 */
 	static String of(SessionImplementor session) {
 		try {
-			for (BoundEntityManager bound : BoundEntityManager.all()) {
-				if (bound.manager().getDelegate() == session && (bound.isRouted() || bound.mayChooseTenant())) {
-					Connection connection = session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
-					// The URL of a wrapper can also change for a read replica or a login.
-					return bound.isRouted() ? String.valueOf(connection.getMetaData().getURL()) : String.join("\n",
-							session.getTenantIdentifier(), connection.getCatalog(), connection.getSchema());
-				}
+			BoundEntityManager bound = withChangingTarget(session);
+			if (bound == null) {
+				return String.valueOf(session.getTenantIdentifier());
 			}
-			return String.valueOf(session.getTenantIdentifier());
+			Connection connection = connectionOf(session);
+			// This call also makes HikariCP roll back when the connection returns.
+			String url = String.valueOf(connection.getMetaData().getURL());
+			// The URL of a wrapper can also change for a read replica or a login.
+			return bound.isRouted() ? url
+					: String.join("\n", session.getTenantIdentifier(), connection.getCatalog(), connection.getSchema());
 		}
 		catch (SQLException | RuntimeException ex) {
 			logger.debug("The connection of a session does not tell its database", ex);
 			return UNKNOWN;
 		}
+	}
+
+	/**
+	 * Ends what {@link #of} may have begun, before the session returns its connection.
+	 */
+	static void endQueries(SessionImplementor session) {
+		try {
+			BoundEntityManager bound = withChangingTarget(session);
+			if (bound != null && !bound.isRouted()) {
+				ImplicitTransaction.end(connectionOf(session));
+			}
+		}
+		catch (SQLException ex) {
+			logger.debug("The connection of a session cannot be rolled back, which is left to its pool", ex);
+		}
+	}
+
+	private static @Nullable BoundEntityManager withChangingTarget(SessionImplementor session) {
+		for (BoundEntityManager bound : BoundEntityManager.all()) {
+			if (bound.manager().getDelegate() == session && (bound.isRouted() || bound.mayChooseTenant())) {
+				return bound;
+			}
+		}
+		return null;
+	}
+
+	private static Connection connectionOf(SessionImplementor session) {
+		return session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
 	}
 
 }

@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.jdbc.StatementIsolation;
 import io.github.atomixspring.internal.jdbc.StatementRunner;
 import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.jdbc.ImplicitTransaction;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
@@ -81,6 +82,7 @@ final class OutboxDatabase {
 			this.schema = (name != null) ? quote + name.replace(quote, quote + quote) + quote : null;
 			this.isolation = (dialect != null) ? new StatementIsolation(dialect, connection.getTransactionIsolation())
 					: null;
+			ImplicitTransaction.end(connection);
 		}
 	}
 
