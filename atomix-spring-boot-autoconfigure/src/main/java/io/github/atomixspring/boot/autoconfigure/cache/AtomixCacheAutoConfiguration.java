@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -70,7 +71,12 @@ import org.springframework.core.io.ResourceLoader;
 @EnableConfigurationProperties(AtomixCacheProperties.class)
 public final class AtomixCacheAutoConfiguration {
 
-	@Bean
+	private static final String MANAGER = "atomixCacheManager";
+
+	/** The manager itself. Its bean can be a wrapper, as with a tracing library. */
+	private @Nullable AtomixCacheManager created;
+
+	@Bean(MANAGER)
 	AtomixCacheManager atomixCacheManager(Atomix atomix, AtomixCacheProperties properties, Environment environment,
 			ResourceLoader resourceLoader, ConfigurableListableBeanFactory beanFactory,
 			ObjectProvider<AtomixCacheManagerBuilderCustomizer> builderCustomizers,
@@ -85,34 +91,42 @@ public final class AtomixCacheAutoConfiguration {
 			.orElse(List.of());
 		builder.cacheNames(names).dynamic(names.isEmpty());
 		builderCustomizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
-		return new CacheManagerCustomizers(customizers.orderedStream().toList()).customize(builder.build());
+		this.created = new CacheManagerCustomizers(customizers.orderedStream().toList()).customize(builder.build());
+		return this.created;
 	}
 
 	/**
 	 * Gives the annotations the resolver of this library, unless they have one of the
-	 * application.
+	 * application, or the manager has a wrapper that the resolver would bypass.
 	 * @param aspects carry out the annotations
 	 * @param properties say whether to fail instead
 	 * @return called when all beans are there
 	 */
 	@Bean
 	SmartInitializingSingleton atomixCacheResolution(ObjectProvider<CacheAspectSupport> aspects,
-			AtomixCacheManager cacheManager, AtomixCacheProperties properties) {
-		return () -> aspects.forEach((aspect) -> {
-			if (isDefault(aspect.getCacheResolver(), cacheManager)) {
-				AtomixCacheResolver own = new AtomixCacheResolver(cacheManager);
-				own.setFailFast(properties.isFailFast());
-				aspect.setCacheResolver(own);
+			@Qualifier(MANAGER) CacheManager bean, AtomixCacheProperties properties) {
+		return () -> {
+			if (this.created != null && !(bean instanceof SmartInitializingSingleton)) {
+				this.created.afterSingletonsInstantiated();
 			}
-			if (aspect.getCacheResolver() instanceof AtomixCacheResolver resolver && !properties.isBlockingFutures()) {
-				resolver.setBlockingFutures(false);
-			}
-			if (aspect.getCacheResolver() instanceof AtomixCacheResolver resolver
-					&& aspect.getErrorHandler().getClass() != SimpleCacheErrorHandler.class) {
-				resolver.setReportFailures(true);
-				resolver.setErrorHandler(aspect.getErrorHandler());
-			}
-		});
+			aspects.forEach((aspect) -> configure(aspect, bean, properties));
+		};
+	}
+
+	private static void configure(CacheAspectSupport aspect, CacheManager bean, AtomixCacheProperties properties) {
+		if (bean instanceof AtomixCacheManager cacheManager && isDefault(aspect.getCacheResolver(), cacheManager)) {
+			AtomixCacheResolver own = new AtomixCacheResolver(cacheManager);
+			own.setFailFast(properties.isFailFast());
+			aspect.setCacheResolver(own);
+		}
+		if (aspect.getCacheResolver() instanceof AtomixCacheResolver resolver && !properties.isBlockingFutures()) {
+			resolver.setBlockingFutures(false);
+		}
+		if (aspect.getCacheResolver() instanceof AtomixCacheResolver resolver
+				&& aspect.getErrorHandler().getClass() != SimpleCacheErrorHandler.class) {
+			resolver.setReportFailures(true);
+			resolver.setErrorHandler(aspect.getErrorHandler());
+		}
 	}
 
 	private static boolean isDefault(@Nullable CacheResolver resolver, AtomixCacheManager cacheManager) {

@@ -32,6 +32,7 @@ import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -48,6 +49,7 @@ import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 
 /**
@@ -67,6 +69,12 @@ public final class AtomixLocalCacheAutoConfiguration {
 	private static final String ENABLED = "atomix.cache.local.enabled";
 
 	private static final String MANAGER = "atomixCoherentCacheManager";
+
+	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static CoherentCacheManagerUnwrapper atomixCoherentCacheManagerUnwrapper() {
+		return new CoherentCacheManagerUnwrapper();
+	}
 
 	@Bean
 	SmartInitializingSingleton atomixCoherentCacheResolution(ObjectProvider<CacheAspectSupport> aspects,

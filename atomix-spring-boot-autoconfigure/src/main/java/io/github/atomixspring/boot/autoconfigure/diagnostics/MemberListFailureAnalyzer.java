@@ -45,7 +45,8 @@ class MemberListFailureAnalyzer extends AbstractFailureAnalyzer<UnboundConfigura
 						"'" + element.group(1) + "' must be a list of strings, so '" + property.getName()
 								+ "' cannot be read. It is set by " + property.getOrigin() + ".",
 						"Write each member as id=host:port, for instance:\n\n    " + element.group(1)
-								+ ": a=10.0.0.1:5679, b=10.0.0.2:5679, c=10.0.0.3:5679",
+								+ ": a=10.0.0.1:5679, b=10.0.0.2:5679, c=10.0.0.3:5679"
+								+ "\n\nIf you write the list with indexes, they must begin at 0 and have no gaps.",
 						cause);
 			}
 		}

@@ -433,10 +433,12 @@ final class CustomCache implements Cache {
 			return false;
 		}
 		return Boolean.TRUE.equals(callOrClear((cache) -> {
-			if (!this.changesKeys) {
-				return cache.evictIfPresent(key);
-			}
 			// A subclass may not override evictIfPresent, which Spring rarely calls.
+			if (!this.changesKeys) {
+				boolean present = cache.evictIfPresent(key);
+				ImmediateEviction.evict(cache, key);
+				return present;
+			}
 			cache.evict(key);
 			return false;
 		}));
@@ -449,7 +451,7 @@ final class CustomCache implements Cache {
 
 	@Override
 	public boolean invalidate() {
-		boolean present = Boolean.TRUE.equals(callOrClear(Cache::invalidate));
+		boolean present = Boolean.TRUE.equals(callOrClear(ImmediateEviction::clear));
 		if (this.changesKeys && this.caller.get() == null) {
 			NativeCaches.entries(this.nativeCache).clear();
 		}
@@ -511,7 +513,7 @@ final class CustomCache implements Cache {
 				return;
 			}
 			this.entries.clear();
-			callOrClear((unused) -> this.cache.invalidate());
+			callOrClear((unused) -> ImmediateEviction.clear(this.cache));
 		}
 
 	}

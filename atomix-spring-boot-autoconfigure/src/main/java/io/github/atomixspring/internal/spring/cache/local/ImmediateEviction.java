@@ -25,7 +25,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Evicts a key at once, although a decorator holds evictions back until the commit.
+ * Evicts at once, although a decorator holds evictions back until the commit.
  * {@link Cache#evictIfPresent} is meant for that, but many decorators do not pass it on.
  */
 final class ImmediateEviction {
@@ -38,14 +38,29 @@ final class ImmediateEviction {
 	}
 
 	static void evict(Cache cache, Object key) {
+		run(() -> cache.evict(key));
+	}
+
+	/**
+	 * Clears a cache in both ways, since a subclass may override only the one that
+	 * Spring's annotations call.
+	 * @return what {@link Cache#invalidate} returns
+	 */
+	static boolean clear(Cache cache) {
+		boolean present = cache.invalidate();
+		run(cache::clear);
+		return present;
+	}
+
+	private static void run(Runnable eviction) {
 		if (!mayBeHeldBack()) {
-			cache.evict(key);
+			eviction.run();
 			return;
 		}
 		List<TransactionSynchronization> suspended = TransactionSynchronizationManager.getSynchronizations();
 		TransactionSynchronizationManager.clearSynchronization();
 		try {
-			cache.evict(key);
+			eviction.run();
 		}
 		finally {
 			TransactionSynchronizationManager.initSynchronization();
