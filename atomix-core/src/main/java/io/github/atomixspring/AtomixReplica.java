@@ -56,6 +56,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.internal.settings.MemberRules;
+import io.github.atomixspring.internal.settings.RestoreFile;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.metrics.ReplicaStatistics;
 import io.github.atomixspring.registry.ClusterArchive;
@@ -1083,6 +1084,9 @@ public final class AtomixReplica extends AbstractNode {
 			Path directory = (registryConfig != null)
 					? RegistryNodeConfig.directoryIn(this.storageDirectory, scheduler.randomUuid())
 					: Objects.requireNonNullElse(this.storageDirectory, Path.of("data", "atomix"));
+			if (registryConfig != null && this.storageDirectory != null) {
+				RestoreFile.warnIfIn(this.storageDirectory);
+			}
 			String bind = (this.bindHost != null) ? this.bindHost : self.host();
 			clusterName(ServerConfig.storedName(clusterName(), directory));
 			TlsConfig tls = configuredTls(KeyRole.MEMBER, registryConfig != null, this.insecure);

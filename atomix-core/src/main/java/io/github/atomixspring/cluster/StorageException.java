@@ -44,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * members.</li>
  * <li>{@code atomix.lock}: The process id. The file is locked while the directory is in
  * use.</li>
+ * <li>{@code atomix.restore}: A backup file, or the directory of a stopped member, that
+ * you have put into an empty directory. The member founds a new cluster with it, and
+ * renames it to {@code atomix.restored-<cluster id>}.</li>
  * <li>{@code removed}: What is left of partitions from which this member was
  * removed.</li>
  * <li>{@code raft/<cluster id>/current}: The log, in files of 2 MiB (1 MiB with several

@@ -62,6 +62,15 @@ class ReleasedDataIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource("released")
+	void aBackupIsRestoredAtTheStart(ReleasedData data) throws IOException {
+		data.unpack(this.directory);
+		Path empty = Files.createDirectory(this.directory.resolve("empty"));
+		Files.move(this.directory.resolve(ReleasedNode.BACKUP), empty.resolve("atomix.restore"));
+		assertAnswers(ReleasedNode.read(empty, data.digests().size()), data.answers(true));
+	}
+
+	@ParameterizedTest
+	@MethodSource("released")
 	void aDirectoryIsRestoredLikeABackup(ReleasedData data) throws IOException {
 		List<String> expected = new ArrayList<>(data.answers(true));
 		// This number may have changed after the backup.

@@ -75,6 +75,8 @@ final class ClusterHealthMonitor {
 
 	private final RemovalCheck removalCheck;
 
+	private final RestoredMajority restored;
+
 	private final WaitReporter reporter;
 
 	private final Interval rollCallTimer;
@@ -100,7 +102,7 @@ final class ClusterHealthMonitor {
 	private boolean ready;
 
 	ClusterHealthMonitor(MemberContext context, PeerMonitor peers, SplitClusterDetector splitDetector,
-			ForeignMembers foreign, RemovalCheck removalCheck, WaitReporter reporter) {
+			ForeignMembers foreign, RemovalCheck removalCheck, RestoredMajority restored, WaitReporter reporter) {
 		this.config = context.config();
 		this.storage = context.storage();
 		this.memberList = context.memberList();
@@ -109,6 +111,7 @@ final class ClusterHealthMonitor {
 		this.splitDetector = splitDetector;
 		this.foreign = foreign;
 		this.removalCheck = removalCheck;
+		this.restored = restored;
 		this.reporter = reporter;
 		this.longAbsences = Problem.ofNode(logger, this.config.self().id());
 		this.incompleteList = Problem.ofNode(logger, this.config.self().id());
@@ -141,6 +144,7 @@ final class ClusterHealthMonitor {
 		this.view.setWarning(new Problems().add(split)
 			.add(this.foreign.problem())
 			.add(this.absences)
+			.add(this.restored.warning(first))
 			// Without a leader, nobody can be removed.
 			.add((first.leader() != null) ? this.incompleteList.text() : null)
 			.text());

@@ -47,6 +47,8 @@ import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.ratis.log.GroupDirectory;
 import io.github.atomixspring.internal.runtime.Signal;
+import io.github.atomixspring.internal.settings.RestoreFile;
+import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +95,12 @@ final class FixedMembership implements Membership {
 
 	private final CommitWatermarks watermarks;
 
+	private final Headroom headroom;
+
+	private final WaitReporter reporter;
+
+	private final RestoredMajority restored;
+
 	private final ClusterFinder finder;
 
 	private final ClusterJoiner joiner;
@@ -113,9 +121,10 @@ final class FixedMembership implements Membership {
 	 */
 	private boolean yielding;
 
-	FixedMembership(MemberContext context, FeatureLevelUpgrader levels, PeerMonitor peers) {
+	FixedMembership(MemberContext context, FeatureLevelUpgrader levels, PeerMonitor peers, Headroom headroom) {
 		this.context = context;
 		this.peers = peers;
+		this.headroom = headroom;
 		this.locator = new PeerLocator(context, context.client()::describe);
 		this.rejoin = new PendingRejoin(context.scheduler()::nanoTime, this.news::fire);
 		this.splitDetector = new SplitClusterDetector(context.config(), context.scheduler()::nanoTime);
@@ -126,11 +135,12 @@ final class FixedMembership implements Membership {
 		this.joins = new JoinHandler(context, levels, admission, this.rejoin);
 		this.changer = new ConfigurationChanger(context, levels, admission);
 		this.changes = new MemberChangeCoordinator(context, this.changer);
-		WaitReporter reporter = new WaitReporter(context);
-		this.finder = new ClusterFinder(context, peers, this.splitDetector, reporter);
-		this.joiner = new ClusterJoiner(context, peers, reporter);
+		this.reporter = new WaitReporter(context);
+		this.restored = new RestoredMajority(context);
+		this.finder = new ClusterFinder(context, peers, this.splitDetector, this.reporter);
+		this.joiner = new ClusterJoiner(context, peers, this.reporter);
 		this.health = new ClusterHealthMonitor(context, peers, this.splitDetector, this.foreign, this.removalCheck,
-				reporter);
+				this.restored, this.reporter);
 		this.maintenance = new ClusterMaintenance(context, peers, this.removalCheck, this.watermarks, this.health,
 				this.changer);
 	}
@@ -144,9 +154,20 @@ final class FixedMembership implements Membership {
 	}
 
 	@Override
+	public void start() {
+		if (RestoreFile.isIn(this.context.storage().path())) {
+			new RestoreAtStart(this.context, this.headroom)
+				.run(this.peers.askAll(this.context.view().request(), START_TIMEOUT));
+		}
+	}
+
+	@Override
 	public @Nullable RaftGroups prepare() {
 		StorageDirectory storage = this.context.storage();
 		this.joiner.reset();
+		if (this.restored.isAwaited()) {
+			GroupDirectory.requireAll(storage);
+		}
 		GroupDirectory.prepareAll(storage);
 		if (storage.metadata().phase() == NodeMetadata.Phase.FORMED && !this.rejoin.isDue()) {
 			this.locator.advance(storage.metadata().peers(), List.of());
@@ -187,12 +208,29 @@ final class FixedMembership implements Membership {
 			this.context.view().set(NodeState.FAILED, this.foreign.problem());
 			return;
 		}
+		if (this.restored.isAwaited()) {
+			awaitMajority(server);
+			return;
+		}
 		if (metadata.clusterId() != null) {
 			serve(server);
 		}
 		// The phase is shown last. Otherwise a member whose restarts keep failing would
 		// seem to run between them.
 		showPhase(metadata);
+	}
+
+	private void awaitMajority(Consensus server) {
+		String reason = this.restored.reasonToWait(server.status(0), this.peers.answers());
+		if (reason != null) {
+			String refusals = this.peers.describeRefusals();
+			this.reporter.waits(NodeState.FORMING, "Waiting for members",
+					(refusals.isEmpty()) ? reason : reason + "; " + refusals, !refusals.isEmpty());
+		}
+		else {
+			serve(server);
+			showPhase(this.context.storage().metadata());
+		}
 	}
 
 	private void showPhase(NodeMetadata metadata) {
@@ -242,7 +280,7 @@ final class FixedMembership implements Membership {
 			case JOINING -> this.joiner.advance(server);
 			case FORMED -> maintain(server);
 		}
-		return phase == NodeMetadata.Phase.FORMED && !this.rejoin.isExpected()
+		return phase == NodeMetadata.Phase.FORMED && !this.rejoin.isExpected() && !this.restored.isAwaited()
 				&& this.yielding == this.foreign.mustYield();
 	}
 
@@ -251,6 +289,9 @@ final class FixedMembership implements Membership {
 		this.foreign.update(this.peers.poll(this.context.view().requestWithoutMembers(), pause).values());
 		if (this.foreign.mustYield()) {
 			this.context.view().set(NodeState.FAILED, this.foreign.problem());
+		}
+		else if (this.restored.isAwaited()) {
+			awaitMajority(server);
 		}
 		else {
 			this.maintenance.advance(server);
@@ -294,7 +335,8 @@ final class FixedMembership implements Membership {
 
 	@Override
 	public CompletableFuture<JoinReply> join(JoinRequest request) {
-		return this.joins.join(request);
+		return (this.restored.admitsMembers()) ? this.joins.join(request) : CompletableFuture
+			.completedFuture(JoinReply.no("the member that has restored a backup waits for most of the others"));
 	}
 
 	@Override

@@ -17,9 +17,6 @@
 package io.github.atomixspring.internal.member;
 
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Iterator;
@@ -39,15 +36,12 @@ import io.github.atomixspring.cluster.RestoreOption;
 import io.github.atomixspring.cluster.RestoreStatus;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.ratis.Engine;
-import io.github.atomixspring.internal.ratis.log.LogReplay;
 import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
-import io.github.atomixspring.internal.storage.BackupFile;
-import io.github.atomixspring.internal.storage.DirectoryCopy;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.RestoreGuard;
 import io.github.atomixspring.internal.storage.RestoreSpool;
@@ -63,6 +57,11 @@ import org.slf4j.LoggerFactory;
  * member must lead the first partition when a restore begins.
  */
 public final class Restores {
+
+	/**
+	 * Why the caches of a backup below {@link FeatureLevel#CACHES} cannot be emptied.
+	 */
+	static final String UNMARKED_CACHES = "is from a release that did not record which maps are caches";
 
 	private static final Logger logger = LoggerFactory.getLogger(Restores.class);
 
@@ -216,7 +215,7 @@ public final class Restores {
 		return Instant.ofEpochMilli(this.config.scheduler().wallMillis());
 	}
 
-	private static void warnOfStaleCaches(Path source, String reason) {
+	static void warnOfStaleCaches(Path source, String reason) {
 		logger.warn("Shared caches may be stale, because the backup {} {}. Clear them with "
 				+ "CacheManager.resetCaches(), or a DELETE request to /actuator/caches", source, reason);
 	}
@@ -234,29 +233,6 @@ public final class Restores {
 				return null;
 			})
 			.join();
-	}
-
-	private List<ReplicatedState> read(Path source, RestoreGuard guard) {
-		try {
-			return (Files.isDirectory(source))
-					? DirectoryCopy.read(source, this.engines.size(),
-							(group) -> LogReplay.completeState(group, guard::checkRead))
-					: BackupFile.read(source, this.engines.size(), guard::checkRead);
-		}
-		catch (NoSuchFileException ex) {
-			throw new BackupException("The backup " + source + " is not usable: instance '" + this.config.self().id()
-					+ "' has no file " + source.toAbsolutePath() + ". Copy it there", ex);
-		}
-		catch (AccessDeniedException ex) {
-			throw new BackupException("The backup " + source + " is not usable: user '"
-					+ System.getProperty("user.name") + "' may not read " + ex.getFile() + ". Make that user its owner",
-					ex);
-		}
-		catch (IOException ex) {
-			// The readers report a refusal of the guard as damage.
-			guard.checkRead();
-			throw new BackupException("The backup " + source + " is not usable: " + ex.getMessage(), ex);
-		}
 	}
 
 	/**
@@ -339,7 +315,8 @@ public final class Restores {
 		}
 
 		private List<ReplicatedState> readAndPrepare(RestoreGuard guard) {
-			List<ReplicatedState> states = read(this.source, guard);
+			List<ReplicatedState> states = new BackupReader(this.source, Restores.this.config, guard).read(() -> {
+			});
 			states.forEach(ReplicatedState::endSessions);
 			boolean clearCaches = this.options.contains(RestoreOption.CLEAR_CACHES);
 			if (clearCaches) {
@@ -352,7 +329,7 @@ public final class Restores {
 				this.whyCachesAreStale = "was restored without the option 'clearCaches'";
 			}
 			else if (clearCaches && states.stream().anyMatch((state) -> state.level() < FeatureLevel.CACHES)) {
-				this.whyCachesAreStale = "is from a release that did not record which maps are caches";
+				this.whyCachesAreStale = UNMARKED_CACHES;
 			}
 			return states;
 		}

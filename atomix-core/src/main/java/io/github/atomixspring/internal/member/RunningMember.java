@@ -142,7 +142,7 @@ final class RunningMember implements Supervised<RaftNode> {
 		StateHandoff handoff = engines.get(0).handoff();
 		RegistryNodeConfig registry = config.registry();
 		this.membership = (registry != null) ? new RegistryMembership(context, registry, handoff, this.levels)
-				: new FixedMembership(context, this.levels, this.peers);
+				: new FixedMembership(context, this.levels, this.peers, headroom);
 
 		// These parts serve the requests of operators and of other members.
 		PartitionLeaderClient backupCalls = new PartitionLeaderClient(context, this.levels);

@@ -71,10 +71,14 @@ public final class ClusterBootstrap {
 		if (level < Math.max(founders, FeatureLevel.RESTORE)) {
 			return (stamp) -> new LogEntry.Raise(level + 1);
 		}
-		long millis = Math.max(0, Math.min(MAX_FIRST / NUMBERS_PER_MILLISECOND, birth));
-		long first = Math.max(1, millis * NUMBERS_PER_MILLISECOND);
+		long first = firstNumber(birth);
 		return (stamp) -> new LogEntry.Restore(BACKUP, false, 0, true,
 				List.of(WIRE.encode(new SnapshotPart.State(stamp, first, first))));
+	}
+
+	static long firstNumber(long birth) {
+		long millis = Math.max(0, Math.min(MAX_FIRST / NUMBERS_PER_MILLISECOND, birth));
+		return Math.max(1, millis * NUMBERS_PER_MILLISECOND);
 	}
 
 	/**

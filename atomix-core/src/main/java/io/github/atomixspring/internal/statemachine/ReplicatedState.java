@@ -301,6 +301,21 @@ public final class ReplicatedState {
 	}
 
 	/**
+	 * Makes a backup the first state of a new cluster, whose numbers begin at the time of
+	 * its birth, as in {@link ClusterBootstrap}.
+	 * @param restore the id of this restore
+	 * @param birth the time of the day, in milliseconds since 1970
+	 */
+	public void beginCluster(String restore, long birth) {
+		endSessionsOf(this);
+		clearCaches();
+		this.number = Math.max(this.number, ClusterBootstrap.firstNumber(birth));
+		this.sessions.skip(this.number);
+		this.restoration = null;
+		this.restored = restore;
+	}
+
+	/**
 	 * Empties the caches of a state from an archive or a backup, which may lack some of
 	 * their evictions.
 	 */

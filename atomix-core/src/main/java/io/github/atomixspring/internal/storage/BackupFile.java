@@ -23,6 +23,7 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,7 +95,14 @@ public final class BackupFile {
 	 * partitions; the message does not name the file
 	 */
 	public static List<ReplicatedState> read(Path source, int partitions, Runnable check) throws IOException {
-		try (BufferedInputStream stream = new BufferedInputStream(Files.newInputStream(source), 1 << 16)) {
+		return read(Files.newInputStream(source), partitions, check);
+	}
+
+	/**
+	 * Like {@link #read(Path, int, Runnable)}, from a stream, which it closes.
+	 */
+	public static List<ReplicatedState> read(InputStream source, int partitions, Runnable check) throws IOException {
+		try (BufferedInputStream stream = new BufferedInputStream(source, 1 << 16)) {
 			stream.mark(Integer.BYTES);
 			DataInputStream header = new DataInputStream(stream);
 			boolean partitioned = header.readInt() == MAGIC;

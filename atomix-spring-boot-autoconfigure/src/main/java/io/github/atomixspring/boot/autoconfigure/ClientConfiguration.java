@@ -18,6 +18,7 @@ package io.github.atomixspring.boot.autoconfigure;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
+import io.github.atomixspring.internal.settings.RestoreFile;
 import io.github.atomixspring.internal.spring.diagnostics.SharedClusterWarnings;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.registry.ClusterRegistry;
@@ -55,6 +56,7 @@ class ClientConfiguration {
 		ClusterRegistry registry = RegistrySettings.choose(properties, connectionDetails, registryBean);
 		String name = ClientSettings.uniqueName(environment.getProperty("spring.application.name"));
 		NodeSettings.checkStillSo(properties, AtomixProperties.Mode.CLIENT);
+		RestoreFile.warnIfIn(properties.getStorage().getDirectory());
 		NodeSettings settings = NodeSettings.forClient(properties,
 				(registry != null) ? null : connectionDetails.getMembers(), name);
 		AtomixClient.Builder builder = ClientSettings.builder(properties, settings, registry)

@@ -36,6 +36,7 @@ import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.DurableFiles;
+import io.github.atomixspring.internal.storage.FreeSpace;
 import io.github.atomixspring.internal.storage.InheritanceFile;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
@@ -130,7 +131,7 @@ public final class DirectoryLogStorage implements LogStorage, AutoCloseable {
 	@Override
 	public void writeSeed(ReplicatedState state, long index) throws IOException {
 		deleteSeed();
-		new GroupDirectory(seedDirectory()).seed(state, index);
+		new GroupDirectory(seedDirectory()).seed(state, index, FreeSpace.ENOUGH);
 	}
 
 	@Override

@@ -98,8 +98,15 @@ public final class GroupDirectory {
 	 */
 	public static void prepareAll(StorageDirectory storage) {
 		if (storage.metadata().started()) {
-			all(storage).forEach(GroupDirectory::prepare);
+			requireAll(storage);
 		}
+	}
+
+	/**
+	 * Like {@link #prepareAll}, for logs that must exist although they were never served.
+	 */
+	public static void requireAll(StorageDirectory storage) {
+		all(storage).forEach(GroupDirectory::prepare);
 	}
 
 	/**
@@ -214,11 +221,11 @@ public final class GroupDirectory {
 	 * Creates a log that has nothing but a snapshot, in the first term.
 	 * @param index the index of the snapshot
 	 */
-	void seed(ReplicatedState state, long index) throws IOException {
+	public void seed(ReplicatedState state, long index, FreeSpace room) throws IOException {
 		DurableFiles.createDirectories(this.log);
 		DurableFiles.createDirectories(this.snapshots);
 		Path file = this.snapshots.resolve(SimpleStateMachineStorage.getSnapshotFileName(1, index));
-		byte[] md5 = SnapshotFile.write(file, state.level(), state.capture(), FreeSpace.ENOUGH);
+		byte[] md5 = SnapshotFile.write(file, state.level(), state.capture(), room);
 		MD5FileUtil.saveMD5File(file.toFile(), MD5Hash.newInstance(md5));
 		DurableFiles.replace(this.log.resolve(TermRecovery.FILE),
 				TermRecovery.content(RaftStorageMetadata.valueOf(1, null)));
