@@ -38,6 +38,13 @@ public class AtomixOutboxProperties {
 	private @Nullable Boolean submitAfterCommit;
 
 	/**
+	 * Whether this instance forwards the rows of the outbox to the cluster. If not, it
+	 * still writes them. Set it to false on an instance that restores a backup, which
+	 * would otherwise delete the tasks that it has forwarded.
+	 */
+	private boolean forward = true;
+
+	/**
 	 * Name of the table in the application's database, with its schema if necessary.
 	 */
 	private String tableName = "ATOMIX_OUTBOX";
@@ -61,6 +68,14 @@ public class AtomixOutboxProperties {
 
 	public void setSubmitAfterCommit(@Nullable Boolean submitAfterCommit) {
 		this.submitAfterCommit = submitAfterCommit;
+	}
+
+	public boolean isForward() {
+		return this.forward;
+	}
+
+	public void setForward(boolean forward) {
+		this.forward = forward;
 	}
 
 	public String getTableName() {

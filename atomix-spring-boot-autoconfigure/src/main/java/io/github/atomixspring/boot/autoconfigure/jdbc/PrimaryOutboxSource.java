@@ -48,6 +48,8 @@ final class PrimaryOutboxSource implements OutboxSource {
 
 	private final boolean required;
 
+	private final boolean forwards;
+
 	private final String table;
 
 	private final String cluster;
@@ -67,6 +69,7 @@ final class PrimaryOutboxSource implements OutboxSource {
 		this.dataSources = dataSources;
 		this.pools = pools;
 		this.required = Boolean.TRUE.equals(properties.getSubmitAfterCommit());
+		this.forwards = properties.isForward();
 		this.table = table;
 		this.cluster = cluster;
 		this.initialization = initialization;
@@ -104,6 +107,11 @@ final class PrimaryOutboxSource implements OutboxSource {
 	@Override
 	public boolean isRequired() {
 		return this.required;
+	}
+
+	@Override
+	public boolean forwards() {
+		return this.forwards;
 	}
 
 	@Override

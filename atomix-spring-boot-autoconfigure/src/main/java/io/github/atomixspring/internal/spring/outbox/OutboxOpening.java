@@ -73,6 +73,8 @@ final class OutboxOpening {
 
 	private final NodeProblem notOpen;
 
+	private final NodeProblem notForwarding;
+
 	private final CompletableFuture<Boolean> firstAttempt = new CompletableFuture<>();
 
 	/** The attempt to open that callers share, until a pause after its end. */
@@ -94,9 +96,14 @@ final class OutboxOpening {
 		this.forwarding = forwarding;
 		this.fromMemory = fromMemory;
 		this.notOpen = new NodeProblem(atomix, logger, ChronoUnit.FOREVER.getDuration());
+		this.notForwarding = new NodeProblem(atomix, logger, ChronoUnit.FOREVER.getDuration());
 	}
 
 	void start() {
+		if (!this.source.forwards()) {
+			this.notForwarding.report("This instance forwards no rows of the outbox, because "
+					+ OutboxProblem.NOT_FORWARDED.reason() + ". They wait for an instance without that setting");
+		}
 		this.clock.completeOnTimeout(this.firstAttempt, false, OPEN_TIMEOUT);
 		this.loop.execute(() -> keepTrying(FIRST_PAUSE));
 	}
@@ -119,6 +126,7 @@ final class OutboxOpening {
 	void stop() {
 		this.stopped = true;
 		this.notOpen.resolve();
+		this.notForwarding.resolve();
 	}
 
 	boolean isStopped() {
@@ -130,7 +138,7 @@ final class OutboxOpening {
 		if (this.state.mayHaveTable() || this.needed || this.source.isRequired()) {
 			tryToOpen();
 		}
-		if (this.state.open() == null) {
+		if (this.state.open() == null && !OutboxProblem.NOT_FORWARDED.equals(this.state.problem())) {
 			this.loop.schedule(this.state.isProblemTransient() ? pause : MAX_PAUSE,
 					() -> keepTrying(Math.min(2 * pause, MAX_PAUSE)));
 		}
@@ -180,7 +188,8 @@ final class OutboxOpening {
 		OutboxTable table = findTable();
 		prepareWriter();
 		table.checkWritable();
-		this.state = this.state.withOpen(this.forwarding.apply(table));
+		this.state = this.source.forwards() ? this.state.withOpen(this.forwarding.apply(table))
+				: this.state.withProblem(OutboxProblem.NOT_FORWARDED);
 		this.notOpen.resolve();
 	}
 

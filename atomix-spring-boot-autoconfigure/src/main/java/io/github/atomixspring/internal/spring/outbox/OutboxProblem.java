@@ -33,6 +33,9 @@ record OutboxProblem(Kind kind, String reason) {
 
 	static final OutboxProblem NO_ANSWER = new OutboxProblem(Kind.TRANSIENT, "the database has not answered yet");
 
+	/** It counts as transient, so that rows are written for later. */
+	static final OutboxProblem NOT_FORWARDED = new OutboxProblem(Kind.TRANSIENT, "atomix.outbox.forward is false");
+
 	static OutboxProblem of(String table, Exception failure) {
 		Kind kind = kindOf(failure);
 		return new OutboxProblem(kind, "the table " + table + " cannot be used (" + Failures.reason(failure) + ")"

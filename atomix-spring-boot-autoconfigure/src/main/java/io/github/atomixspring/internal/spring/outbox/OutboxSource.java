@@ -37,6 +37,11 @@ public interface OutboxSource {
 	boolean isRequired();
 
 	/**
+	 * Returns whether this instance forwards rows, instead of only writing them.
+	 */
+	boolean forwards();
+
+	/**
 	 * Returns the connections for a new outbox, without opening one.
 	 */
 	Connections connections();
