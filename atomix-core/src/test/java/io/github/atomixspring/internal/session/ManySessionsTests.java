@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,21 +83,21 @@ class ManySessionsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "25, 5000, 7500, false", "26, 3750, 5000, true" })
-	void manySessionsLeaveAFrozenLeaderSooner(int sessions, long earliest, long latest, boolean avoided) {
+	@ValueSource(ints = { 1, 25, 26 })
+	void anyNumberOfSessionsLeavesAFrozenLeaderInTime(int sessions) {
 		start(sessions);
 		for (MemoryConnector network : this.networks) {
 			network.inject(new ServerFrame.Answer(0, 0, new Result.Done()));
 			network.dropAll();
 		}
-		assertThat(reconnectedAfter(earliest - 1)).isZero();
-		assertThat(reconnectedAfter(latest - earliest + 2)).isEqualTo(sessions);
-		assertThat(this.networks).extracting(MemoryConnector::hasAvoided).containsOnly(avoided);
+		assertThat(reconnectedAfter(3749)).isZero();
+		assertThat(reconnectedAfter(1252)).isEqualTo(sessions);
+		assertThat(this.networks).extracting(MemoryConnector::hasAvoided).containsOnly(true);
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "25, 5, 2", "26, 5, 7", "26, 0, 2" })
-	void manySessionsCountTheHandshakeTimeoutFromTheLastBytes(int sessions, int busySeconds, int timeoutSeconds) {
+	@CsvSource({ "25, 5, 7", "25, 0, 2", "26, 5, 7", "26, 0, 2" })
+	void handshakeTimeoutCountsFromTheLastBytes(int sessions, int busySeconds, int timeoutSeconds) {
 		start(sessions);
 		MemoryConnector network = this.networks.get(0);
 		network.dropAll();

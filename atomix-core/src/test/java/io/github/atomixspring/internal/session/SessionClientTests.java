@@ -633,8 +633,9 @@ class SessionClientTests {
 	void silentLeaderIsLeft() {
 		connect();
 		this.network.dropAll();
-		pass(Duration.ofMillis(7450));
+		pass(Duration.ofMillis(3700));
 		assertThat(this.network.connections()).isEqualTo(1);
+		pass(Duration.ofMillis(1250));
 		this.network.dropNothing();
 		pass(Duration.ofSeconds(5));
 		assertThat(this.network.connections()).isEqualTo(2);
