@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.KeepAliveThread;
 import io.github.atomixspring.internal.spring.Mutex;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.WorkGate;
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -91,7 +92,7 @@ public class MessageListeners implements SmartLifecycle, BeanFactoryAware, Appli
 
 	private final List<Consumer<String>> queueObservers = new CopyOnWriteArrayList<>();
 
-	private final SuspectTurn suspect = new SuspectTurn();
+	private final SuspectTurn suspect = new SuspectTurn(Schedulers.fallback()::nanoTime);
 
 	private volatile Map<String, AbstractListenerContainer> containers = Map.of();
 

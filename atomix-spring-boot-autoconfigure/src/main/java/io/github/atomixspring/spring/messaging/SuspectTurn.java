@@ -16,7 +16,9 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,15 +28,33 @@ import org.jspecify.annotations.Nullable;
  */
 final class SuspectTurn {
 
-	private final AtomicReference<@Nullable ListenerTask<?>> last = new AtomicReference<>();
+	/** A long task must not hold up the tasks of other queues until its end. */
+	private static final long MAX_TURN = TimeUnit.SECONDS.toNanos(10);
+
+	private final AtomicReference<@Nullable Turn> last = new AtomicReference<>();
+
+	private final LongSupplier nanoClock;
+
+	SuspectTurn(LongSupplier nanoClock) {
+		this.nanoClock = nanoClock;
+	}
 
 	/**
-	 * Gives a task the turn, until it is settled or lost.
+	 * Gives a task the turn, until it is settled or lost, or its time is over.
 	 * @return false if another task has the turn
 	 */
 	boolean take(ListenerTask<?> task) {
-		ListenerTask<?> other = this.last.get();
-		return (other == null || other.isSettled() || !other.isHeld()) && this.last.compareAndSet(other, task);
+		Turn other = this.last.get();
+		long now = this.nanoClock.getAsLong();
+		return (other == null || other.isOver(now)) && this.last.compareAndSet(other, new Turn(task, now));
+	}
+
+	private record Turn(ListenerTask<?> task, long since) {
+
+		boolean isOver(long now) {
+			return this.task.isSettled() || !this.task.isHeld() || now - this.since >= MAX_TURN;
+		}
+
 	}
 
 }

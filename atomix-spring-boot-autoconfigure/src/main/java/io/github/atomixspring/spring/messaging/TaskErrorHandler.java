@@ -44,6 +44,28 @@ public interface TaskErrorHandler {
 	Decision handle(Task<?> task, Throwable failure);
 
 	/**
+	 * Called just before the listener gives a task up, for example to mark an order as
+	 * failed. That happens when its last attempt has thrown an exception, has timed out,
+	 * or has ended with its instance, and when {@link #handle} has returned
+	 * {@link Decision#DEAD_LETTER}. It runs outside the transaction of the attempt. If it
+	 * throws an exception, that is logged, and the task is still given up.
+	 * <p>
+	 * It is called at least once, so make it idempotent. If this instance dies or loses
+	 * the task meanwhile, another one calls it again, or makes the attempts that are
+	 * left.
+	 * <p>
+	 * It is not called for {@link Decision#DROP}, for a task that is canceled or deleted,
+	 * or if the listener itself ends the task with {@link Task#deadLetter}, or its last
+	 * attempt with {@link Task#fail} or {@link Task#retryAfter}.
+	 * @param task the task, which this method must not settle. If it cannot be decoded,
+	 * {@link Task#value()} throws
+	 * @param failure the last failure, or an {@link IllegalStateException} if the attempt
+	 * has ended with its instance
+	 */
+	default void gaveUp(Task<?> task, Throwable failure) {
+	}
+
+	/**
 	 * What happens to a task.
 	 */
 	enum Decision {

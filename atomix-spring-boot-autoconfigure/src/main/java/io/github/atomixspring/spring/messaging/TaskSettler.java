@@ -302,6 +302,7 @@ final class TaskSettler<T> {
 			giveUp(task, reason(task, failure), failure);
 		}
 		else {
+			announceEnd(task, failure);
 			task.deadLetter(reason(task, failure), failure);
 		}
 	}
@@ -337,7 +338,21 @@ final class TaskSettler<T> {
 		return Decision.RETRY;
 	}
 
+	private void announceEnd(ListenerTask<T> task, Throwable failure) {
+		TaskErrorHandler errorHandler = this.options.errorHandler();
+		try {
+			if (errorHandler != null) {
+				errorHandler.gaveUp(task, failure);
+			}
+		}
+		catch (Throwable ex) {
+			this.failureLog.error("has an error handler whose method gaveUp failed on " + TaskNames.of(task)
+					+ ". The task is still given up", ex);
+		}
+	}
+
 	private void giveUp(ListenerTask<T> task, String reason, Throwable failure) {
+		announceEnd(task, failure);
 		// To move or drop a task would let the next one of its ordering key pass it.
 		if (this.retries != null || task.orderingKey() != null) {
 			task.deadLetter(reason, failure);
