@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,25 +27,16 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.spring.testing.OneMember;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -54,36 +44,11 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests local caches of the application that have no tenants, but may seem to have some.
  */
-@ExtendWith(OutputCaptureExtension.class)
-class CustomCachesTests {
+class CustomCachesTests extends AbstractWrappedCacheTests {
 
 	private static final String WARNING = "does not seem to pass its keys";
 
-	private static final TransactionTemplate transactions = new TransactionTemplate(
-			new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
-
-	private static OneMember cluster;
-
-	private final String topic = UUID.randomUUID().toString();
-
-	private final List<CoherentCacheManager> managers = new ArrayList<>();
-
 	private final Map<String, Object> secondLevel = new ConcurrentHashMap<>();
-
-	@BeforeAll
-	static void startCluster() {
-		cluster = OneMember.start();
-	}
-
-	@AfterAll
-	static void stopCluster() {
-		cluster.close();
-	}
-
-	@AfterEach
-	void stop() {
-		this.managers.forEach(CoherentCacheManager::stop);
-	}
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
@@ -187,6 +152,38 @@ class CustomCachesTests {
 		assertThat(output).doesNotContain(WARNING);
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void commitReachesTheMethodsOfASubclassBehindADecoratorThatDefers(boolean clear) {
+		List<Object> removed = new ArrayList<>();
+		Cache cache = wrapDecorated(new TransactionAwareCacheDecorator(new ConcurrentMapCache("prices") {
+
+			@Override
+			public void evict(Object key) {
+				super.evict(key);
+				removed.add(key);
+			}
+
+			@Override
+			public void clear() {
+				super.clear();
+				removed.add("all");
+			}
+
+		}));
+		cache.put("tea", 1);
+		transactions.executeWithoutResult((status) -> {
+			if (clear) {
+				cache.clear();
+			}
+			else {
+				cache.evict("tea");
+			}
+			removed.clear();
+		});
+		assertThat(removed).contains(clear ? "all" : "tea");
+	}
+
 	@Test
 	void cachedMapIsNotTakenForTheCacheOfATenant(CapturedOutput output) {
 		Cache cache = wrapDecorated(new ConcurrentMapCache("prices"));
@@ -250,15 +247,6 @@ class CustomCachesTests {
 
 	private Cache wrapDecorated(Cache target) {
 		return wrap(TenantSetup.decorate(target, (key) -> key));
-	}
-
-	private Cache wrap(Cache target) {
-		CoherentCacheManager manager = new CoherentCacheManager(cluster.node(),
-				TenantSetup.manager(List::of, (name) -> target), this.topic, Duration.ofMinutes(1));
-		this.managers.add(manager);
-		manager.start();
-		await().pollDelay(Duration.ZERO).until(manager::isCurrent);
-		return manager.getCache("prices");
 	}
 
 	/**

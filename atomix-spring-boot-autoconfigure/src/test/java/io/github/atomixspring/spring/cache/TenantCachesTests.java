@@ -36,14 +36,9 @@ import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.cache.CachingInstance.Prices;
 import io.github.atomixspring.spring.cache.CoherentCacheManagerTests.EarlierEviction;
-import io.github.atomixspring.spring.testing.OneMember;
 import org.aopalliance.intercept.MethodInterceptor;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -54,7 +49,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.AnnotationCacheOperationSource;
@@ -62,9 +56,6 @@ import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -73,32 +64,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests local caches whose manager or decorator answers differently for each caller.
  */
-@ExtendWith(OutputCaptureExtension.class)
-class TenantCachesTests {
-
-	private static final TransactionTemplate transactions = new TransactionTemplate(
-			new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
-
-	private static OneMember cluster;
-
-	private final String topic = UUID.randomUUID().toString();
-
-	private final List<CoherentCacheManager> managers = new ArrayList<>();
-
-	@BeforeAll
-	static void startCluster() {
-		cluster = OneMember.start();
-	}
-
-	@AfterAll
-	static void stopCluster() {
-		cluster.close();
-	}
-
-	@AfterEach
-	void stop() {
-		this.managers.forEach(CoherentCacheManager::stop);
-	}
+class TenantCachesTests extends AbstractWrappedCacheTests {
 
 	static Stream<Arguments> setupsAndCalls() {
 		return Stream.of(TenantSetup.values())
@@ -473,19 +439,6 @@ class TenantCachesTests {
 			System.gc();
 			return references.stream().allMatch((reference) -> reference.refersTo(null));
 		});
-	}
-
-	private Cache wrap(Cache target) {
-		return wrap(TenantSetup.manager(List::of, (name) -> target)).getCache("prices");
-	}
-
-	private CoherentCacheManager wrap(CacheManager target) {
-		CoherentCacheManager manager = new CoherentCacheManager(cluster.node(), target, this.topic,
-				Duration.ofMinutes(1));
-		this.managers.add(manager);
-		manager.start();
-		await().pollDelay(Duration.ZERO).until(manager::isCurrent);
-		return manager;
 	}
 
 	private Prices prices(TenantSetup setup, boolean withStarter) {

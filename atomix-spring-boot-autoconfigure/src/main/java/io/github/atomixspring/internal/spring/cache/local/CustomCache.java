@@ -22,7 +22,6 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -34,7 +33,6 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
-import org.springframework.cache.support.NoOpCache;
 
 /**
  * Stands for a {@link Cache} class of the application, which may be another object for
@@ -52,8 +50,6 @@ final class CustomCache implements Cache {
 	private static final int MAX_HELD_KEYS = 10_000;
 
 	private static final Object ALL_KEYS = new Object();
-
-	private static final Cache UNCACHED = new NoOpCache("uncached");
 
 	/** Takes the place of the caller's object in commits and in evictions of others. */
 	private final Cache first;
@@ -74,8 +70,7 @@ final class CustomCache implements Cache {
 	 */
 	private final Map<Object, Map<Object, Boolean>> held = new ConcurrentHashMap<>();
 
-	/** The keys of the running loads, by the test of whether they are still current. */
-	private final Map<BooleanSupplier, Object> loads = new ConcurrentHashMap<>();
+	private final CustomLoads loads;
 
 	/** The last key that was stored without a caller, until a caller looks it up. */
 	private volatile @Nullable Object unconfirmed;
@@ -91,6 +86,7 @@ final class CustomCache implements Cache {
 			Runnable warning) {
 		this.first = first;
 		this.nativeCache = NativeCaches.of(first);
+		this.loads = new CustomLoads(this.nativeCache);
 		this.evictOnRollback = evictOnRollback;
 		this.watches = watches;
 		this.warning = warning;
@@ -130,10 +126,6 @@ final class CustomCache implements Cache {
 	private void noteChangedKeys() {
 		this.changesKeys = true;
 		this.warning.run();
-	}
-
-	private boolean isLoading(Object key) {
-		return this.loads.containsValue(key);
 	}
 
 	private boolean isRouted() {
@@ -185,13 +177,7 @@ final class CustomCache implements Cache {
 		return this.held.values()
 			.stream()
 			.anyMatch((keys) -> keys.getOrDefault(key, false) || keys.getOrDefault(ALL_KEYS, false))
-				|| hasOvertakenLoad(key);
-	}
-
-	private boolean hasOvertakenLoad(Object key) {
-		return this.loads.entrySet()
-			.stream()
-			.anyMatch((load) -> load.getValue().equals(key) && !load.getKey().getAsBoolean());
+				|| this.loads.isOvertaken(key);
 	}
 
 	@Override
@@ -240,48 +226,13 @@ final class CustomCache implements Cache {
 		BooleanSupplier unchanged = this.watches.apply(key);
 		Cache own = current();
 		if (!mayLoad(key, unchanged)) {
-			return callAs(null, () -> UNCACHED.get(key, loader));
+			return callAs(null, () -> CustomLoads.loadUncached(key, loader));
 		}
-		this.loads.put(unchanged, key);
-		try {
-			T value = callAs(null, () -> load(own, key, loader));
+		return this.loads.run(own, key, unchanged, () -> {
+			T value = callAs(null, () -> CustomLoads.load(own, key, loader));
 			this.evictOnRollback.accept(new Stored(own, key, value));
 			return value;
-		}
-		finally {
-			endLoad(own, key, unchanged);
-		}
-	}
-
-	@SuppressWarnings("unchecked")
-	private static <T> @Nullable T load(Cache own, Object key, Callable<T> loader) {
-		AtomicBoolean called = new AtomicBoolean();
-		try {
-			T value = own.get(key, () -> {
-				called.set(true);
-				return loader.call();
-			});
-			if (value != null || called.get()) {
-				return value;
-			}
-		}
-		catch (UnsupportedOperationException | IllegalStateException ex) {
-			if (called.get()) {
-				throw ex;
-			}
-			if (ex instanceof IllegalStateException) {
-				// A hash map refuses a load within another, and would refuse a put too.
-				return UNCACHED.get(key, loader);
-			}
-		}
-		// Either another caller has loaded null, or the method is a stub.
-		ValueWrapper present = own.get(key);
-		if (present != null) {
-			return (T) present.get();
-		}
-		T value = UNCACHED.get(key, loader);
-		own.put(key, value);
-		return value;
+		});
 	}
 
 	/**
@@ -292,86 +243,22 @@ final class CustomCache implements Cache {
 		if (own == null) {
 			return;
 		}
-		this.loads.put(unchanged, key);
-		try {
+		this.loads.run(own, key, unchanged, () -> {
 			if (mayLoad(key, unchanged)) {
 				put(key, value);
 			}
-		}
-		finally {
-			endLoad(own, key, unchanged);
-		}
-	}
-
-	// An overtaken value stays hidden until it is removed.
-	private void endLoad(Cache own, Object key, BooleanSupplier unchanged) {
-		// An eviction that has found this load leaves the key to it.
-		synchronized (this.loads) {
-			if (unchanged.getAsBoolean()) {
-				this.loads.remove(unchanged);
-				return;
-			}
-		}
-		try {
-			ImmediateEviction.evict(own, key);
-		}
-		catch (RuntimeException ex) {
-			// A future may end on a thread without the tenant that the cache demands.
-			logger.debug("A cache has refused to evict an outdated value, so its native cache is cleared", ex);
-			NativeCaches.entries(this.nativeCache).clear();
-		}
-		finally {
-			this.loads.remove(unchanged);
-		}
-	}
-
-	private boolean isLeftToALoad(Object key) {
-		synchronized (this.loads) {
-			return hasOvertakenLoad(key);
-		}
+			return null;
+		});
 	}
 
 	@Override
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
 		BooleanSupplier unchanged = this.watches.apply(key);
 		Cache own = current();
-		CompletableFuture<T> load = mayLoad(key, unchanged) ? callAs(null, () -> beginLoad(own, key, loader, unchanged))
-				: null;
+		Consumer<Object> begun = (future) -> this.evictOnRollback.accept(new Stored(own, key, future));
+		CompletableFuture<T> load = mayLoad(key, unchanged)
+				? callAs(null, () -> this.loads.begin(own, key, loader, unchanged, begun)) : null;
 		return (load != null) ? load : callAs(null, loader);
-	}
-
-	/**
-	 * Returns the future of the cache, or null if it does not support futures.
-	 */
-	private <T> @Nullable CompletableFuture<T> beginLoad(Cache own, Object key, Supplier<CompletableFuture<T>> loader,
-			BooleanSupplier unchanged) {
-		AtomicBoolean called = new AtomicBoolean();
-		CompletableFuture<@Nullable Void> loaded = new CompletableFuture<>();
-		// A future may never end, so it only counts as a load once its value is there.
-		CompletableFuture<Void> noted = loaded.thenRun(() -> this.loads.put(unchanged, key));
-		CompletableFuture<T> load = null;
-		try {
-			load = own.retrieve(key, () -> {
-				called.set(true);
-				return loader.get().whenComplete((value, ex) -> loaded.complete(null));
-			});
-		}
-		catch (UnsupportedOperationException | IllegalStateException ex) {
-			if (called.get()) {
-				throw ex;
-			}
-		}
-		finally {
-			if (load == null) {
-				noted.thenRun(() -> endLoad(own, key, unchanged));
-			}
-		}
-		if (load == null) {
-			return null;
-		}
-		this.evictOnRollback.accept(new Stored(own, key, load));
-		// A copy, because the end of the load must be noted even if its caller cancels.
-		return load.whenComplete((value, ex) -> noted.thenRun(() -> endLoad(own, key, unchanged))).copy();
 	}
 
 	private boolean mayLoad(Object key, BooleanSupplier unchanged) {
@@ -428,7 +315,7 @@ final class CustomCache implements Cache {
 			stored.remove();
 			return false;
 		}
-		if (this.caller.get() == null && isLeftToALoad(key)) {
+		if (this.caller.get() == null && this.loads.willRemove(key)) {
 			// The eviction would wait for the load, which removes its own value.
 			return false;
 		}
@@ -507,7 +394,7 @@ final class CustomCache implements Cache {
 		void remove() {
 			// A lookup would run the cache's own loader, and an eviction would wait for a
 			// load.
-			if (!NativeCaches.hasLoader(CustomCache.this.nativeCache) && !isLoading(this.key)
+			if (!NativeCaches.hasLoader(CustomCache.this.nativeCache) && !CustomCache.this.loads.isLoading(this.key)
 					&& Boolean.TRUE.equals(callOrClear((unused) -> has(this.cache, this.key, this.value.get())))) {
 				this.cache.evict(this.key);
 				return;

@@ -27,6 +27,12 @@ import org.springframework.cache.Cache;
  * A key that notices whether a decorator passes it on as it is. A hash map then asks for
  * its hash code, whereas a decorator that adds a tenant takes its text, or wraps it in
  * another key. It is only evicted, which changes neither entries nor statistics.
+ * <p>
+ * No rule without this guess is right for all caches. A cache with two levels and one
+ * with tenants look alike, but need opposite things. In the first, callers must share a
+ * load, and a transaction's put must wait for the commit, or other instances see it. In
+ * the second, a shared load or a late put would reach another tenant. Refusing unknown
+ * classes would refuse ordinary ones too, such as logging decorators.
  */
 final class KeyProbe {
 
