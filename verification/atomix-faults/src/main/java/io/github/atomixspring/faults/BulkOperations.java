@@ -82,10 +82,19 @@ final class BulkOperations {
 	Judgment run() throws IOException {
 		askOthers("crowd-connect-others", null);
 		this.crowd.ask("crowd-connect", this.row.clients(), ANSWER);
+		boolean few = this.row.name().equals(CrowdRound.FEW_NAME);
+		if (few) {
+			this.crowd.ask("crowd-keep-reading", null, ANSWER);
+		}
 		this.play.begin();
 		try {
 			for (int pass = 1; pass <= this.row.passes(); pass++) {
-				pass(pass);
+				if (few) {
+					step("freeze-leader", null, FAILOVER, this::freezeLeader);
+				}
+				else {
+					pass(pass);
+				}
 			}
 			this.figures.none("lost locks", this.crowd.ask("crowd-unlock", null, ANSWER).asLong());
 		}

@@ -48,9 +48,17 @@ record CrowdRound(String name, int clients, int passes, @Nullable String bug, in
 
 	static final String SHORT_NAME = NAME + "-short";
 
+	/**
+	 * The row in which a few busy clients only lose their leader to a freeze.
+	 */
+	static final String FEW_NAME = "few-clients";
+
 	private static final String CELL = "clients";
 
 	static CrowdRound of(String name, @Nullable String bug, int slack) {
+		if (name.equals(FEW_NAME)) {
+			return new CrowdRound(name, 7, 4, bug, slack);
+		}
 		// The short row has fewer clients. They share the CPUs with the members, and a
 		// busy machine cannot handle all of them reconnecting at once.
 		return name.equals(SHORT_NAME) ? new CrowdRound(name, 100, 1, bug, slack)

@@ -58,7 +58,7 @@ public final class FaultSuite implements Callable<Integer> {
 	private static final List<String> SHORT = List.of(
 			"kill-leader+isolate-leader+pause-leader+kill-all+bridge+deaf-leader+rolling-restart+pause-followers",
 			"lagging-follower+replace-member", CrowdRound.SHORT_NAME, "persistent-short",
-			"planned-shared-user+switchover+backup", "planned-fixed-move-one+survivor");
+			"planned-shared-user+switchover+backup", "planned-fixed-move-one+survivor+restore");
 
 	/**
 	 * The faults that share a row, since each row takes its time.
@@ -158,6 +158,7 @@ public final class FaultSuite implements Callable<Integer> {
 				Arrays.stream(Fault.values()).filter((fault) -> !SHARED.contains(fault)).map(Fault::id).toList());
 		rows.add(SHARED.stream().map(Fault::id).collect(Collectors.joining("+")));
 		rows.add(CrowdRound.NAME);
+		rows.add(CrowdRound.FEW_NAME);
 		return rows;
 	}
 
@@ -358,7 +359,7 @@ public final class FaultSuite implements Callable<Integer> {
 			throw new CommandLine.ParameterException(this.spec.commandLine(),
 					"--seed-bug has no bug for the row " + name + ": use --faults fixed or --faults persistent");
 		}
-		if (name.equals(CrowdRound.NAME) || name.equals(CrowdRound.SHORT_NAME)) {
+		if (List.of(CrowdRound.NAME, CrowdRound.SHORT_NAME, CrowdRound.FEW_NAME).contains(name)) {
 			return CrowdRound.of(name, this.bug, slack);
 		}
 		if (name.startsWith(MemberChangesRound.NAME)) {

@@ -80,6 +80,22 @@ final class KioskDeployment {
 		}
 	}
 
+	/**
+	 * Starts an instance, and kills it as soon as it has come to a point.
+	 */
+	void killDuringStart(Host host, String point, Condition reached) throws IOException {
+		writeSettings(host);
+		this.cluster.launch(host);
+		long begin = System.nanoTime();
+		while (!reached.holds()) {
+			if (!host.isAlive() || Clock.since(begin).compareTo(Host.START) > 0) {
+				throw Pods.inVain(this.cluster, host + " starts, and " + point);
+			}
+			Clock.pass(2);
+		}
+		host.kill();
+	}
+
 	private void writeSettings(Host host) throws IOException {
 		Properties own = new Properties();
 		own.putAll(this.settings);
@@ -181,6 +197,15 @@ final class KioskDeployment {
 		if (!SalesDeployment.poll(Pods.TIMEOUT, condition)) {
 			throw Pods.inVain(this.cluster, what);
 		}
+	}
+
+	/**
+	 * A condition that reads files.
+	 */
+	interface Condition {
+
+		boolean holds() throws IOException;
+
 	}
 
 }

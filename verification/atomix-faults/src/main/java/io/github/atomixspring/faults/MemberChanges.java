@@ -54,12 +54,17 @@ final class MemberChanges {
 
 	static final String MEMBER = "{\"member\": \"%s\"}";
 
-	static final String RESTORE_SURVIVOR = "{\"name\": \"survivor\", \"force\": true, \"clearCaches\": true}";
-
 	/**
 	 * The places on the network. None is used twice, so an old address stays dead.
 	 */
 	static final List<String> ADDRESSES = IntStream.range(0, 10).mapToObj((i) -> "address" + i).toList();
+
+	/**
+	 * Makes a restore last long enough for a kill.
+	 */
+	private static final int BALLAST_MEGABYTES = 40;
+
+	private static final String RESTORE_SURVIVOR = "{\"name\": \"survivor\", \"force\": true, \"clearCaches\": true}";
 
 	private static final String MEMBERS = "atomix.cluster.members";
 
@@ -138,6 +143,7 @@ final class MemberChanges {
 			case FIVE -> goToFiveAndBack(strike);
 			case SECRET -> changeSecret(strike);
 			case SURVIVOR -> recover(strike, loseMajority(strike));
+			case RESTORE -> recoverInOneStart(strike);
 			case REGISTRY -> switchToRegistry(strike);
 		}
 		this.auditor.check(strike);
@@ -239,6 +245,7 @@ final class MemberChanges {
 		return survivor;
 	}
 
+	// The manual no longer has these steps, but operators have scripts for them.
 	private void recover(Strike strike, Host survivor) throws IOException {
 		Path saved = Files.move(survivor.disk().directory(), this.cluster.directory().resolve("survivor"));
 		this.deployment.startForMaintenance(this.cluster.members());
@@ -247,6 +254,31 @@ final class MemberChanges {
 		this.deployment.post(leader, "restore", RESTORE_SURVIVOR);
 		this.deployment.stop(this.cluster.members());
 		this.deployment.start(this.cluster.all());
+	}
+
+	/**
+	 * Follows {@code docs/production/backups.md}, and kills the member with the file
+	 * while it reads that, and again while it writes the data.
+	 */
+	private void recoverInOneStart(Strike strike) throws IOException {
+		Host client = this.cluster.client();
+		client.ask("set-ballast", BALLAST_MEGABYTES, Pods.TIMEOUT);
+		long lastId = client.ask("next-id", null, Pods.TIMEOUT).asLong();
+		Host survivor = loseMajority(strike);
+		Path data = survivor.disk().directory();
+		Path saved = Files.move(data, this.cluster.directory().resolve("restore"));
+		Path file = Files.move(saved, Files.createDirectory(data).resolve("atomix.restore"));
+		this.deployment.set(SECRET, UUID.randomUUID().toString());
+		List<Host> others = this.cluster.allBut(survivor);
+		this.deployment.launch(others);
+		this.deployment.killDuringStart(survivor, "it reads the file", () -> survivor.log().contains("is restoring"));
+		this.deployment.killDuringStart(survivor, "it writes the data", () -> Files.exists(data.resolve("raft")));
+		strike.prove(Files.exists(file), survivor + " was killed twice before it had loaded " + file);
+		this.deployment.launch(List.of(survivor));
+		this.deployment.admit(this.cluster.all());
+		long id = client.ask("next-id", null, Pods.TIMEOUT).asLong();
+		strike.promises().check(id > lastId, "the ID " + id + " is not above " + lastId);
+		client.ask("set-ballast", 0, Pods.TIMEOUT);
 	}
 
 	private void switchToRegistry(Strike strike) throws IOException {
@@ -311,7 +343,7 @@ final class MemberChanges {
 	 */
 	enum Change {
 
-		GROW, MOVE_ONE, MOVE_ALL, DISK, FIVE, SECRET, SURVIVOR, REGISTRY;
+		GROW, MOVE_ONE, MOVE_ALL, DISK, FIVE, SECRET, SURVIVOR, RESTORE, REGISTRY;
 
 		static Change of(String id) {
 			List<String> ids = Stream.of(values()).map(Change::id).toList();

@@ -19,6 +19,7 @@ package io.github.atomixspring.faults.crowd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -28,6 +29,7 @@ import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapEvent;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.value.DistributedLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +103,22 @@ public final class Crowd {
 		return CompletableFuture.allOf(this.clients.stream()
 			.map((client) -> client.atomix().atomicLong("crowd").async().incrementAndGet())
 			.toArray(CompletableFuture<?>[]::new));
+	}
+
+	/**
+	 * Has each client read three times a second. Its link is then never idle, so it
+	 * notices a silent leader later in its lease.
+	 */
+	public void keepReading() {
+		this.clients.forEach((client) -> keepReading(client.atomix().atomicLong("crowd")));
+	}
+
+	// A read that fails shows as an incident of its session.
+	private static void keepReading(DistributedLong counter) {
+		counter.async()
+			.get()
+			.whenCompleteAsync((value, failure) -> keepReading(counter),
+					CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS));
 	}
 
 	/**

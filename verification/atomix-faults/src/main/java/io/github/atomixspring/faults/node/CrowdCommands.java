@@ -63,6 +63,10 @@ final class CrowdCommands {
 			}
 			case "count-outdated" -> NodeProcess.done(crowd().outdated(text(request)));
 			case "count-not-empty" -> NodeProcess.done(crowd().outdated(null));
+			case "keep-reading" -> {
+				crowd().keepReading();
+				yield NodeProcess.done(null);
+			}
 			case "write" -> crowd().write();
 			case "incidents" -> NodeProcess.done(crowd().takeIncidents());
 			case "unlock" -> NodeProcess.done(crowd().unlock());

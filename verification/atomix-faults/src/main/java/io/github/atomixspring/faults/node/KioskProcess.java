@@ -20,11 +20,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.faults.kiosk.Kiosk;
 import io.github.atomixspring.faults.kiosk.KioskApplication;
+import io.github.atomixspring.map.DistributedMap;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -77,9 +79,18 @@ public final class KioskProcess implements Conversation.Program {
 				yield CompletableFuture.completedFuture(null);
 			}
 			case "list-sales" -> CompletableFuture.completedFuture(this.context.getBean(Kiosk.class).sales());
+			case "next-id" -> CompletableFuture.completedFuture(this.atomix.idGenerator("receipts").nextId());
+			case "set-ballast" -> setBallast(this.lines.value(request.argument(), Integer.class));
 			case "verify" -> ((AtomixReplica) this.atomix).verifyDigests();
 			default -> throw new IllegalArgumentException("Unknown command '" + request.command() + "'");
 		};
+	}
+
+	private CompletableFuture<?> setBallast(int megabytes) {
+		DistributedMap<Integer, byte[]> ballast = this.atomix.map("ballast", Integer.class, byte[].class);
+		ballast.clear();
+		IntStream.range(0, megabytes * 10).forEach((key) -> ballast.put(key, new byte[100_000]));
+		return CompletableFuture.completedFuture(null);
 	}
 
 	@Override
