@@ -303,16 +303,19 @@
 									<targetClasses combine.self="override">
 										<param>io.github.atomixspring.internal.member.LocalBackupSource</param>
 										<param>io.github.atomixspring.internal.member.Restores$Run</param>
+										<param>io.github.atomixspring.internal.proxy.UpdateQueues$KeyQueue</param>
 										<param>io.github.atomixspring.internal.proxy.WaitStage</param>
 										<param>io.github.atomixspring.internal.session.CallLimit</param>
 										<param>io.github.atomixspring.internal.storage.RestoreSpool</param>
 									</targetClasses>
 									<excludedMethods>
-										<param>~(?!(lambda\$)?(isReady|requireRoom|reserve|sendAndSwitch\$0|guarded|(then|handle|whenComplete|runAfter|exceptionally)\w*)\b).*</param>
+										<param>~(?!(lambda\$)?(isReady|needsRead|requireRoom|reserve|sendAndSwitch\$0|guarded|(then|handle|whenComplete|runAfter|exceptionally)\w*)\b).*</param>
 									</excludedMethods>
 									<targetTests combine.self="override">
 										<param>io.github.atomixspring.internal.member.LocalBackupSourceTests</param>
 										<param>io.github.atomixspring.internal.member.RestoresTests</param>
+										<param>io.github.atomixspring.internal.proxy.BlockingUpdatesTests</param>
+										<param>io.github.atomixspring.internal.proxy.UpdateQueuesTests</param>
 										<param>io.github.atomixspring.internal.proxy.WaitChainTests</param>
 										<param>io.github.atomixspring.internal.session.CallLimitTests</param>
 									</targetTests>

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Runs the compiled tests of the JPA refresh under the oldest and the newest supported Spring Boot.
-# The refresh uses Hibernate's SPI, whose behavior changes even in patch releases. TESTS names other
-# test classes than those that run on H2.
+# Runs the compiled tests that depend on other libraries' internals, under the oldest and the newest
+# supported Spring Boot. The JPA refresh uses Hibernate's SPI, whose behavior changes even in patch
+# releases, and StoppingBeans uses the names of Spring's methods. TESTS names other test classes.
 # Usage: scripts/jpa-tests.sh [VERSION_OF_SPRING_BOOT...], after 'mvn test-compile'
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source scripts/boot-versions.sh
 module=atomix-spring-boot-autoconfigure
-tests=${TESTS:-HiddenRowsTests,LockedEntitiesTests,RareMappingsTests,ReadOnlySnapshotTests,SecondLevelCacheTests}
+tests=${TESTS:-HiddenRowsTests,LockedEntitiesTests,OpenPrimitivesTests,RareMappingsTests,ReadOnlySnapshotTests,SecondLevelCacheTests}
 reports=$module/target/surefire-reports
 
 # The core has none of the tests, so Maven cannot be told to insist on them.
@@ -23,9 +23,9 @@ for boot in "${versions[@]}"; do
 	rm -f "$reports"/*"-boot-$boot"[.-]*
 	if maven_under "$boot" "$module" surefire:test -Dtest="$tests" -Dsurefire.failIfNoSpecifiedTests=false \
 		-Dsurefire.forkCount=1 -Dsurefire.reportNameSuffix="boot-$boot" && all_have_run "$boot"; then
-		echo "The JPA tests pass under Spring Boot $boot"
+		echo "The tests pass under Spring Boot $boot"
 	else
-		echo "The JPA tests fail under Spring Boot $boot" >&2
+		echo "The tests fail under Spring Boot $boot" >&2
 		status=1
 	fi
 done

@@ -54,4 +54,28 @@ class ReminderMails {
 	}
 	// end::handler[]
 
+	// tag::gave-up[]
+	@TaskListener(queue = "invoices", maxAttempts = "3", errorHandler = "invoiceErrors")
+	void sendInvoice(Mail mail) {
+		this.gateway.send(mail);
+	}
+
+	@Bean
+	TaskErrorHandler invoiceErrors() {
+		return new TaskErrorHandler() {
+
+			@Override
+			public Decision handle(Task<?> task, Throwable failure) {
+				return Decision.RETRY;
+			}
+
+			@Override
+			public void gaveUp(Task<?> task, Throwable failure) {
+				ReminderMails.this.gateway.send(new Mail("support@example.com", "Not sent: " + task.value()));
+			}
+
+		};
+	}
+	// end::gave-up[]
+
 }

@@ -57,6 +57,7 @@ import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.ArgumentMatchers.longThat;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
+import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
@@ -212,6 +213,16 @@ class WebshopTests {
 			pages.renderedPages().put("tea", "<h1>Tea</h1>");
 			pages.update(TEA);
 			assertThat(pages.renderedPages()).isEmpty();
+		});
+	}
+
+	@Test
+	void supportHearsOfADeadTask() {
+		willThrow(new IllegalStateException("No such mailbox")).given(this.gateway).send(MAIL);
+		this.runner.withUserConfiguration(ReminderMails.class).run((context) -> {
+			context.getBean(Atomix.class).taskQueue("invoices", Mail.class).submit(MAIL);
+			await().untilAsserted(
+					() -> then(this.gateway).should().send(new Mail("support@example.com", "Not sent: " + MAIL)));
 		});
 	}
 

@@ -87,13 +87,20 @@ class ServerOperationsIntegrationTests {
 		Files.move(this.root.resolve("n1"), Files.createDirectories(this.root.resolve("backups")).resolve("survivor"));
 		try (ConfigurableApplicationContext service = startService()) {
 			assertThat(stock(service)).isEmpty();
-			assertThat(run("survivor", this.servicePort, 0)).contains("DONE");
+			// Operators have scripts that restore a survivor through the endpoint.
+			String request = block("/restore").replace("shop.backup", "survivor");
+			assertThat(shell(request.replace(":8080", ":" + this.servicePort), 0)).contains("DONE");
 			String progress = block("\"restore\":").replace(":8080", ":" + this.servicePort);
 			assertThat(shell(progress, 0)).contains("\"state\":\"DONE\"", "\"percent\":100", "survivor");
 			assertThat(shell("curl -sS http://127.0.0.1:" + this.servicePort + "/actuator/atomix", 0))
 				.contains("\"leader\":\"n1\"", "\"problems\":")
 				.doesNotContain("\"cluster\":{");
 			await().ignoreExceptions().until(() -> stock(service).containsKey("tea"));
+		}
+		shell(block("atomix.restore").replace("data", "n1"), 0);
+		try (ConfigurableApplicationContext service = startService()) {
+			assertThat(stock(service).get("tea")).isEqualTo(5);
+			assertThat(this.root.resolve("n1")).isDirectoryContaining("glob:**/atomix.restored-*");
 		}
 	}
 

@@ -65,8 +65,9 @@ import org.springframework.util.ReflectionUtils;
  *
  * @since 0.1.0
  */
-public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPostProcessor,
-		SmartInstantiationAwareBeanPostProcessor, SmartInitializingSingleton, SchedulingConfigurer, SmartApplicationListener {
+public class ClusterScheduledBeanPostProcessor
+		implements MergedBeanDefinitionPostProcessor, SmartInstantiationAwareBeanPostProcessor,
+		SmartInitializingSingleton, SchedulingConfigurer, SmartApplicationListener {
 
 	private static final Log logger = LogFactory.getLog(ClusterScheduledBeanPostProcessor.class);
 

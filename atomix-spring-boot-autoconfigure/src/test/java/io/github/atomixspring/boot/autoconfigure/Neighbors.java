@@ -114,7 +114,8 @@ class Neighbors {
 			} : bean;
 		}
 
-		// With the driver of PostgreSQL, getSchema is a query, which begins a transaction.
+		// With the driver of PostgreSQL, getSchema is a query, which begins a
+		// transaction.
 		private Connection trace(Connection connection) {
 			AtomicBoolean open = new AtomicBoolean();
 			ProxyFactory proxy = new ProxyFactory(Connection.class, new SingletonTargetSource(connection));
@@ -122,7 +123,8 @@ class Neighbors {
 				switch (call.getMethod().getName()) {
 					case "getSchema" -> open.set(!connection.getAutoCommit());
 					case "commit", "rollback", "setAutoCommit" -> open.set(false);
-					case "close" -> (open.get() ? this.returnedTransactions : this.returnedConnections).incrementAndGet();
+					case "close" ->
+						(open.get() ? this.returnedTransactions : this.returnedConnections).incrementAndGet();
 					default -> {
 					}
 				}

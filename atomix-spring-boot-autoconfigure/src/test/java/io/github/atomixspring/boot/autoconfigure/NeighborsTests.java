@@ -232,8 +232,8 @@ class NeighborsTests {
 	void wrapperThatKeepsLocalCachesFromStartingGetsAWarning(CapturedOutput output) {
 		assertThat(output).doesNotContain("caches nothing");
 		start("atomix.cache.enabled=false", (context) -> {
-			context.registerBean("own", CacheManager.class, () -> new CoherentCacheManager(cluster.node(), twoLevels(),
-					"evictions", Duration.ofMinutes(1)));
+			context.registerBean("own", CacheManager.class,
+					() -> new CoherentCacheManager(cluster.node(), twoLevels(), "evictions", Duration.ofMinutes(1)));
 			context.register(OnlyCaches.class);
 		}).close();
 		assertThat(output).contains("'own' caches nothing", TracedCaches.class.getName());

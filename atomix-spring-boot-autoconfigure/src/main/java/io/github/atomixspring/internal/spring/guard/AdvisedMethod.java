@@ -202,8 +202,8 @@ public final class AdvisedMethod {
 
 	private static void follow(@Nullable Object result, CompletableFuture<@Nullable Object> end) {
 		if (result instanceof CompletionStage<?> work) {
-			work.handle((value, failure) -> (failure != null) ? end.completeExceptionally(failure)
-					: end.complete(value));
+			work.handle(
+					(value, failure) -> (failure != null) ? end.completeExceptionally(failure) : end.complete(value));
 		}
 		else {
 			end.complete(result);
