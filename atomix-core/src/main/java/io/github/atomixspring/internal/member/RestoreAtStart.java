@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.ratis.log.GroupDirectory;
+import io.github.atomixspring.internal.runtime.Causes;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.settings.RestoreFile;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
@@ -136,7 +137,7 @@ final class RestoreAtStart {
 			return reader.read(() -> report(() -> "read " + reader.progress() + " of the backup"));
 		}
 		catch (BackupException | InsufficientMemoryException ex) {
-			throw new StorageException(this.source, "is refused", ex.getMessage(), ex);
+			throw new StorageException(this.source, "is refused", Causes.message(ex), ex);
 		}
 	}
 

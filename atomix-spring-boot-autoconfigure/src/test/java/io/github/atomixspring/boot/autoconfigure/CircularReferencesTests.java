@@ -339,12 +339,12 @@ class CircularReferencesTests {
 		}
 
 		@TaskListener("undeclared")
-		public void undeclared(String task) {
+		void undeclared(String task) {
 			this.seen.add(task);
 		}
 
 		@TopicListener(topic = "news", onResync = "reload")
-		public void read(String news) {
+		void read(String news) {
 		}
 
 		private void reload() {
