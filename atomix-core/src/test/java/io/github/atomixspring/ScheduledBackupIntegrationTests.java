@@ -104,7 +104,7 @@ class ScheduledBackupIntegrationTests {
 				.allMatch((counter) -> young.atomicLong("n" + counter).get() == 42));
 		young.close();
 		AtomixReplica restarted = start("young", alone, List.of(alone), DAY);
-		assertThat(BackupFile.read(awaitFileAfter(restarted, null), 2, () -> {
+		assertThat(BackupFile.read(Files.newInputStream(awaitFileAfter(restarted, null)), 2, () -> {
 		})).allMatch((state) -> state.lastRestore() != null);
 		restarted.close();
 

@@ -157,8 +157,7 @@ final class RestoreAtStart {
 		GroupDirectory.forceAll(this.storage);
 		Path restored = this.source.resolveSibling("atomix.restored-" + id);
 		DurableFiles.move(this.source, restored);
-		logger.info("Cluster '{}' was created with the id {} from a backup, which is now {}", this.config.cluster(), id,
-				restored);
+		logger.info("Cluster '{}' was restored from a backup, which is now {}", this.config.cluster(), restored);
 	}
 
 	private void beforeWrite(long bytes) throws IOException {

@@ -87,19 +87,12 @@ public final class BackupFile {
 
 	/**
 	 * Reads a backup.
-	 * @param source the file
+	 * @param source the content of the file, which this method closes
 	 * @param partitions how many partitions it must have
 	 * @param check runs before each snapshot part, and throws to end the read
 	 * @return the states by partition
 	 * @throws IOException if it is damaged, of a newer format, or of another number of
 	 * partitions; the message does not name the file
-	 */
-	public static List<ReplicatedState> read(Path source, int partitions, Runnable check) throws IOException {
-		return read(Files.newInputStream(source), partitions, check);
-	}
-
-	/**
-	 * Like {@link #read(Path, int, Runnable)}, from a stream, which it closes.
 	 */
 	public static List<ReplicatedState> read(InputStream source, int partitions, Runnable check) throws IOException {
 		try (BufferedInputStream stream = new BufferedInputStream(source, 1 << 16)) {

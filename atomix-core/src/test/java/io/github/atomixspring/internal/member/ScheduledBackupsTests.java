@@ -85,7 +85,7 @@ class ScheduledBackupsTests {
 				"scheduled-shop-n1-aaaaaaaa-000000005001-20300101T020000Z.backup",
 				"scheduled-shop-n1-aaaaaaaa-000000005002-20300101T030000Z.backup");
 		assertThat(backups.status().age()).isZero();
-		assertThat(BackupFile.read(backups.status().newestFile(), 1, () -> {
+		assertThat(BackupFile.read(Files.newInputStream(backups.status().newestFile()), 1, () -> {
 		}).get(0).primitiveCount()).isOne();
 	}
 
@@ -242,7 +242,7 @@ class ScheduledBackupsTests {
 		byte[] bytes = Files.readAllBytes(this.directory.resolve(older));
 		for (int length = 0; length < bytes.length; length++) {
 			Path partial = Files.write(elsewhere.resolve("partial"), Arrays.copyOf(bytes, length));
-			assertThatIOException().isThrownBy(() -> BackupFile.read(partial, 2, () -> {
+			assertThatIOException().isThrownBy(() -> BackupFile.read(Files.newInputStream(partial), 2, () -> {
 			}));
 		}
 		Files.createFile(this.directory.resolve(older.replace("0100", "0101") + ".part"));

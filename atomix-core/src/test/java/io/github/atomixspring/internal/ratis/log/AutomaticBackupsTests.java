@@ -63,7 +63,7 @@ class AutomaticBackupsTests {
 		Path file = write(Files.createFile(this.directory.resolve("file")), "shop", "a", 0);
 		assertThat(file.getParent().getParent()).isEqualTo(this.directory);
 		assertThat(file.getParent().getFileName().toString()).startsWith("atomix-backups-");
-		assertThat(BackupFile.read(file, 1, () -> {
+		assertThat(BackupFile.read(Files.newInputStream(file), 1, () -> {
 		})).hasSize(1);
 	}
 
