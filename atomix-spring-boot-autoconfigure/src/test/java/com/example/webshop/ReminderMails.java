@@ -50,23 +50,11 @@ class ReminderMails {
 
 	@Bean
 	TaskErrorHandler mailErrors() {
-		return (task, failure) -> (failure instanceof IllegalArgumentException) ? Decision.DEAD_LETTER : Decision.RETRY;
-	}
-	// end::handler[]
-
-	// tag::gave-up[]
-	@TaskListener(queue = "invoices", maxAttempts = "3", errorHandler = "invoiceErrors")
-	void sendInvoice(Mail mail) {
-		this.gateway.send(mail);
-	}
-
-	@Bean
-	TaskErrorHandler invoiceErrors() {
 		return new TaskErrorHandler() {
 
 			@Override
 			public Decision handle(Task<?> task, Throwable failure) {
-				return Decision.RETRY;
+				return (failure instanceof IllegalArgumentException) ? Decision.DEAD_LETTER : Decision.RETRY;
 			}
 
 			@Override
@@ -76,6 +64,6 @@ class ReminderMails {
 
 		};
 	}
-	// end::gave-up[]
+	// end::handler[]
 
 }

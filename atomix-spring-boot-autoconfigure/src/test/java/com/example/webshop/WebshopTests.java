@@ -218,9 +218,9 @@ class WebshopTests {
 
 	@Test
 	void supportHearsOfADeadTask() {
-		willThrow(new IllegalStateException("No such mailbox")).given(this.gateway).send(MAIL);
+		willThrow(new IllegalArgumentException("No such mailbox")).given(this.gateway).send(MAIL);
 		this.runner.withUserConfiguration(ReminderMails.class).run((context) -> {
-			context.getBean(Atomix.class).taskQueue("invoices", Mail.class).submit(MAIL);
+			context.getBean(Atomix.class).taskQueue("receipts", Mail.class).submit(MAIL);
 			await().untilAsserted(
 					() -> then(this.gateway).should().send(new Mail("support@example.com", "Not sent: " + MAIL)));
 		});

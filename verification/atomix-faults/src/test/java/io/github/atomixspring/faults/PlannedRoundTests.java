@@ -51,7 +51,7 @@ class PlannedRoundTests {
 	void requestsToFixedMembersAreThoseOfTheManual() {
 		assertThat(Path.of("../../docs/setups/changing-members.md")).content()
 			.contains(MemberChanges.MEMBER.formatted("n4=10.0.0.4:5679"), MemberChanges.MEMBER.formatted("n4"),
-					PlannedChanges.BACKUP.formatted("shop"), PlannedChanges.RESTORE.formatted("shop"));
+					PlannedChanges.BACKUP.formatted("shop"));
 		assertThat(Path.of("../../docs/production/backups.md")).content()
 			.contains("data/atomix.restore", PlannedChanges.BACKUP.formatted("shop"),
 					PlannedChanges.RESTORE.formatted("shop"));

@@ -38,9 +38,8 @@ public class AtomixOutboxProperties {
 	private @Nullable Boolean submitAfterCommit;
 
 	/**
-	 * Whether this instance forwards the rows of the outbox to the cluster. If not, it
-	 * still writes them. Set it to false on an instance that restores a backup, which
-	 * would otherwise delete the tasks that it has forwarded.
+	 * Whether this instance forwards rows to the cluster. It writes them either way. Set
+	 * it to false for a restore, which deletes forwarded tasks.
 	 */
 	private boolean forward = true;
 
