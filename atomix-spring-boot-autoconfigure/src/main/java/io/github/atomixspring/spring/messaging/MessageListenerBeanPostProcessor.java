@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.messaging;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -76,7 +77,7 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 	private final ReentrantLock lock = new ReentrantLock();
 
 	/** What was found before all singletons were there, null since then. */
-	private @Nullable List<AnnotatedListener> waiting = new ArrayList<>();
+	private @Nullable Map<NamedBean, List<AnnotatedListener>> waiting = new LinkedHashMap<>();
 
 	private @Nullable ConfigurableBeanFactory beanFactory;
 
@@ -127,15 +128,23 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 		}
 		else {
 			requireSingleton(beanName, type);
-			found.stream().filter((listener) -> !isDeferred(listener)).forEach(this::register);
+			if (!defer(new NamedBean(beanName, type), found)) {
+				found.forEach(this::register);
+			}
 		}
 		return bean;
 	}
 
-	private boolean isDeferred(AnnotatedListener listener) {
+	private boolean defer(NamedBean bean, List<AnnotatedListener> found) {
 		this.lock.lock();
 		try {
-			return this.waiting != null && this.waiting.add(listener);
+			if (this.waiting != null) {
+				// Spring discards a bean of a cycle that gets a late proxy, as for
+				// @Async,
+				// and creates it again.
+				this.waiting.put(bean, found);
+			}
+			return this.waiting != null;
 		}
 		finally {
 			this.lock.unlock();
@@ -150,7 +159,7 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 		List<AnnotatedListener> found;
 		this.lock.lock();
 		try {
-			found = (this.waiting != null) ? this.waiting : List.of();
+			found = (this.waiting != null) ? this.waiting.values().stream().flatMap(List::stream).toList() : List.of();
 			this.waiting = null;
 		}
 		finally {
@@ -208,6 +217,10 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 							+ "not a singleton: each of its instances would listen forever",
 					"Make it a singleton, or move the methods to one");
 		}
+	}
+
+	private record NamedBean(String name, Class<?> type) {
+
 	}
 
 }

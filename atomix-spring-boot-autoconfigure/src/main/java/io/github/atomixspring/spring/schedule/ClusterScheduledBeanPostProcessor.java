@@ -158,7 +158,8 @@ public class ClusterScheduledBeanPostProcessor
 		}
 		for (Method method : methods) {
 			Object receiver = receivers.apply(method);
-			found(new BeanMethod(beanName, method), new JobMethod(receiver, lookup(receiver, beanName), type, method));
+			found(new BeanMethod(beanName, method),
+					new JobMethod(receiver, lookup(receiver, beanName), bean.getClass(), type, method));
 		}
 		return bean;
 	}

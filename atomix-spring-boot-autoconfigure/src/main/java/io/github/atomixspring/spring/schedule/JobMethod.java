@@ -66,7 +66,7 @@ final class JobMethod {
 
 	private final Supplier<Object> bean;
 
-	private final Class<?> exposedType;
+	private final Class<?> scheduledType;
 
 	private final Class<?> type;
 
@@ -80,16 +80,18 @@ final class JobMethod {
 	 * Checks a method.
 	 * @param instance the bean as it is now
 	 * @param bean gives the bean for each run, as a refresh may replace it
+	 * @param scheduledType the class that Spring's scheduling sees, which lacks the proxy
+	 * in a circular reference
 	 * @param type the class of the bean, without a proxy
 	 */
-	JobMethod(Object instance, Supplier<Object> bean, Class<?> type, Method method) {
+	JobMethod(Object instance, Supplier<Object> bean, Class<?> scheduledType, Class<?> type, Method method) {
 		this.bean = bean;
-		this.exposedType = instance.getClass();
+		this.scheduledType = scheduledType;
 		this.type = type;
 		this.method = method;
 		this.advised = new AdvisedMethod(method.getName());
 		try {
-			this.invocable = AopUtils.selectInvocableMethod(method, this.exposedType);
+			this.invocable = AopUtils.selectInvocableMethod(method, instance.getClass());
 		}
 		catch (IllegalStateException ex) {
 			throw new InvalidAnnotationException(this + " cannot be called through the proxy of its bean",
@@ -165,8 +167,8 @@ final class JobMethod {
 	 */
 	List<String> taskNames() {
 		return List.of(name(), ClassUtils.getQualifiedMethodName(this.method),
-				ClassUtils.getQualifiedMethodName(this.invocable),
-				ClassUtils.getQualifiedMethodName(this.method, this.exposedType));
+				ClassUtils.getQualifiedMethodName(AopUtils.selectInvocableMethod(this.method, this.scheduledType)),
+				ClassUtils.getQualifiedMethodName(this.method, this.scheduledType));
 	}
 
 	/**

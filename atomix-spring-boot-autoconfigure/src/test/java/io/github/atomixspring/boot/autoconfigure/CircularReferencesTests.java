@@ -22,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
+import com.example.library.LibraryListener;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.spring.annotation.Locked;
@@ -46,6 +47,7 @@ import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -162,11 +164,29 @@ class CircularReferencesTests {
 	@ValueSource(booleans = { true, false })
 	void methodsThatTheProxyCannotPassOnAreCalledOnTheBean(boolean classes, CapturedOutput output) {
 		application(Hidden.class).withPropertyValues("spring.aop.proxy-target-class=" + classes).run((context) -> {
-			for (String queue : List.of("private", "final", "undeclared")) {
+			for (String queue : List.of("private", "final", "undeclared", "inherited")) {
 				context.getBean(Atomix.class).taskQueue(queue, String.class).submit(queue);
 			}
-			await().untilAsserted(() -> assertThat(calls).containsExactlyInAnyOrder("private", "final", "undeclared"));
+			await().untilAsserted(
+					() -> assertThat(calls).containsExactlyInAnyOrder("private", "final", "undeclared", "inherited"));
 			assertThat(output.getAll().contains("Hidden.undeclared runs without transactions")).isNotEqualTo(classes);
+		});
+	}
+
+	@Test
+	void jobLeavesTheLocalTaskOfAnotherBeanWithItsInterfaceAlone() {
+		application(ScheduledJob.class, LocalTask.class).withPropertyValues("spring.aop.proxy-target-class=false")
+			.run((context) -> {
+				assertThat(context).hasNotFailed();
+				await().until(() -> calls.contains("local"));
+			});
+	}
+
+	@Test
+	void listenerOfABeanThatSpringCreatesTwiceRunsOnTheSecond() {
+		application(Recreated.class, RecreatedUser.class).run((context) -> {
+			context.getBean(Atomix.class).taskQueue("recreated", String.class).submit("task");
+			await().untilAsserted(() -> assertThat(calls).containsExactly("instance " + instances));
 		});
 	}
 
@@ -301,6 +321,57 @@ class CircularReferencesTests {
 
 	}
 
+	@EnableScheduling
+	@Transactional
+	static class ScheduledJob implements Runnable {
+
+		@Autowired
+		@Qualifier("circularReferencesTests.ScheduledJob")
+		private Runnable self;
+
+		@Override
+		@ClusterScheduled(name = "scheduled")
+		@Scheduled(cron = "@yearly")
+		public void run() {
+			calls.add("job");
+		}
+
+	}
+
+	@Transactional
+	static class LocalTask implements Runnable {
+
+		@Override
+		@Scheduled(fixedDelay = 3_600_000)
+		public void run() {
+			calls.add("local");
+		}
+
+	}
+
+	@EnableAsync(proxyTargetClass = true)
+	static class Recreated {
+
+		private final int number = instances.incrementAndGet();
+
+		@Autowired
+		private RecreatedUser user;
+
+		@Async
+		@TaskListener("recreated")
+		void handle(String task) {
+			calls.add("instance " + this.number);
+		}
+
+	}
+
+	static class RecreatedUser {
+
+		@Autowired
+		private Recreated recreated;
+
+	}
+
 	@Lazy
 	static class LazyWorker {
 
@@ -315,12 +386,16 @@ class CircularReferencesTests {
 
 	}
 
-	static class Hidden implements Work {
+	static class Hidden extends LibraryListener implements Work {
 
 		private final List<String> seen = calls;
 
 		@Autowired
 		private Work self;
+
+		Hidden() {
+			super(calls);
+		}
 
 		@Override
 		@Transactional

@@ -185,6 +185,29 @@ class CustomCachesTests extends AbstractWrappedCacheTests {
 	}
 
 	@Test
+	void cacheWithOnlyEvictAndClearGetsEachCallOnce() {
+		List<Object> removed = new ArrayList<>();
+		Cache cache = wrap(new TwoLevels(false) {
+
+			@Override
+			public void evict(Object key) {
+				removed.add(key);
+			}
+
+			@Override
+			public void clear() {
+				removed.add("all");
+			}
+
+		});
+		cache.get("tea");
+		removed.clear();
+		cache.evict("tea");
+		cache.clear();
+		assertThat(removed).filteredOn(String.class::isInstance).containsExactly("tea", "all");
+	}
+
+	@Test
 	void cachedMapIsNotTakenForTheCacheOfATenant(CapturedOutput output) {
 		Cache cache = wrapDecorated(new ConcurrentMapCache("prices"));
 		cache.put("tea", new ConcurrentHashMap<>());

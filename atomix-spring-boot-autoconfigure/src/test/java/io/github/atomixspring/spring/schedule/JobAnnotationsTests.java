@@ -51,8 +51,8 @@ class JobAnnotationsTests {
 			""")
 	void scheduleIsRead(String name, String expected) {
 		Method method = ReflectionUtils.findMethod(Forms.class, name);
-		List<JobDefinition> jobs = new JobAnnotations(new JobMethod(new Forms(), Forms::new, Forms.class, method),
-				(text) -> text)
+		List<JobDefinition> jobs = new JobAnnotations(
+				new JobMethod(new Forms(), Forms::new, Forms.class, Forms.class, method), (text) -> text)
 			.read("", JobRun::ensureHeld);
 		assertThat(jobs)
 			.extracting((job) -> job.name() + ": " + job.schedule()

@@ -72,7 +72,8 @@ public final class EarlyProxies {
 	private static boolean passesOn(Object proxy, Method method) {
 		boolean overridable = (method.getModifiers() & (Modifier.PRIVATE | Modifier.FINAL)) == 0;
 		if (AopUtils.isCglibProxy(proxy)) {
-			return overridable;
+			return overridable && ((method.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0
+					|| method.getDeclaringClass().getPackage() == proxy.getClass().getPackage());
 		}
 		boolean exposed = ClassUtils.hasMethod(proxy.getClass(), method);
 		if (!exposed && overridable) {

@@ -320,12 +320,10 @@ final class CustomCache implements Cache {
 			return false;
 		}
 		return Boolean.TRUE.equals(callOrClear((cache) -> {
-			// A subclass may not override evictIfPresent, which Spring rarely calls.
 			if (!this.changesKeys) {
-				boolean present = cache.evictIfPresent(key);
-				ImmediateEviction.evict(cache, key);
-				return present;
+				return ImmediateEviction.evictIfPresent(cache, key);
 			}
+			// A subclass may not override evictIfPresent, which Spring rarely calls.
 			cache.evict(key);
 			return false;
 		}));

@@ -23,6 +23,7 @@ import io.github.atomixspring.internal.spring.Libraries;
 import org.springframework.cache.Cache;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * Evicts at once, although a decorator holds evictions back until the commit.
@@ -42,14 +43,28 @@ final class ImmediateEviction {
 	}
 
 	/**
-	 * Clears a cache in both ways, since a subclass may override only the one that
-	 * Spring's annotations call.
-	 * @return what {@link Cache#invalidate} returns
+	 * Evicts a key in both ways, since a subclass may override only the one that Spring's
+	 * annotations call.
+	 * @return what {@link Cache#evictIfPresent} returns
+	 */
+	static boolean evictIfPresent(Cache cache, Object key) {
+		boolean present = implementsItself(cache, "evictIfPresent", Object.class) && cache.evictIfPresent(key);
+		evict(cache, key);
+		return present;
+	}
+
+	/**
+	 * Like {@link #evictIfPresent}, for all keys.
 	 */
 	static boolean clear(Cache cache) {
-		boolean present = cache.invalidate();
+		boolean present = implementsItself(cache, "invalidate") && cache.invalidate();
 		run(cache::clear);
 		return present;
+	}
+
+	// The default method would only call its twin a second time, and return false.
+	private static boolean implementsItself(Cache cache, String method, Class<?>... parameters) {
+		return ClassUtils.getMethod(cache.getClass(), method, parameters).getDeclaringClass() != Cache.class;
 	}
 
 	private static void run(Runnable eviction) {
