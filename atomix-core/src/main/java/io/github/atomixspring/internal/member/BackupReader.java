@@ -100,8 +100,7 @@ final class BackupReader {
 	 */
 	String progress() {
 		try {
-			return (this.file != null) ? this.file.position() * 100 / this.file.size() + "%"
-					: this.records + " records";
+			return (this.file != null) ? this.file.position() * 100 / this.file.size() + "%" : "record " + this.records;
 		}
 		catch (IOException ex) {
 			throw unusable(ex.toString(), ex);

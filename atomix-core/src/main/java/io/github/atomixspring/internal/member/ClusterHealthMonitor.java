@@ -133,7 +133,8 @@ final class ClusterHealthMonitor {
 	void advance(Consensus server, RaftStatus first) {
 		if (this.rollCallTimer.isDue()) {
 			this.peers.rollCall(first.peers(), first.self());
-			reportAbsences(this.peers.describeAbsences(first.peers(), first.self(), first.leader() != null));
+			String absent = this.peers.describeAbsences(first.peers(), first.self(), first.leader() != null);
+			reportAbsences(new Problems().add(absent).add(this.restored.warning(first)).text());
 		}
 		String split = (this.memberList.members().size() == 1) ? this.splitDetector.contradiction() : null;
 		if (split != null && this.splitLogTimer.isDue()) {
@@ -144,7 +145,6 @@ final class ClusterHealthMonitor {
 		this.view.setWarning(new Problems().add(split)
 			.add(this.foreign.problem())
 			.add(this.absences)
-			.add(this.restored.warning(first))
 			// Without a leader, nobody can be removed.
 			.add((first.leader() != null) ? this.incompleteList.text() : null)
 			.text());

@@ -134,7 +134,7 @@ final class RestoreAtStart {
 		this.headroom.measure();
 		BackupReader reader = new BackupReader(this.source, this.config, this.headroom.guardRestore(() -> false));
 		try {
-			return reader.read(() -> report(() -> "read " + reader.progress() + " of the backup"));
+			return reader.read(() -> report(() -> "reached " + reader.progress() + " of the backup"));
 		}
 		catch (BackupException | InsufficientMemoryException ex) {
 			throw new StorageException(this.source, "is refused", Causes.message(ex), ex);

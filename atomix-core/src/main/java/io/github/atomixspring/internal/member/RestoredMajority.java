@@ -92,7 +92,7 @@ final class RestoredMajority {
 		return "this instance has restored a backup, and serves no calls until most of " + listed + " have joined it. "
 				+ ((this.missing.size() + 1 >= listed.size()) ? "It is the only voter so far. " : "")
 				+ ((absent.isEmpty()) ? "The others are receiving the data"
-						: "Start " + absent + " with empty directories and the same secret");
+						: "Start " + absent + " with empty directories and the secret of this instance");
 	}
 
 	/**
