@@ -187,7 +187,10 @@ class FullHeapIntegrationTests {
 			.until(() -> map.put(-1, value(bytes)) == null);
 		System.out.printf(">> %s: writes went on after %d ms%n", collector,
 				TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - removed));
-		assertThat(perform(Math.min(size / 16, 10_000), (i) -> map.async().put(3 * i, value(bytes)))).isNull();
+		// One at a time, because a collection also finds the copies of writes in flight.
+		for (int i = 0; i < Math.min(size / 16, 10_000); i++) {
+			map.put(3 * i, value(bytes));
+		}
 		assertThat(started.session().id()).isEqualTo(session);
 		assertThat(view()).startsWith("RUNNING LEADER").endsWith("null");
 	}
