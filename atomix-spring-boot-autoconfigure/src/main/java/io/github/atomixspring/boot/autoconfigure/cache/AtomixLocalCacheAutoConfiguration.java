@@ -22,6 +22,7 @@ import java.util.Map;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
+import io.github.atomixspring.internal.spring.cache.wrapper.CoherentCacheManagerUnwrapper;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import io.github.atomixspring.internal.spring.node.BuildBindHandler;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;

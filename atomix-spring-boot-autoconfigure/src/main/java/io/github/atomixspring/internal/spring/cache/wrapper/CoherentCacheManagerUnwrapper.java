@@ -14,13 +14,13 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.boot.autoconfigure.cache;
+package io.github.atomixspring.internal.spring.cache.wrapper;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.atomixspring.internal.spring.cache.CacheLogs;
 import io.github.atomixspring.spring.cache.CoherentCacheManager;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -33,7 +33,7 @@ import org.springframework.context.Lifecycle;
  * It implements the interface for merged bean definitions only because such
  * post-processors run last.
  */
-final class CoherentCacheManagerUnwrapper implements MergedBeanDefinitionPostProcessor {
+public final class CoherentCacheManagerUnwrapper implements MergedBeanDefinitionPostProcessor {
 
 	private final Map<String, CoherentCacheManager> created = new ConcurrentHashMap<>();
 
@@ -58,7 +58,7 @@ final class CoherentCacheManagerUnwrapper implements MergedBeanDefinitionPostPro
 		if (bean.getClass() == manager.getTarget().getClass()) {
 			return manager;
 		}
-		LogFactory.getLog(getClass())
+		CacheLogs.of(CoherentCacheManager.class)
 			.warn("The CoherentCacheManager '" + beanName + "' caches nothing, because it is wrapped in a "
 					+ bean.getClass().getName() + ", which keeps Spring from starting it. Declare the manager inside "
 					+ "it as a bean too, so that it gets the wrapper instead, or turn the wrapper off");
