@@ -34,6 +34,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
+import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.annotation.Transactional;
@@ -43,9 +44,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The aspect of {@code docs/guides/tenants.md}.
+ * The aspect of {@code docs/guides/tenants.md}. A {@code @SpringBootTest} would reset
+ * Logback, and with it the appenders of the tests that run at the same time.
  */
-@SpringBootTest(classes = TenantAspectTests.Shop.class)
+@SpringJUnitConfig(TenantAspectTests.Shop.class)
 @AutoConfigureAtomix
 class TenantAspectTests {
 
