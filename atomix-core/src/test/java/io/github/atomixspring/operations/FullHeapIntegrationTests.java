@@ -192,7 +192,8 @@ class FullHeapIntegrationTests {
 			map.put(3 * i, value(bytes));
 		}
 		assertThat(started.session().id()).isEqualTo(session);
-		assertThat(view()).startsWith("RUNNING LEADER").endsWith("null");
+		Awaitility.await().atMost(TIMEOUT).until(() -> view().endsWith("null"));
+		assertThat(view()).startsWith("RUNNING LEADER");
 	}
 
 	@Test
