@@ -187,13 +187,9 @@ class FullHeapIntegrationTests {
 			.until(() -> map.put(-1, value(bytes)) == null);
 		System.out.printf(">> %s: writes went on after %d ms%n", collector,
 				TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - removed));
-		// One at a time, because a collection also finds the copies of writes in flight.
-		for (int i = 0; i < Math.min(size / 16, 10_000); i++) {
-			map.put(3 * i, value(bytes));
-		}
+		assertThat(perform(Math.min(size / 16, 10_000), (i) -> map.async().put(3 * i, value(bytes)))).isNull();
 		assertThat(started.session().id()).isEqualTo(session);
-		Awaitility.await().atMost(TIMEOUT).until(() -> view().endsWith("null"));
-		assertThat(view()).startsWith("RUNNING LEADER");
+		assertThat(view()).startsWith("RUNNING LEADER").endsWith("null");
 	}
 
 	@Test
