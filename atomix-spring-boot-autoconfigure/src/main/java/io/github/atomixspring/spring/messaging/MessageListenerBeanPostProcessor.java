@@ -139,9 +139,8 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 		this.lock.lock();
 		try {
 			if (this.waiting != null) {
-				// Spring discards a bean of a cycle that gets a late proxy, as for
-				// @Async,
-				// and creates it again.
+				// Spring creates a bean of a cycle again if it gets a late proxy, as
+				// for @Async. Only the last object is used.
 				this.waiting.put(bean, found);
 			}
 			return this.waiting != null;
