@@ -189,7 +189,10 @@ class FullHeapIntegrationTests {
 				TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - removed));
 		assertThat(perform(Math.min(size / 16, 10_000), (i) -> map.async().put(3 * i, value(bytes)))).isNull();
 		assertThat(started.session().id()).isEqualTo(session);
-		assertThat(view()).startsWith("RUNNING LEADER").endsWith("null");
+		// The process reports periodically, and the writes can be quicker than that.
+		Awaitility.await()
+			.atMost(TIMEOUT)
+			.untilAsserted(() -> assertThat(view()).startsWith("RUNNING LEADER").endsWith("null"));
 	}
 
 	@Test

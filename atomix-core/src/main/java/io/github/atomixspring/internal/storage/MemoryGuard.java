@@ -98,6 +98,12 @@ class MemoryGuard {
 
 	private long lastCollected;
 
+	/**
+	 * The lowest use since the last collection. G1 frees large arrays without reporting a
+	 * collection, and its last figure would then make new garbage look live.
+	 */
+	private long live;
+
 	private long pause = MIN_PAUSE;
 
 	private long nextCollection;
@@ -143,8 +149,10 @@ class MemoryGuard {
 			long others = use.collected() - this.tasks;
 			this.otherObjects = this.requested ? others : Math.min(this.otherObjects, others);
 			this.requested = false;
+			this.live = use.collected();
 		}
-		return use;
+		this.live = Math.min(this.live, use.live());
+		return new HeapUse(use.used(), this.live, use.max());
 	}
 
 	/**
@@ -207,6 +215,7 @@ class MemoryGuard {
 		this.requested = true;
 		// If the JVM ignores the request, this is the best figure until it collects.
 		this.otherObjects = this.lastCollected - this.tasksAtCollection;
+		this.live = this.lastCollected;
 		this.fewestTasks = this.tasks;
 		this.lastRequest = end;
 		this.nextCollection = end + this.pause;

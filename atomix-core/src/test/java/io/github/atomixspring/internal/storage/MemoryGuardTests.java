@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.peer.Admission;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -228,6 +229,33 @@ class MemoryGuardTests {
 		this.heap.live = 720;
 		assertThat(level()).isEqualTo(Admission.Level.ALL);
 		assertThat(this.heap.collections).isZero();
+	}
+
+	@Test
+	void garbageDoesNotRenewAShortageThatHasEndedWithoutACollection() {
+		endShortageWithoutACollection();
+		this.heap.garbage = 310;
+		assertThat(level()).isEqualTo(Admission.Level.ALL);
+		assertThat(this.guard.status().used()).isEqualTo(500);
+		assertThat(this.heap.collections).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 860, 870 })
+	void dataRenewsAShortageThatHasEndedWithoutACollection(long live) {
+		endShortageWithoutACollection();
+		this.heap.live = live;
+		assertThat(level()).isEqualTo(Admission.Level.REMOVALS);
+		assertThat(this.guard.status().used()).isEqualTo(live);
+	}
+
+	// G1 frees large arrays and empty regions without reporting a collection of them.
+	private void endShortageWithoutACollection() {
+		this.heap.live = 860;
+		assertThat(level()).isEqualTo(Admission.Level.REMOVALS);
+		this.heap.collections = 0;
+		this.heap.live = 500;
+		assertThat(level()).isEqualTo(Admission.Level.ALL);
 	}
 
 	@Test
