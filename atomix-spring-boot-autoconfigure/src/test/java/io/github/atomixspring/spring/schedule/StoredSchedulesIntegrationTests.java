@@ -52,12 +52,18 @@ class StoredSchedulesIntegrationTests extends AbstractJobProcessesTests {
 
 	private static final int DELETED = 20;
 
+	private static final int MAX_RUNS = 3;
+
+	/** The four other threads of the jobs, and some that end or start on demand. */
+	private static final int OTHER_THREADS = 10;
+
 	private List<String> javaOptions;
 
 	@Test
 	void eachTickIsClaimedOnceThroughARollingUpdateAndAKillOfAll() throws Exception {
 		this.javaOptions = trainClassDataSharing();
-		startAll("--atomix.jobs.auto-startup=false");
+		// An instance adds threads if runs take long, as they do on a busy machine.
+		startAll("--atomix.jobs.auto-startup=false", "--atomix.jobs.max-concurrent-runs=" + MAX_RUNS);
 		ask(0, "create 0 " + SCHEDULES);
 		// Each answer is the peak since the question before.
 		askAll("threads");
@@ -90,7 +96,7 @@ class StoredSchedulesIntegrationTests extends AbstractJobProcessesTests {
 		killAll();
 		assertEachTickRanOnce(end);
 		for (int i = 0; i < INSTANCES; i++) {
-			assertThat(with.get(i)).as("threads").isLessThanOrEqualTo(without.get(i) + 10);
+			assertThat(with.get(i)).as("threads").isLessThanOrEqualTo(without.get(i) + MAX_RUNS + OTHER_THREADS);
 		}
 	}
 
