@@ -100,7 +100,8 @@ final class BackupReader {
 	 */
 	String progress() {
 		try {
-			return (this.file != null) ? this.file.position() * 100 / this.file.size() + "%" : "record " + this.records;
+			return (this.file != null) ? this.file.position() * 100 / this.file.size() + "%"
+					: this.records + " records";
 		}
 		catch (IOException ex) {
 			throw unusable(ex.toString(), ex);

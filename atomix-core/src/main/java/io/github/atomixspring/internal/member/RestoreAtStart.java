@@ -87,8 +87,7 @@ final class RestoreAtStart {
 			.filter((other) -> ClusterNames.areSame(other.cluster(), this.config.cluster()))
 			.toList();
 		checkNewCluster(own);
-		logger.info("Instance '{}' is restoring {}, and opens its port afterward", this.config.self().id(),
-				this.source);
+		report(() -> "begun to restore " + this.source + ", and opens its port afterward");
 		List<ReplicatedState> states = read();
 		int level = states.stream().mapToInt(ReplicatedState::level).max().orElseThrow();
 		int allowed = own.stream().mapToInt(NodeDescription::level).reduce(this.config.maxFeatureLevel(), Math::min);
@@ -134,7 +133,7 @@ final class RestoreAtStart {
 		this.headroom.measure();
 		BackupReader reader = new BackupReader(this.source, this.config, this.headroom.guardRestore(() -> false));
 		try {
-			return reader.read(() -> report(() -> "reached " + reader.progress() + " of the backup"));
+			return reader.read(() -> report(() -> "read " + reader.progress() + " of the backup"));
 		}
 		catch (BackupException | InsufficientMemoryException ex) {
 			throw new StorageException(this.source, "is refused", Causes.message(ex), ex);
