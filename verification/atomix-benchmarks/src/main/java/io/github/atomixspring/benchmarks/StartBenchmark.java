@@ -103,7 +103,7 @@ public final class StartBenchmark {
 	private SampleRun server(SampleBuild build, boolean enabled, int webPort, String nodeAddress) throws IOException {
 		return new SampleRun(build, this.directory,
 				List.of("--spring.profiles.active=server", "--atomix.enabled=" + enabled,
-						"--management.endpoint.health.validate-group-membership=" + enabled, "--server.port=" + webPort,
+						"--management.endpoint.health.validate-group-membership=false", "--server.port=" + webPort,
 						"--atomix.node.address=" + nodeAddress));
 	}
 
