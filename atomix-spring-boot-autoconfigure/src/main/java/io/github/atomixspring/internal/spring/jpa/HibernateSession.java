@@ -75,8 +75,8 @@ final class HibernateSession {
 			if (mayChange && connection.isPhysicallyConnected() && hasEntities()) {
 				releasedTargets.put(this.session, SessionTarget.of(this.session));
 			}
-			if (connection.isPhysicallyConnected() && releasedTargets.containsKey(this.session)) {
-				SessionTarget.endQueries(this.session);
+			if (releasedTargets.containsKey(this.session)) {
+				heldConnection().ifPresent(SessionTarget::endQueries);
 			}
 			connection.manualDisconnect();
 		}

@@ -23,7 +23,6 @@ import io.github.atomixspring.internal.spring.jdbc.ImplicitTransaction;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.hibernate.engine.spi.SessionImplementor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the tenants of sessions apart, whether Hibernate or the data source chooses them.
@@ -43,16 +42,18 @@ final class SessionTarget {
 	 */
 	static String of(SessionImplementor session) {
 		try {
-			BoundEntityManager bound = withChangingTarget(session);
-			if (bound == null) {
-				return String.valueOf(session.getTenantIdentifier());
+			for (BoundEntityManager bound : BoundEntityManager.all()) {
+				if (bound.manager().getDelegate() == session && (bound.isRouted() || bound.mayChooseTenant())) {
+					Connection connection = session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
+					// With this call, HikariCP also rolls back if no lock returns the
+					// connection, as at the end of a request.
+					String url = String.valueOf(connection.getMetaData().getURL());
+					// The URL of a wrapper can also change for a read replica or a login.
+					return bound.isRouted() ? url : String.join("\n", session.getTenantIdentifier(),
+							connection.getCatalog(), connection.getSchema());
+				}
 			}
-			Connection connection = connectionOf(session);
-			// This call also makes HikariCP roll back when the connection returns.
-			String url = String.valueOf(connection.getMetaData().getURL());
-			// The URL of a wrapper can also change for a read replica or a login.
-			return bound.isRouted() ? url
-					: String.join("\n", session.getTenantIdentifier(), connection.getCatalog(), connection.getSchema());
+			return String.valueOf(session.getTenantIdentifier());
 		}
 		catch (SQLException | RuntimeException ex) {
 			logger.debug("The connection of a session does not tell its database", ex);
@@ -61,31 +62,15 @@ final class SessionTarget {
 	}
 
 	/**
-	 * Ends what {@link #of} may have begun, before the session returns its connection.
+	 * Ends what {@link #of} may have begun, before a lock returns the connection.
 	 */
-	static void endQueries(SessionImplementor session) {
+	static void endQueries(Connection connection) {
 		try {
-			BoundEntityManager bound = withChangingTarget(session);
-			if (bound != null && !bound.isRouted()) {
-				ImplicitTransaction.end(connectionOf(session));
-			}
+			ImplicitTransaction.end(connection);
 		}
 		catch (SQLException ex) {
 			logger.debug("The connection of a session cannot be rolled back, which is left to its pool", ex);
 		}
-	}
-
-	private static @Nullable BoundEntityManager withChangingTarget(SessionImplementor session) {
-		for (BoundEntityManager bound : BoundEntityManager.all()) {
-			if (bound.manager().getDelegate() == session && (bound.isRouted() || bound.mayChooseTenant())) {
-				return bound;
-			}
-		}
-		return null;
-	}
-
-	private static Connection connectionOf(SessionImplementor session) {
-		return session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
 	}
 
 }
