@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.Task;
@@ -78,8 +79,10 @@ final class LocalTasks {
 		registrar.setCronTasksList(withoutJobs(registrar.getCronTaskList(), removed));
 		registrar.setFixedRateTasksList(withoutJobs(registrar.getFixedRateTaskList(), removed));
 		registrar.setFixedDelayTasksList(withoutJobs(registrar.getFixedDelayTaskList(), removed));
-		List<?> oneTimeTasks = PrivateFields.read(registrar, "oneTimeTasks", List.class);
-		if (oneTimeTasks != null) {
+		// The list of these tasks has neither a getter nor a setter.
+		DirectFieldAccessor fields = new DirectFieldAccessor(registrar);
+		if (fields.isReadableProperty("oneTimeTasks")
+				&& fields.getPropertyValue("oneTimeTasks") instanceof List<?> oneTimeTasks) {
 			removeJobs(oneTimeTasks, removed);
 		}
 		this.collected.keySet().forEach((method) -> check(method, removed));

@@ -19,12 +19,12 @@ package io.github.atomixspring.spring.schedule;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.ConcurrentTaskScheduler;
@@ -64,20 +64,24 @@ interface RunExecutor {
 			return (task) -> executeOn(scheduler, task);
 		}
 		return (task) -> {
-			ErrorHandler errorHandler = PrivateFields.read(scheduler, "errorHandler", ErrorHandler.class);
-			TaskDecorator decorator = PrivateFields.read(scheduler, "taskDecorator", TaskDecorator.class);
+			// These settings have no getters.
+			DirectFieldAccessor fields = new DirectFieldAccessor(scheduler);
+			ErrorHandler errorHandler = (ErrorHandler) fields.getPropertyValue("errorHandler");
+			TaskDecorator decorator = (TaskDecorator) fields.getPropertyValue("taskDecorator");
 			Runnable handled = (errorHandler != null) ? new DelegatingErrorHandlingRunnable(task, errorHandler) : task;
 			((decorator != null) ? decorator.decorate(handled) : handled).run();
 		};
 	}
 
 	private static boolean hasKnownSettings(TaskScheduler scheduler) {
-		if (!KNOWN_SCHEDULERS.contains(scheduler.getClass()) || !PrivateFields.exists(scheduler, "errorHandler")
-				|| !PrivateFields.exists(scheduler, "taskDecorator")) {
+		DirectFieldAccessor fields = new DirectFieldAccessor(scheduler);
+		if (!KNOWN_SCHEDULERS.contains(scheduler.getClass()) || !fields.isReadableProperty("errorHandler")
+				|| !fields.isReadableProperty("taskDecorator")) {
 			return false;
 		}
 		if (scheduler instanceof ConcurrentTaskScheduler) {
-			Object executor = PrivateFields.read(scheduler, "scheduledExecutor", ScheduledExecutorService.class);
+			Object executor = fields.isReadableProperty("scheduledExecutor")
+					? fields.getPropertyValue("scheduledExecutor") : null;
 			return executor != null && executor.getClass().getName().startsWith("java.");
 		}
 		return true;

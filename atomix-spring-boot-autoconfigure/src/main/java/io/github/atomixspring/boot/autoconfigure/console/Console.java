@@ -27,7 +27,6 @@ import io.github.atomixspring.messaging.TaskState;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.io.ClassPathResource;
-import org.springframework.core.io.Resource;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.util.Assert;
@@ -40,7 +39,7 @@ import org.springframework.util.StringUtils;
  */
 final class Console {
 
-	static final List<String> FILES = List.of("index.html", "console.css", "icon.svg", "console.js", "views.js",
+	private static final List<String> FILES = List.of("index.html", "console.css", "icon.svg", "console.js", "views.js",
 			"jobs.js", "tasks.js", "primitives.js", "cluster.js", "panels.js", "format.js", "dom.js");
 
 	private static final Map<String, String> MEDIA_TYPES = Map.of("html", "text/html", "css", "text/css", "svg",
@@ -59,10 +58,6 @@ final class Console {
 		this.watch = watch;
 		this.details = details;
 		this.operations = operations;
-	}
-
-	static Resource resource(String file) {
-		return new ClassPathResource(file, Console.class);
 	}
 
 	String path() {
@@ -117,7 +112,8 @@ final class Console {
 			return ConsoleResponse.text(HttpStatus.NOT_FOUND, "The console has no such file");
 		}
 		try {
-			return new ConsoleResponse(HttpStatus.OK, type, resource(name).getContentAsString(StandardCharsets.UTF_8));
+			return new ConsoleResponse(HttpStatus.OK, type,
+					new ClassPathResource(name, Console.class).getContentAsString(StandardCharsets.UTF_8));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
