@@ -18,6 +18,8 @@ package io.github.atomixspring.internal.bridge;
 
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.ThreadLocals;
+import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MarkedPrimitives {
 
-	private static final ThreadLocal<Mark> OBTAINING = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable Mark> OBTAINING = new ThreadLocal<>();
 
 	private MarkedPrimitives() {
 	}
@@ -50,12 +52,8 @@ public final class MarkedPrimitives {
 	}
 
 	private static <P> P obtain(Mark mark, Supplier<P> primitive) {
-		OBTAINING.set(mark);
-		try {
+		try (Registration marked = ThreadLocals.bind(OBTAINING, mark)) {
 			return primitive.get();
-		}
-		finally {
-			OBTAINING.remove();
 		}
 	}
 

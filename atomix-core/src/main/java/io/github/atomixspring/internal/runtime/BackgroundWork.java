@@ -16,13 +16,16 @@
 
 package io.github.atomixspring.internal.runtime;
 
+import io.github.atomixspring.primitive.Registration;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Marks the threads of jobs and callbacks. They serve no request, so they do not count
  * toward the limit on the threads that wait for the archive.
  */
 public final class BackgroundWork {
 
-	private static final ThreadLocal<Boolean> running = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable Boolean> running = new ThreadLocal<>();
 
 	private BackgroundWork() {
 	}
@@ -32,12 +35,8 @@ public final class BackgroundWork {
 	 */
 	public static Runnable of(Runnable task) {
 		return () -> {
-			running.set(true);
-			try {
+			try (Registration marked = ThreadLocals.bind(running, true)) {
 				task.run();
-			}
-			finally {
-				running.remove();
 			}
 		};
 	}

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.runtime;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.primitive.Registration;
@@ -43,6 +44,18 @@ public final class Futures {
 	 */
 	public static <T extends @Nullable Object> CompletableFuture<List<T>> collect(List<CompletableFuture<T>> futures) {
 		return allOf(futures.stream()).thenApply((done) -> futures.stream().map(CompletableFuture::join).toList());
+	}
+
+	/**
+	 * Begins an operation, and turns an exception that it throws into a failed future.
+	 */
+	public static <T extends @Nullable Object> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> operation) {
+		try {
+			return operation.get();
+		}
+		catch (RuntimeException ex) {
+			return CompletableFuture.failedFuture(ex);
+		}
 	}
 
 	/**

@@ -17,7 +17,6 @@
 package io.github.atomixspring.boot.autoconfigure;
 
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,11 +25,11 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.ProblemRegister.Topic;
+import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.metrics.OperationOutcome;
 import io.github.atomixspring.primitive.PrimitiveType;
-import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -65,7 +64,7 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 	/**
 	 * Waits for the first lock. There is none after the warning was repeated.
 	 */
-	private final AtomicReference<@Nullable Registration> observation = new AtomicReference<>();
+	private final RegistrationSlot observation = new RegistrationSlot();
 
 	/**
 	 * Creates an instance.
@@ -142,15 +141,7 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 	@Override
 	public void stop() {
 		this.running = false;
-		stopObserving();
-	}
-
-	private boolean stopObserving() {
-		Registration current = this.observation.getAndSet(null);
-		if (current != null) {
-			current.close();
-		}
-		return current != null;
+		this.observation.cancel();
 	}
 
 	@Override
@@ -173,7 +164,7 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 	 * @param use what the node does that others may do as well
 	 */
 	private void used(String use) {
-		String problem = (stopObserving()) ? problem() : null;
+		String problem = (this.observation.cancel()) ? problem() : null;
 		if (problem != null) {
 			logger.warn("Instance '" + this.replica.session().node() + "' " + use
 					+ ", and so may each other instance at the same time. " + problem);

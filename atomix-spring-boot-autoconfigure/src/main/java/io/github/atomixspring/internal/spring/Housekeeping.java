@@ -18,13 +18,17 @@ package io.github.atomixspring.internal.spring;
 
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.ThreadLocals;
+import io.github.atomixspring.primitive.Registration;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Marks the calls to the cluster that Atomix makes for itself, so that they begin no
  * traces. Neither the thread nor the primitive tells them from those of the application.
  */
 public final class Housekeeping {
 
-	private static final ThreadLocal<Boolean> running = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable Boolean> running = new ThreadLocal<>();
 
 	private Housekeeping() {
 	}
@@ -33,23 +37,15 @@ public final class Housekeeping {
 	 * Marks the current thread while it makes some calls.
 	 */
 	public static <T> T call(Supplier<T> calls) {
-		if (isCurrent()) {
+		try (Registration marked = ThreadLocals.bind(running, true)) {
 			return calls.get();
-		}
-		running.set(true);
-		try {
-			return calls.get();
-		}
-		finally {
-			running.remove();
 		}
 	}
 
 	public static void run(Runnable calls) {
-		call(() -> {
+		try (Registration marked = ThreadLocals.bind(running, true)) {
 			calls.run();
-			return true;
-		});
+		}
 	}
 
 	public static boolean isCurrent() {

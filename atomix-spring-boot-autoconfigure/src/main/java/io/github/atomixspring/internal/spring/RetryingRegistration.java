@@ -18,11 +18,11 @@ package io.github.atomixspring.internal.spring;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.problem.StartupDelay;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -55,13 +55,13 @@ public final class RetryingRegistration<T> {
 
 	private final CompletableFuture<Void> released = new CompletableFuture<>();
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	private boolean retryWhenPrimitiveClosed;
 
 	private boolean quiet;
 
-	private @Nullable Registration nextAttempt;
+	private final RegistrationSlot nextAttempt = new RegistrationSlot();
 
 	private boolean underWay;
 
@@ -130,7 +130,7 @@ public final class RetryingRegistration<T> {
 		finally {
 			this.lock.unlock();
 		}
-		register().whenComplete((result, failure) -> {
+		Futures.attempt(this.registrar).whenComplete((result, failure) -> {
 			if (failure == null) {
 				complete(result);
 			}
@@ -140,32 +140,18 @@ public final class RetryingRegistration<T> {
 		});
 	}
 
-	private CompletableFuture<T> register() {
-		try {
-			return this.registrar.get();
-		}
-		catch (RuntimeException ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
-	}
-
 	/**
 	 * Takes over what was registered. A caller that has registered it by itself calls
 	 * this instead of {@link #open()}.
 	 */
 	public void complete(T result) {
-		boolean late;
-		this.lock.lock();
-		try {
+		boolean late = this.lock.get(() -> {
 			this.underWay = false;
-			late = this.closed;
-			if (!late) {
+			if (!this.closed) {
 				this.present = result;
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+			return this.closed;
+		});
 		if (late) {
 			release(result);
 		}
@@ -175,19 +161,15 @@ public final class RetryingRegistration<T> {
 	}
 
 	private void failed(Throwable failure) {
-		boolean again;
-		this.lock.lock();
-		try {
+		boolean again = this.lock.get(() -> {
 			this.underWay = false;
-			again = !this.closed && (this.retryWhenPrimitiveClosed || !(failure instanceof PrimitiveClosedException));
-			if (again) {
-				log(failure);
-				this.nextAttempt = DelayedTasks.schedule(this.scheduler, RETRY_DELAY, this::open);
+			if (this.closed || (!this.retryWhenPrimitiveClosed && failure instanceof PrimitiveClosedException)) {
+				return false;
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+			log(failure);
+			this.nextAttempt.set(DelayedTasks.schedule(this.scheduler, RETRY_DELAY, this::open));
+			return true;
+		});
 		if (!again) {
 			this.released.complete(null);
 		}
@@ -236,9 +218,7 @@ public final class RetryingRegistration<T> {
 				return this.released.copy();
 			}
 			this.closed = true;
-			if (this.nextAttempt != null) {
-				this.nextAttempt.close();
-			}
+			this.nextAttempt.cancel();
 			registration = this.present;
 			this.present = null;
 			if (registration == null && !this.underWay) {
@@ -255,14 +235,7 @@ public final class RetryingRegistration<T> {
 	}
 
 	private void release(T registration) {
-		this.release.apply(registration).whenComplete((nothing, failure) -> {
-			if (failure == null) {
-				this.released.complete(null);
-			}
-			else {
-				this.released.completeExceptionally(failure);
-			}
-		});
+		Futures.relay(this.release.apply(registration), this.released);
 	}
 
 	@Override

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
@@ -137,7 +138,7 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	@Override
 	public void close() {
 		List<String> ids = List.copyOf(this.instanceRegistrations.keySet());
-		await(CompletableFuture.allOf(ids.stream().map(this::remove).toArray(CompletableFuture<?>[]::new)));
+		await(Futures.allOf(ids.stream().map(this::remove)));
 	}
 
 	private CompletableFuture<Void> remove(String id) {

@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Mutex;
+import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
@@ -69,7 +70,7 @@ class Candidacy {
 	private @Nullable Registration registration;
 
 	/** Cancels the next attempt to enter the election. */
-	private @Nullable Registration entering;
+	private final RegistrationSlot entering = new RegistrationSlot();
 
 	/** What is called when the present term ends. */
 	private final List<RevocationAction> actions = new ArrayList<>();
@@ -113,7 +114,7 @@ class Candidacy {
 			if (isClosed()) {
 				return;
 			}
-			this.entering = entry::close;
+			this.entering.set(entry::close);
 		}
 		finally {
 			this.lock.unlock();
@@ -202,9 +203,7 @@ class Candidacy {
 		this.lock.lock();
 		try {
 			ended = changeTo(State.CLOSED);
-			if (this.entering != null) {
-				this.entering.close();
-			}
+			this.entering.cancel();
 			registration = this.registration;
 			this.registration = null;
 		}

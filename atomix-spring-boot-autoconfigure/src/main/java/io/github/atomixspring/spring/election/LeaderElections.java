@@ -29,6 +29,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Mutex;
@@ -276,11 +277,9 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 	@Override
 	public void stop() {
 		this.gate.forget(this);
-		LeadershipEventPublisher events;
 		List<Candidacy> ended = new ArrayList<>();
-		this.lock.lock();
-		try {
-			events = this.events;
+		LeadershipEventPublisher events = this.lock.get(() -> {
+			LeadershipEventPublisher last = this.events;
 			this.events = null;
 			Map<String, @Nullable Candidacy> changed = new LinkedHashMap<>();
 			this.candidacies.forEach((election, candidacy) -> {
@@ -290,17 +289,14 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 				}
 			});
 			this.candidacies = changed;
-		}
-		finally {
-			this.lock.unlock();
-		}
+			return last;
+		});
 		if (events == null) {
 			return;
 		}
 		// First the work stops, then another may be elected.
 		ended.forEach(Candidacy::revoke);
-		CompletableFuture<Void> work = limited(
-				CompletableFuture.allOf(ended.stream().map(Candidacy::workEnded).toArray(CompletableFuture[]::new)),
+		CompletableFuture<Void> work = limited(Futures.allOf(ended.stream().map(Candidacy::workEnded)),
 				this.shutdownTimeout);
 		events.close(LISTENER_TIMEOUT);
 		await(work);
@@ -371,8 +367,7 @@ public class LeaderElections implements SmartLifecycle, ApplicationContextAware 
 			return;
 		}
 		try {
-			CompletableFuture<Void> resigned = CompletableFuture
-				.allOf(ended.stream().map(Candidacy::resign).toArray(CompletableFuture[]::new));
+			CompletableFuture<Void> resigned = Futures.allOf(ended.stream().map(Candidacy::resign));
 			scheduler().orTimeout(resigned, RESIGN_TIMEOUT.toNanos()).join();
 		}
 		catch (CompletionException ex) {

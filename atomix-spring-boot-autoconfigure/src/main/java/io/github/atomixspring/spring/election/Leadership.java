@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.election;
 
 import java.util.Optional;
 
+import io.github.atomixspring.internal.runtime.ThreadLocals;
 import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.primitive.Registration;
@@ -146,19 +147,13 @@ public final class Leadership {
 	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	public Registration bind() {
-		Leadership previous = current.get();
-		current.set(this);
+		Registration bound = ThreadLocals.bind(current, this);
 		Registration scope = new WorkScope(new Grant("election", election(), this.term,
 				() -> this.candidacy.excludesOthers(this.term), true, true))
 			.bind();
 		return () -> {
 			scope.close();
-			if (previous != null) {
-				current.set(previous);
-			}
-			else {
-				current.remove();
-			}
+			bound.close();
 		};
 	}
 

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
@@ -51,10 +52,9 @@ final class RunningWork {
 	 */
 	CompletableFuture<Void> ended() {
 		@Nullable Thread asking = (Leadership.current().isPresent()) ? Thread.currentThread() : null;
-		return CompletableFuture.allOf(this.pieces.stream()
+		return Futures.allOf(this.pieces.stream()
 			.filter((piece) -> piece.thread() != asking && !isExiting(piece.thread()))
-			.map(Piece::ended)
-			.toArray(CompletableFuture[]::new));
+			.map(Piece::ended));
 	}
 
 	private static boolean isExiting(Thread thread) {

@@ -24,11 +24,10 @@ import io.github.atomixspring.internal.runtime.BackOff;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.primitive.Registration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Repeats the start of the leader's work after a failure, and reports the failure
@@ -44,7 +43,7 @@ final class StartRetries {
 
 	private final NodeProblem problem;
 
-	private @Nullable Registration timer;
+	private final RegistrationSlot timer = new RegistrationSlot();
 
 	StartRetries(Atomix node) {
 		this.scheduler = Schedulers.of(node);
@@ -54,19 +53,13 @@ final class StartRetries {
 
 	synchronized void failed(String description, Runnable retry) {
 		this.problem.report(description);
-		cancelTimer();
-		this.timer = DelayedTasks.schedule(this.scheduler, Duration.ofMillis(this.backOff.failed()), retry);
+		this.timer.cancel();
+		this.timer.set(DelayedTasks.schedule(this.scheduler, Duration.ofMillis(this.backOff.failed()), retry));
 	}
 
 	synchronized void end() {
 		this.problem.resolve();
-		cancelTimer();
-	}
-
-	private void cancelTimer() {
-		if (this.timer != null) {
-			this.timer.close();
-		}
+		this.timer.cancel();
 	}
 
 }

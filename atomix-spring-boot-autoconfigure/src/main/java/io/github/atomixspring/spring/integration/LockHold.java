@@ -22,9 +22,9 @@ import java.util.concurrent.Future;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
-import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.TaskScheduler;
@@ -63,7 +63,7 @@ final class LockHold {
 
 	private boolean lossReported;
 
-	private @Nullable Registration timer;
+	private final RegistrationSlot timer = new RegistrationSlot();
 
 	private @Nullable Future<?> renewal;
 
@@ -237,8 +237,8 @@ final class LockHold {
 		boolean changed = !chosen.equals(this.timeToLive);
 		this.timeToLive = chosen;
 		this.deadline = this.scheduler.nanoTime() + chosen.toNanos();
-		cancelTimer();
-		this.timer = DelayedTasks.schedule(this.scheduler, chosen, this::isHeld);
+		this.timer.cancel();
+		this.timer.set(DelayedTasks.schedule(this.scheduler, chosen, this::isHeld));
 		if (changed && this.renewals != null) {
 			cancel(this.renewal);
 			Duration delay = chosen.dividedBy(RENEWALS_PER_TIME_TO_LIVE).plusNanos(1);
@@ -260,14 +260,8 @@ final class LockHold {
 
 	private void end() {
 		this.ended = true;
-		cancelTimer();
+		this.timer.cancel();
 		cancel(this.renewal);
-	}
-
-	private void cancelTimer() {
-		if (this.timer != null) {
-			this.timer.close();
-		}
 	}
 
 	private static void cancel(@Nullable Future<?> task) {

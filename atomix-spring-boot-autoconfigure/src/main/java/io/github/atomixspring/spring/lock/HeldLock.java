@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.lock;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.runtime.ThreadLocals;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
@@ -133,17 +134,11 @@ public final class HeldLock {
 	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	public Registration bind() {
-		HeldLock previous = current.get();
-		current.set(this);
+		Registration bound = ThreadLocals.bind(current, this);
 		Registration fence = new Fence(Fence.LOCK, this.name, this.fencingToken, this.hold).bind();
 		return () -> {
 			fence.close();
-			if (previous != null) {
-				current.set(previous);
-			}
-			else {
-				current.remove();
-			}
+			bound.close();
 		};
 	}
 

@@ -132,15 +132,11 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 	 * @return completes when it has stopped
 	 */
 	CompletableFuture<Void> suspend() {
-		ListenerRun stopped;
-		this.lock.lock();
-		try {
-			stopped = this.run;
+		ListenerRun stopped = this.lock.get(() -> {
+			ListenerRun last = this.run;
 			this.run = null;
-		}
-		finally {
-			this.lock.unlock();
-		}
+			return last;
+		});
 		return (stopped != null) ? stopped.stop(this.shutdownTimeout) : CompletableFuture.completedFuture(null);
 	}
 

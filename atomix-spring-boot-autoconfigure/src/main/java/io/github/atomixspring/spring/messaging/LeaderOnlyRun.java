@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.guard.LeaderGuard;
 import io.github.atomixspring.primitive.Registration;
@@ -113,8 +114,7 @@ final class LeaderOnlyRun implements ListenerRun {
 	public CompletableFuture<Void> stop(Duration timeout) {
 		this.lock.run(() -> this.stopped = true);
 		this.subscriptions.forEach(Registration::close);
-		return CompletableFuture.allOf(
-				this.unfinished.stream().map((listener) -> listener.stop(timeout)).toArray(CompletableFuture[]::new));
+		return Futures.allOf(this.unfinished.stream().map((listener) -> listener.stop(timeout)));
 	}
 
 }

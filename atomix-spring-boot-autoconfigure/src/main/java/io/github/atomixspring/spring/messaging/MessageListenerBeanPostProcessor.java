@@ -22,13 +22,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.PresentAnnotations;
 import io.github.atomixspring.internal.spring.guard.EarlyProxies;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
@@ -74,7 +75,7 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 
 	private final Set<Class<?>> typesWithout = ConcurrentHashMap.newKeySet();
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final Mutex lock = new Mutex();
 
 	/** What was found before all singletons were there, null since then. */
 	private @Nullable Map<NamedBean, List<AnnotatedListener>> waiting = new LinkedHashMap<>();
@@ -136,18 +137,14 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 	}
 
 	private boolean defer(NamedBean bean, List<AnnotatedListener> found) {
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			if (this.waiting != null) {
 				// Spring creates a bean of a cycle again if it gets a late proxy, as
 				// for @Async. Only the last object is used.
 				this.waiting.put(bean, found);
 			}
 			return this.waiting != null;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	/**
@@ -155,16 +152,12 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 	 */
 	@Override
 	public void afterSingletonsInstantiated() {
-		List<AnnotatedListener> found;
-		this.lock.lock();
-		try {
-			found = (this.waiting != null) ? this.waiting.values().stream().flatMap(List::stream).toList() : List.of();
+		Map<NamedBean, List<AnnotatedListener>> found = this.lock.get(() -> {
+			Map<NamedBean, List<AnnotatedListener>> soFar = Objects.requireNonNullElse(this.waiting, Map.of());
 			this.waiting = null;
-		}
-		finally {
-			this.lock.unlock();
-		}
-		found.forEach(this::register);
+			return soFar;
+		});
+		found.values().forEach((ofBean) -> ofBean.forEach(this::register));
 		this.typesWithout.clear();
 	}
 

@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.spring.KeepAliveThread;
 import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -309,23 +310,15 @@ public class MessageListeners implements SmartLifecycle, BeanFactoryAware, Appli
 	}
 
 	private CompletableFuture<Void> suspend() {
-		KeepAliveThread ended;
-		CompletableFuture<Void> stopped;
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			this.running = false;
 			this.onlyTopicsRunning = false;
-			ended = this.keepAlive;
+			KeepAliveThread ended = this.keepAlive;
 			this.keepAlive = null;
-			stopped = CompletableFuture.allOf(this.containers.values()
-				.stream()
-				.map(AbstractListenerContainer::suspend)
-				.toArray(CompletableFuture[]::new));
-		}
-		finally {
-			this.lock.unlock();
-		}
-		return (ended != null) ? stopped.whenComplete((result, ex) -> ended.close()) : stopped;
+			CompletableFuture<Void> stopped = Futures
+				.allOf(this.containers.values().stream().map(AbstractListenerContainer::suspend));
+			return (ended != null) ? stopped.whenComplete((result, ex) -> ended.close()) : stopped;
+		});
 	}
 
 	private void keepAlive() {

@@ -23,7 +23,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.runtime.ThreadLocals;
 import io.github.atomixspring.internal.spring.Mutex;
+import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,18 +48,14 @@ final class RunningCalls {
 	 * @return the call, or null if no more calls may begin
 	 */
 	@Nullable Call begin() {
-		this.lock.lock();
-		try {
+		return this.lock.get(() -> {
 			if (this.closed) {
 				return null;
 			}
 			Call call = new Call();
 			this.running.add(call);
 			return call;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	/**
@@ -67,15 +65,10 @@ final class RunningCalls {
 	 */
 	CompletableFuture<Void> close() {
 		Call own = this.current.get();
-		boolean empty;
-		this.lock.lock();
-		try {
+		boolean empty = this.lock.get(() -> {
 			this.closed = true;
-			empty = this.running.isEmpty();
-		}
-		finally {
-			this.lock.unlock();
-		}
+			return this.running.isEmpty();
+		});
 		if (own != null) {
 			own.end();
 		}
@@ -117,18 +110,8 @@ final class RunningCalls {
 		 * Runs a part of the call on this thread.
 		 */
 		void run(Runnable part) {
-			Call previous = RunningCalls.this.current.get();
-			RunningCalls.this.current.set(this);
-			try {
+			try (Registration bound = ThreadLocals.bind(RunningCalls.this.current, this)) {
 				part.run();
-			}
-			finally {
-				if (previous != null) {
-					RunningCalls.this.current.set(previous);
-				}
-				else {
-					RunningCalls.this.current.remove();
-				}
 			}
 		}
 
@@ -139,15 +122,10 @@ final class RunningCalls {
 			if (!this.ended.compareAndSet(false, true)) {
 				return;
 			}
-			boolean last;
-			RunningCalls.this.lock.lock();
-			try {
+			boolean last = RunningCalls.this.lock.get(() -> {
 				RunningCalls.this.running.remove(this);
-				last = RunningCalls.this.closed && RunningCalls.this.running.isEmpty();
-			}
-			finally {
-				RunningCalls.this.lock.unlock();
-			}
+				return RunningCalls.this.closed && RunningCalls.this.running.isEmpty();
+			});
 			if (last) {
 				RunningCalls.this.idle.complete(null);
 			}

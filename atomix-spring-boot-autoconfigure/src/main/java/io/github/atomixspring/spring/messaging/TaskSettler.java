@@ -19,11 +19,11 @@ package io.github.atomixspring.spring.messaging;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.runtime.Causes;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Housekeeping;
@@ -376,7 +376,7 @@ final class TaskSettler<T> {
 		}
 		String text = this.listener + " moves " + TaskNames.of(task) + ", which " + reason
 				+ ", to the dead-letter queue '" + deadLetters.name() + "'";
-		submit(deadLetters, task).whenComplete((submitted, failure) -> {
+		Futures.attempt(() -> task.copyTo(deadLetters)).whenComplete((submitted, failure) -> {
 			if (failure == null) {
 				logger.error(text);
 				task.acknowledge();
@@ -387,15 +387,6 @@ final class TaskSettler<T> {
 				task.fail();
 			}
 		});
-	}
-
-	private CompletableFuture<Void> submit(DistributedTaskQueue<T> deadLetters, ListenerTask<T> task) {
-		try {
-			return task.copyTo(deadLetters);
-		}
-		catch (RuntimeException ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
 	}
 
 }

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import io.github.atomixspring.internal.runtime.ThreadLocals;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +35,7 @@ final class CurrentRun {
 	}
 
 	static Registration bind(JobRun run) {
-		JobRun outer = current.get();
-		current.set(run);
-		return (outer != null) ? () -> current.set(outer) : current::remove;
+		return ThreadLocals.bind(current, run);
 	}
 
 }

@@ -18,6 +18,10 @@ package io.github.atomixspring.internal.spring.actuate;
 
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.ThreadLocals;
+import io.github.atomixspring.primitive.Registration;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Carries the option {@code clearCaches} of a request to its restore. The endpoint's
  * method cannot gain a parameter, since JMX clients, subclasses and security advice rely
@@ -25,18 +29,14 @@ import java.util.function.Supplier;
  */
 public final class ClearCachesOption {
 
-	private static final ThreadLocal<Boolean> requested = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable Boolean> requested = new ThreadLocal<>();
 
 	private ClearCachesOption() {
 	}
 
 	public static <T> T callWith(boolean clearCaches, Supplier<T> operation) {
-		requested.set(clearCaches);
-		try {
+		try (Registration bound = ThreadLocals.bind(requested, clearCaches)) {
 			return operation.get();
-		}
-		finally {
-			requested.remove();
 		}
 	}
 

@@ -17,9 +17,8 @@
 package io.github.atomixspring.internal.spring.actuate;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.metrics.OperationObserver;
-import io.github.atomixspring.primitive.Registration;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -34,7 +33,7 @@ public class ObservedSession implements SmartInitializingSingleton, DisposableBe
 
 	private final OperationObserver observer;
 
-	private @Nullable Registration registration;
+	private final RegistrationSlot registration = new RegistrationSlot();
 
 	public ObservedSession(Atomix atomix, OperationObserver observer) {
 		this.atomix = atomix;
@@ -43,14 +42,12 @@ public class ObservedSession implements SmartInitializingSingleton, DisposableBe
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.registration = this.atomix.session().addObserver(this.observer);
+		this.registration.set(this.atomix.session().addObserver(this.observer));
 	}
 
 	@Override
 	public void destroy() {
-		if (this.registration != null) {
-			this.registration.close();
-		}
+		this.registration.cancel();
 	}
 
 }

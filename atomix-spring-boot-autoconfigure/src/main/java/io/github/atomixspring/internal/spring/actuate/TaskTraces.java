@@ -20,12 +20,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.internal.task.CallerContext;
-import io.github.atomixspring.primitive.Registration;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.SenderContext;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -42,7 +41,7 @@ public final class TaskTraces implements SmartInitializingSingleton, DisposableB
 
 	private final ConfiguredBaggage baggage;
 
-	private @Nullable Registration registration;
+	private final RegistrationSlot registration = new RegistrationSlot();
 
 	public TaskTraces(Atomix atomix, ObservationRegistry registry, Environment environment) {
 		this.atomix = atomix;
@@ -52,7 +51,7 @@ public final class TaskTraces implements SmartInitializingSingleton, DisposableB
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.registration = CallerContext.of(this.atomix.session()).setHeaders(this::headers);
+		this.registration.set(CallerContext.of(this.atomix.session()).setHeaders(this::headers));
 	}
 
 	private Map<String, String> headers(String queue) {
@@ -76,9 +75,7 @@ public final class TaskTraces implements SmartInitializingSingleton, DisposableB
 
 	@Override
 	public void destroy() {
-		if (this.registration != null) {
-			this.registration.close();
-		}
+		this.registration.cancel();
 	}
 
 }

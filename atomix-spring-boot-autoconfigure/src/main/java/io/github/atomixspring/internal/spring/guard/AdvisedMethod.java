@@ -19,10 +19,10 @@ package io.github.atomixspring.internal.spring.guard;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Succeeded;
 import io.github.atomixspring.internal.spring.work.Invoker;
 import io.github.atomixspring.internal.spring.work.WorkScope;
@@ -48,7 +48,7 @@ import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
  */
 public final class AdvisedMethod {
 
-	private static final ReentrantLock lock = new ReentrantLock();
+	private static final Mutex lock = new Mutex();
 
 	private static final String BACKGROUND = AdvisedMethod.class.getName();
 
@@ -122,17 +122,13 @@ public final class AdvisedMethod {
 		if (!(bean instanceof Advised proxy) || proxy.isFrozen()) {
 			return false;
 		}
-		lock.lock();
-		try {
+		lock.run(() -> {
 			Advisor[] advisors = proxy.getAdvisors();
 			if (Stream.of(advisors).noneMatch((advisor) -> advisor instanceof Entry entry && entry.isFor(this.name))) {
 				addInterceptors(proxy, advisors);
 			}
-			return true;
-		}
-		finally {
-			lock.unlock();
-		}
+		});
+		return true;
 	}
 
 	private void addInterceptors(Advised proxy, Advisor[] advisors) {

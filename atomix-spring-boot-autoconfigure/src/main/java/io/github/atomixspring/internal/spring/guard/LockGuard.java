@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.Registration;
@@ -47,17 +48,9 @@ public record LockGuard(LockedMethod method, String name, Acquisition acquisitio
 
 	@Override
 	public Request request(MethodInvocation invocation) {
-		CompletableFuture<Optional<LockHandle>> wait = acquire(this.method.atomix().get().lock(this.name));
+		DistributedLock lock = this.method.atomix().get().lock(this.name);
+		CompletableFuture<Optional<LockHandle>> wait = Futures.attempt(() -> this.acquisition.begin(this.method, lock));
 		return new Request(wait.thenApply(this::decide), () -> end(wait));
-	}
-
-	private CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock) {
-		try {
-			return this.acquisition.begin(this.method, lock);
-		}
-		catch (RuntimeException ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
 	}
 
 	private Decision decide(Optional<LockHandle> handle) {

@@ -30,6 +30,7 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.internal.jdbc.ConnectionEviction;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jdbc.HikariPools.Copy;
 import io.github.atomixspring.primitive.Registration;
@@ -69,7 +70,7 @@ public class OwnConnections extends AbstractDataSource {
 
 	private volatile long validatedAt = Schedulers.fallback().nanoTime();
 
-	private volatile @Nullable Registration refreshTimer;
+	private final RegistrationSlot refreshTimer = new RegistrationSlot();
 
 	private volatile boolean shared;
 
@@ -125,7 +126,7 @@ public class OwnConnections extends AbstractDataSource {
 		boolean reserves = copy == null && this.mayReserve.getAsBoolean();
 		this.shared = copy == null && !reserves;
 		if (this.idleTimeout != null && !this.shared && !this.refreshPending.getAndSet(true)) {
-			this.refreshTimer = DelayedTasks.schedule(Schedulers.fallback(), REFRESH_DELAY, () -> refresh(reserves));
+			this.refreshTimer.set(DelayedTasks.schedule(Schedulers.fallback(), REFRESH_DELAY, () -> refresh(reserves)));
 		}
 		if (reserves) {
 			Connection reserved = reserve(pool);
@@ -263,10 +264,7 @@ public class OwnConnections extends AbstractDataSource {
 
 	public void close() {
 		this.closed = true;
-		Registration timer = this.refreshTimer;
-		if (timer != null) {
-			timer.close();
-		}
+		this.refreshTimer.cancel();
 		release();
 	}
 

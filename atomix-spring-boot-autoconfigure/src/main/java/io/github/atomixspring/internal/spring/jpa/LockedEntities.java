@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.runtime.ThreadLocals;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -131,15 +132,8 @@ public final class LockedEntities {
 				}
 			}
 		}
-		innermost.set((grant == Grant.REENTERED && outer != null) ? outer : new Scope(this.warnings, new HashSet<>()));
-		return () -> {
-			if (outer != null) {
-				innermost.set(outer);
-			}
-			else {
-				innermost.remove();
-			}
-		};
+		return ThreadLocals.bind(innermost,
+				(grant == Grant.REENTERED && outer != null) ? outer : new Scope(this.warnings, new HashSet<>()));
 	}
 
 	/**

@@ -16,14 +16,12 @@
 
 package io.github.atomixspring.internal.spring.jpa;
 
-import java.util.concurrent.atomic.AtomicReference;
-
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.metrics.OperationOutcome;
 import io.github.atomixspring.primitive.PrimitiveType;
-import io.github.atomixspring.primitive.Registration;
 import jakarta.persistence.EntityManagerFactory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -42,7 +40,7 @@ public final class ManualLockWarning implements SmartInitializingSingleton, Disp
 
 	private static final Log logger = LogFactory.getLog(ManualLockWarning.class);
 
-	private final AtomicReference<@Nullable Registration> observation = new AtomicReference<>();
+	private final RegistrationSlot observation = new RegistrationSlot();
 
 	private final BeanFactory beans;
 
@@ -65,15 +63,7 @@ public final class ManualLockWarning implements SmartInitializingSingleton, Disp
 
 	@Override
 	public void destroy() {
-		stopObserving();
-	}
-
-	private boolean stopObserving() {
-		Registration current = this.observation.getAndSet(null);
-		if (current != null) {
-			current.close();
-		}
-		return current != null;
+		this.observation.cancel();
 	}
 
 	/**
@@ -87,7 +77,7 @@ public final class ManualLockWarning implements SmartInitializingSingleton, Disp
 			if (kind == OperationKind.WAIT && type == PrimitiveType.LOCK && !LockedEntities.isAcquiring()
 					&& name != null && !name.startsWith("atomix:")
 					&& BoundEntityManager.all().stream().anyMatch(BoundEntityManager::mayHaveEntities)
-					&& stopObserving()) {
+					&& ManualLockWarning.this.observation.cancel()) {
 				logger.warn("The lock '" + name + "' was acquired programmatically after JPA entities had been "
 						+ "loaded, for example with spring.jpa.open-in-view or in a transaction. These entities "
 						+ "stay stale under the lock, even if you query them again. Use @Locked, or call "

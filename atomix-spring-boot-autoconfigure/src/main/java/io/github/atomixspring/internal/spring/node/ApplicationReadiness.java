@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Mutex;
-import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.internal.spring.RegistrationSlot;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -67,7 +67,7 @@ public final class ApplicationReadiness implements SmartApplicationListener {
 
 	private final CompletableFuture<Void> ready = new CompletableFuture<>();
 
-	private @Nullable Registration timer;
+	private final RegistrationSlot timer = new RegistrationSlot();
 
 	private boolean runnersReturned;
 
@@ -124,8 +124,8 @@ public final class ApplicationReadiness implements SmartApplicationListener {
 
 	private void advance(ApplicationEvent event) {
 		if (event instanceof ApplicationStartedEvent && !this.lateActions.isEmpty()) {
-			this.timer = this.scheduler.schedule(LATE_AFTER.toNanos(),
-					() -> this.lock.run(() -> this.lateActions.forEach(Runnable::run)));
+			this.timer.set(this.scheduler.schedule(LATE_AFTER.toNanos(),
+					() -> this.lock.run(() -> this.lateActions.forEach(Runnable::run))));
 		}
 		else if (event instanceof ApplicationReadyEvent) {
 			this.runnersReturned = true;
@@ -152,9 +152,7 @@ public final class ApplicationReadiness implements SmartApplicationListener {
 
 	private void stopTimer() {
 		this.lateActions.clear();
-		if (this.timer != null) {
-			this.timer.close();
-		}
+		this.timer.cancel();
 	}
 
 	// Before the listeners of the application, which may never return.

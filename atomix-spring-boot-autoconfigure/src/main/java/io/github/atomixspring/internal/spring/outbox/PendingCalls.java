@@ -162,12 +162,9 @@ final class PendingCalls {
 		}
 
 		void deliver() {
-			this.delivery.deliver().whenComplete((result, failure) -> {
-				if (failure != null) {
-					this.outcome.completeExceptionally(failure);
-				}
-				this.outcome.complete(null);
-			});
+			this.delivery.deliver()
+				.handle((result, failure) -> (failure != null) ? this.outcome.completeExceptionally(failure)
+						: this.outcome.complete(null));
 		}
 
 		void abandon() {

@@ -276,12 +276,8 @@ public final class RepeatedCalls {
 		}
 
 		void follow(CompletableFuture<?> source) {
-			source.whenComplete((result, failure) -> {
-				if (failure != null) {
-					this.outcome.completeExceptionally(failure);
-				}
-				this.outcome.complete(null);
-			});
+			source.handle((result, failure) -> (failure != null) ? this.outcome.completeExceptionally(failure)
+					: this.outcome.complete(null));
 		}
 
 	}

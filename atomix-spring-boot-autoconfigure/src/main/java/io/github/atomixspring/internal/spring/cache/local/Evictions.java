@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.cache.CacheLogs;
@@ -109,7 +110,7 @@ public final class Evictions {
 
 	private volatile @Nullable LeasedSubscription subscription;
 
-	private volatile @Nullable Registration sessionListener;
+	private final RegistrationSlot sessionListener = new RegistrationSlot();
 
 	public Evictions(Atomix atomix, String topic, Duration timeout) {
 		this.scheduler = Schedulers.of(atomix);
@@ -152,7 +153,7 @@ public final class Evictions {
 				() -> this.topic.async().subscribeLeased(new Listener()).thenApply(Registration.class::cast));
 		this.registration = retrying;
 		retrying.open();
-		this.sessionListener = this.session.addListener((id, state) -> warnIfBypassed(state));
+		this.sessionListener.set(this.session.addListener((id, state) -> warnIfBypassed(state)));
 		List.copyOf(this.cachesToClear).forEach(this::clearEverywhere);
 		// The start waits briefly for the subscription, so that even the first calls are
 		// cached.
@@ -172,10 +173,7 @@ public final class Evictions {
 	}
 
 	public void stop() {
-		Registration listener = this.sessionListener;
-		if (listener != null) {
-			listener.close();
-		}
+		this.sessionListener.cancel();
 		RetryingRegistration<Registration> retrying = this.registration;
 		this.registration = null;
 		if (retrying != null) {

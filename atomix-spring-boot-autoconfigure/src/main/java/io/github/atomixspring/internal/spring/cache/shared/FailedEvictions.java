@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.map.AsyncDistributedMap;
@@ -146,8 +147,7 @@ final class FailedEvictions {
 	// One key goes first, so that an attempt during the outage costs one command.
 	private static CompletableFuture<Void> remove(AsyncDistributedMap<byte[], byte[]> map, List<ByteBuffer> keys) {
 		return map.remove(keys.get(0).array())
-			.thenCompose((first) -> CompletableFuture.allOf(
-					keys.stream().skip(1).map((key) -> map.remove(key.array())).toArray(CompletableFuture<?>[]::new)));
+			.thenCompose((first) -> Futures.allOf(keys.stream().skip(1).map((key) -> map.remove(key.array()))));
 	}
 
 	private synchronized void settle(long last) {
