@@ -1091,7 +1091,7 @@ public final class AtomixReplica extends AbstractNode {
 			clusterName(ServerConfig.storedName(clusterName(), directory));
 			TlsConfig tls = configuredTls(KeyRole.MEMBER, registryConfig != null, this.insecure);
 			AutomaticTls automaticTls = null;
-			if (registryConfig != null && tls == null && !this.insecure && AutomaticTls.isNeededFor(bind)) {
+			if (registryConfig != null && tls == null && !this.insecure && OwnAddress.isReachable(bind)) {
 				automaticTls = new AutomaticTls(registryConfig.registry(), clusterName(), self.id(), KeyRole.MEMBER,
 						scheduler);
 				tls = automaticTls.config();

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +72,8 @@ class ReadRounds {
 		// A cluster of one member confirms at once, so with recursion instead of this
 		// loop a stream of queries from other threads would overflow the stack.
 		for (List<PendingRead> round = first; round != null; round = next()) {
-			CompletableFuture<Long> confirmation = ask();
+			// A round that an exception leaves open would hold up all later ones.
+			CompletableFuture<Long> confirmation = Futures.attempt(this.log::confirmLeadership);
 			if (!confirmation.isDone()) {
 				List<PendingRead> asked = round;
 				confirmation.whenComplete((index, failure) -> {
@@ -84,16 +86,6 @@ class ReadRounds {
 				return;
 			}
 			confirmed(round, confirmation.isCompletedExceptionally() ? null : confirmation.join());
-		}
-	}
-
-	private CompletableFuture<Long> ask() {
-		try {
-			return this.log.confirmLeadership();
-		}
-		catch (RuntimeException ex) {
-			// A round that never ends would hold up all later ones.
-			return CompletableFuture.failedFuture(ex);
 		}
 	}
 

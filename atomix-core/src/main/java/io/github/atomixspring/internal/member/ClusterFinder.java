@@ -26,6 +26,7 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.registry.OwnAddress;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -120,7 +121,8 @@ final class ClusterFinder {
 			this.reporter.warn(NodeState.FORMING, refusalReason);
 			return false;
 		}
-		if (this.config.scheduler().nanoTime() - this.created < LONE_MEMBER_DELAY && this.config.isReachable()) {
+		if (this.config.scheduler().nanoTime() - this.created < LONE_MEMBER_DELAY
+				&& OwnAddress.isReachable(this.config.self().host())) {
 			this.reporter.waits(NodeState.FORMING, "Waiting briefly before creating a cluster of one",
 					"another instance may have this one in its list", false);
 			return false;

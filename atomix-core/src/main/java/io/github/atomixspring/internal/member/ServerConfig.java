@@ -17,10 +17,8 @@
 package io.github.atomixspring.internal.member;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -232,20 +230,6 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	void checkBindHost() {
 		RULES.checkExposure("instance '" + this.self.id() + "'", "atomix.node.bind-host", this.bindHost,
 				this.insecure || this.tls != null, "");
-	}
-
-	/**
-	 * Returns whether other hosts may reach this member, because its address is not
-	 * loopback.
-	 */
-	boolean isReachable() {
-		try {
-			return !InetAddress.getByName(this.self.host()).isLoopbackAddress();
-		}
-		catch (UnknownHostException ex) {
-			// This machine need not know the name by which others reach it.
-			return true;
-		}
 	}
 
 	/**

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.registry;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.cluster.TlsConfig;
@@ -65,20 +63,6 @@ public final class AutomaticTls implements KeyDirectory {
 		NodeKey key = new NodeKey(role, this);
 		this.owner = new KeyEntry.Owner(node, role, key.fingerprint());
 		this.config = key.toConfig();
-	}
-
-	/**
-	 * Returns whether a member that listens on a host needs protection, because other
-	 * machines may reach it.
-	 */
-	public static boolean isNeededFor(String bindHost) {
-		try {
-			return !InetAddress.getByName(bindHost).isLoopbackAddress();
-		}
-		catch (UnknownHostException ex) {
-			// The start reports this, unless the name is known by then.
-			return true;
-		}
 	}
 
 	public TlsConfig config() {

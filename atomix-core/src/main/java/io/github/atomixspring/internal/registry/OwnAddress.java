@@ -38,7 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Chooses the id and the address of a node with a registry, unless they are configured.
+ * The address of this node. With a registry, the address and the id are chosen here,
+ * unless they are configured.
  */
 public final class OwnAddress {
 
@@ -61,6 +62,20 @@ public final class OwnAddress {
 	private static final int MAX_NAME = 63;
 
 	private OwnAddress() {
+	}
+
+	/**
+	 * Returns whether other machines may reach a host, because it is not loopback.
+	 */
+	public static boolean isReachable(String host) {
+		try {
+			return !InetAddress.getByName(host).isLoopbackAddress();
+		}
+		catch (UnknownHostException ex) {
+			// This machine need not know the name by which others reach it. The start
+			// reports an unknown bind host, unless the name is known by then.
+			return true;
+		}
 	}
 
 	/**
