@@ -68,6 +68,8 @@ class ConsolePersistenceIntegrationTests {
 		showsFailuresUntilTheyAreOver();
 		staysUsableWithManySchedules();
 		this.instances.subList(1, 3).forEach(SampleProcess::killSoon);
+		// The events that follow the takeover can push it out of the short list.
+		this.browser.press("[data-expand=events]");
 		this.browser.awaitText("#events", "taken over");
 		this.browser.awaitExactText("#verdict h2, #instances .count", "Healthy 1");
 		assertThat(this.browser.complaints()).isEmpty();
