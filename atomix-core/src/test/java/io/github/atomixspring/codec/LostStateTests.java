@@ -223,6 +223,17 @@ class LostStateTests {
 	}
 
 	@Test
+	void hashCodeThatWasNeverAskedForIsNotStored() {
+		assertThat(StoredValues.keyJson(new Receipt(new Coin(1)))).isEqualTo(keyAfterHashing(new Receipt(new Coin(1))));
+		assertThat(StoredValues.json(Receipt.class, new Receipt(new Coin(1)))).doesNotContain("hash");
+	}
+
+	private static String keyAfterHashing(Receipt receipt) {
+		assertThat(receipt.hashCode()).isNotZero();
+		return StoredValues.keyJson(receipt);
+	}
+
+	@Test
 	void fieldWithHashInItsNameIsStoredUnlessItHoldsTheHashCode() {
 		Post post = new Post();
 		post.hashtagCount = 7;
@@ -370,6 +381,46 @@ class LostStateTests {
 
 		@JsonBackReference
 		public @Nullable Parent parent;
+
+	}
+
+	sealed interface Tender permits Coin {
+
+	}
+
+	record Coin(int value) implements Tender {
+
+	}
+
+	static final class Receipt {
+
+		private Tender tender;
+
+		private int hash;
+
+		Receipt() {
+		}
+
+		Receipt(Tender tender) {
+			this.tender = tender;
+		}
+
+		public Tender getTender() {
+			return this.tender;
+		}
+
+		@Override
+		public boolean equals(Object other) {
+			return other instanceof Receipt receipt && receipt.tender.equals(this.tender);
+		}
+
+		@Override
+		public int hashCode() {
+			if (this.hash == 0) {
+				this.hash = this.tender.hashCode();
+			}
+			return this.hash;
+		}
 
 	}
 
