@@ -17,9 +17,11 @@
 package io.github.atomixspring.internal.member;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -89,10 +91,11 @@ final class BackupReader {
 		if (Files.isDirectory(this.source)) {
 			return DirectoryCopy.read(this.source, partitions, (group) -> LogReplay.completeState(group, check));
 		}
-		try (FileChannel channel = FileChannel.open(this.source)) {
-			this.file = channel;
-			return BackupFile.read(Channels.newInputStream(channel), partitions, check);
-		}
+		// Other file systems, as of a zip file, would make a copy to open a channel.
+		this.file = (this.source.getFileSystem() == FileSystems.getDefault()) ? FileChannel.open(this.source) : null;
+		InputStream content = (this.file != null) ? Channels.newInputStream(this.file)
+				: Files.newInputStream(this.source);
+		return BackupFile.read(content, partitions, check);
 	}
 
 	/**

@@ -16,9 +16,14 @@
 
 package io.github.atomixspring.internal.member;
 
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.AtomixClient;
@@ -39,7 +44,7 @@ import static org.mockito.Mockito.mock;
 class BackupReaderIntegrationTests {
 
 	@Test
-	void progressIsTheShareOfAFileOrTheRecordsOfADirectory(@TempDir Path directory) {
+	void progressIsTheShareOfAFileOrTheRecordsOfADirectory(@TempDir Path directory) throws IOException {
 		try (TestCluster cluster = TestCluster.of(1).start()) {
 			cluster.awaitLeader();
 			try (AtomixClient client = AtomixClient.builder().clusterName("test").members(cluster.members()).build()) {
@@ -52,11 +57,16 @@ class BackupReaderIntegrationTests {
 			cluster.stop("n1");
 			assertThat(progress(file)).hasSizeGreaterThan(2).allMatch((text) -> text.endsWith("%")).endsWith("100%");
 			assertThat(progress(cluster.directory("n1"))).contains("2 records", "30 records");
+			try (FileSystem zip = FileSystems.newFileSystem(directory.resolve("shop.zip"), Map.of("create", true))) {
+				assertThat(progress(Files.copy(file, zip.getPath("shop.backup")))).as("a file in a zip is streamed")
+					.contains("2 records");
+			}
 		}
 	}
 
 	private static List<String> progress(Path source) {
-		ServerConfig config = TestConfig.of("test", "n1", List.of(new Member("n1", "127.0.0.1", 5001)), source).build();
+		ServerConfig config = TestConfig.of("test", "n1", List.of(new Member("n1", "127.0.0.1", 5001)), Path.of("data"))
+			.build();
 		BackupReader reader = new BackupReader(source, config, mock());
 		List<String> progress = new ArrayList<>();
 		reader.read(() -> progress.add(reader.progress()));
