@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,6 +29,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 
 import org.aopalliance.intercept.MethodInterceptor;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
@@ -44,6 +47,9 @@ import org.springframework.core.PriorityOrdered;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 import org.springframework.util.ClassUtils;
+
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * What an application has beside the starter: an aspect, method security, and wrappers
@@ -119,7 +125,13 @@ class Neighbors {
 		private Connection trace(Connection connection) {
 			AtomicBoolean open = new AtomicBoolean();
 			ProxyFactory proxy = new ProxyFactory(Connection.class, new SingletonTargetSource(connection));
+			BaseConnection driver = mock();
+			given(driver.getTransactionState())
+				.willAnswer((call) -> open.get() ? TransactionState.OPEN : TransactionState.IDLE);
 			proxy.addAdvice((MethodInterceptor) (call) -> {
+				if (Arrays.asList(call.getArguments()).contains(BaseConnection.class)) {
+					return call.getMethod().getName().equals("unwrap") ? driver : true;
+				}
 				switch (call.getMethod().getName()) {
 					case "getSchema" -> open.set(!connection.getAutoCommit());
 					case "commit", "rollback", "setAutoCommit" -> open.set(false);

@@ -22,22 +22,32 @@ import java.sql.SQLException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The transaction that a getter such as {@link Connection#getSchema} begins if the pool
- * has no auto-commit. HikariCP only ends it if it has seen a statement or a call of
- * {@link Connection#getMetaData}, and other pools never do.
+ * The transaction that a getter such as {@link Connection#getSchema} begins on PostgreSQL
+ * if the pool has no auto-commit. Most pools would pass it on to the next borrower, so it
+ * is rolled back on close.
+ * <p>
+ * A transaction that was open before is the application's, and is left alone. A rollback
+ * could undo the schema of its tenant.
  */
-public final class ImplicitTransaction {
+public final class ImplicitTransaction implements AutoCloseable {
 
-	private ImplicitTransaction() {
-	}
+	private final Connection connection;
+
+	private final boolean own;
 
 	/**
-	 * Rolls it back, unless the connection may belong to a transaction of the caller.
-	 * That can undo the schema of a tenant, so the connection must then be closed.
+	 * Creates an instance, before the getters are called.
 	 */
-	public static void end(Connection connection) throws SQLException {
-		if (!connection.getAutoCommit() && !TransactionSynchronizationManager.isActualTransactionActive()) {
-			connection.rollback();
+	public ImplicitTransaction(Connection connection) throws SQLException {
+		this.connection = connection;
+		this.own = !connection.getAutoCommit() && !TransactionSynchronizationManager.isActualTransactionActive()
+				&& PhysicalConnection.isIdlePostgres(connection);
+	}
+
+	@Override
+	public void close() throws SQLException {
+		if (this.own) {
+			this.connection.rollback();
 		}
 	}
 

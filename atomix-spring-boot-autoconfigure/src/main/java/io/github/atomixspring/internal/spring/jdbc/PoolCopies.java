@@ -129,9 +129,9 @@ public final class PoolCopies {
 		try (Connection connection = dataSource.getConnection()) {
 			if (this.table == null) {
 				// The outbox also meets drivers that have no network timeout.
-				Identity identity = identify(connection);
-				ImplicitTransaction.end(connection);
-				return identity;
+				try (ImplicitTransaction transaction = new ImplicitTransaction(connection)) {
+					return identify(connection);
+				}
 			}
 			boolean autoCommit = connection.getAutoCommit();
 			int timeout = connection.getNetworkTimeout();

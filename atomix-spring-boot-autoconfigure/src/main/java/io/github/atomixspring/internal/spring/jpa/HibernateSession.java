@@ -75,9 +75,6 @@ final class HibernateSession {
 			if (mayChange && connection.isPhysicallyConnected() && hasEntities()) {
 				releasedTargets.put(this.session, SessionTarget.of(this.session));
 			}
-			if (releasedTargets.containsKey(this.session)) {
-				heldConnection().ifPresent(SessionTarget::endQueries);
-			}
 			connection.manualDisconnect();
 		}
 	}

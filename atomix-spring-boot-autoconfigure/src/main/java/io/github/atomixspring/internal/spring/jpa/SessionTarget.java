@@ -45,12 +45,9 @@ final class SessionTarget {
 			for (BoundEntityManager bound : BoundEntityManager.all()) {
 				if (bound.manager().getDelegate() == session && (bound.isRouted() || bound.mayChooseTenant())) {
 					Connection connection = session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
-					// With this call, HikariCP also rolls back if no lock returns the
-					// connection, as at the end of a request.
-					String url = String.valueOf(connection.getMetaData().getURL());
 					// The URL of a wrapper can also change for a read replica or a login.
-					return bound.isRouted() ? url : String.join("\n", session.getTenantIdentifier(),
-							connection.getCatalog(), connection.getSchema());
+					return bound.isRouted() ? String.valueOf(connection.getMetaData().getURL())
+							: tenantOf(session, connection);
 				}
 			}
 			return String.valueOf(session.getTenantIdentifier());
@@ -61,15 +58,9 @@ final class SessionTarget {
 		}
 	}
 
-	/**
-	 * Ends what {@link #of} may have begun, before a lock returns the connection.
-	 */
-	static void endQueries(Connection connection) {
-		try {
-			ImplicitTransaction.end(connection);
-		}
-		catch (SQLException ex) {
-			logger.debug("The connection of a session cannot be rolled back, which is left to its pool", ex);
+	private static String tenantOf(SessionImplementor session, Connection connection) throws SQLException {
+		try (ImplicitTransaction transaction = new ImplicitTransaction(connection)) {
+			return String.join("\n", session.getTenantIdentifier(), connection.getCatalog(), connection.getSchema());
 		}
 	}
 

@@ -71,7 +71,8 @@ final class OutboxDatabase {
 	 */
 	OutboxDatabase(DataSource dataSource, ConnectionBorrower connections) throws SQLException {
 		this.connections = connections;
-		try (Connection connection = dataSource.getConnection()) {
+		try (Connection connection = dataSource.getConnection();
+				ImplicitTransaction transaction = new ImplicitTransaction(connection)) {
 			DatabaseMetaData metaData = connection.getMetaData();
 			this.url = String.valueOf(metaData.getURL());
 			this.product = metaData.getDatabaseProductName();
@@ -82,7 +83,6 @@ final class OutboxDatabase {
 			this.schema = (name != null) ? quote + name.replace(quote, quote + quote) + quote : null;
 			this.isolation = (dialect != null) ? new StatementIsolation(dialect, connection.getTransactionIsolation())
 					: null;
-			ImplicitTransaction.end(connection);
 		}
 	}
 
