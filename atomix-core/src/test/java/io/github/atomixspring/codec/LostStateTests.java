@@ -224,13 +224,10 @@ class LostStateTests {
 
 	@Test
 	void hashCodeThatWasNeverAskedForIsNotStored() {
-		assertThat(StoredValues.keyJson(new Receipt(new Coin(1)))).isEqualTo(keyAfterHashing(new Receipt(new Coin(1))));
+		Receipt hashed = new Receipt(new Coin(1));
+		assertThat(hashed.hashCode()).isNotZero();
+		assertThat(StoredValues.keyJson(new Receipt(new Coin(1)))).isEqualTo(StoredValues.keyJson(hashed));
 		assertThat(StoredValues.json(Receipt.class, new Receipt(new Coin(1)))).doesNotContain("hash");
-	}
-
-	private static String keyAfterHashing(Receipt receipt) {
-		assertThat(receipt.hashCode()).isNotZero();
-		return StoredValues.keyJson(receipt);
 	}
 
 	@Test
@@ -403,10 +400,6 @@ class LostStateTests {
 
 		Receipt(Tender tender) {
 			this.tender = tender;
-		}
-
-		public Tender getTender() {
-			return this.tender;
 		}
 
 		@Override

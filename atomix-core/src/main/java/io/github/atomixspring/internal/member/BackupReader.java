@@ -91,7 +91,7 @@ final class BackupReader {
 		if (Files.isDirectory(this.source)) {
 			return DirectoryCopy.read(this.source, partitions, (group) -> LogReplay.completeState(group, check));
 		}
-		// Other file systems, as of a zip file, would make a copy to open a channel.
+		// A zip file system would copy the file to open a channel.
 		this.file = (this.source.getFileSystem() == FileSystems.getDefault()) ? FileChannel.open(this.source) : null;
 		InputStream content = (this.file != null) ? Channels.newInputStream(this.file)
 				: Files.newInputStream(this.source);
