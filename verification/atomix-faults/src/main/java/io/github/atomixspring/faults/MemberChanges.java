@@ -271,7 +271,8 @@ final class MemberChanges {
 		this.deployment.set(SECRET, UUID.randomUUID().toString());
 		List<Host> others = this.cluster.allBut(survivor);
 		this.deployment.launch(others);
-		this.deployment.killDuringStart(survivor, "it reads the file", () -> survivor.log().contains("has reached"));
+		this.deployment.killDuringStart(survivor, "it reads the file",
+				() -> survivor.log().contains("begun to restore"));
 		this.deployment.killDuringStart(survivor, "it writes the data", () -> Files.exists(data.resolve("raft")));
 		strike.prove(Files.exists(file), survivor + " was killed twice before it had loaded " + file);
 		this.deployment.launch(List.of(survivor));
