@@ -114,6 +114,7 @@ final class BulkOperations {
 		bulk("clear", null, () -> askOthers("crowd-clear", null));
 		step("kill-leader", second, FAILOVER, (strike) -> killLeaderAfterPutAll(strike, second));
 		step("freeze-leader", second, FAILOVER, this::freezeLeader);
+		awaitSessionsOfMembers();
 		// The entries still have the second value, so a client that hears nothing stands
 		// out.
 		bulk("expiry", null, () -> askOthers("crowd-put-all-expiring", "expiring-" + number));
@@ -149,6 +150,21 @@ final class BulkOperations {
 		strike.inEffect();
 		this.crowd.ask("crowd-write", null, ANSWER);
 		this.figures.time("freeze-leader, until all clients have written", Clock.since(begin), FAILOVER);
+	}
+
+	/**
+	 * A member that was frozen for long suspends its own session when it resumes. It must
+	 * have reported that before the next step counts suspensions.
+	 */
+	private void awaitSessionsOfMembers() throws IOException {
+		for (Host member : this.cluster.members()) {
+			member.ask("lock", null, ANSWER);
+			member.ask("unlock", null, ANSWER);
+			long connected = System.nanoTime();
+			if (!Clock.await(ANSWER, () -> member.view().filter((view) -> view.time() > connected).isPresent())) {
+				throw new IOException(member + " has not reported its state within " + ANSWER);
+			}
+		}
 	}
 
 	private void step(String name, @Nullable String value, Duration lockWait, Strike.Action action) throws IOException {
