@@ -19,15 +19,23 @@ package io.github.atomixspring.internal.spring.jdbc;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
 
 /**
  * Tests {@link ImplicitTransaction} with a server of this machine.
@@ -53,6 +61,16 @@ class ImplicitTransactionTests {
 			readSchema(connection);
 			assertThat(connection.getSchema()).isEqualTo("information_schema");
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { SQLFeatureNotSupportedException.class, UnsupportedOperationException.class,
+			AbstractMethodError.class })
+	void driverThatCannotBeUnwrappedIsLeftAlone(Class<? extends Throwable> failure) throws SQLException {
+		Connection connection = mock();
+		given(connection.isWrapperFor(any())).willThrow(failure);
+		readSchema(connection);
+		then(connection).should(never()).rollback();
 	}
 
 	private Connection connect() throws Exception {
