@@ -83,7 +83,7 @@ public final class Futures {
 	/**
 	 * Completes a future with the failure if there is one, and otherwise with the value.
 	 */
-	public static <T extends @Nullable Object> void complete(CompletableFuture<T> future, T value,
+	public static <T extends @Nullable Object> void complete(CompletableFuture<T> future, @Nullable T value,
 			@Nullable Throwable failure) {
 		if (failure != null) {
 			future.completeExceptionally(failure);

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.task.OutboxCall;
 import org.jspecify.annotations.Nullable;
 
@@ -162,9 +163,7 @@ final class PendingCalls {
 		}
 
 		void deliver() {
-			this.delivery.deliver()
-				.handle((result, failure) -> (failure != null) ? this.outcome.completeExceptionally(failure)
-						: this.outcome.complete(null));
+			this.delivery.deliver().whenComplete((result, failure) -> Futures.complete(this.outcome, null, failure));
 		}
 
 		void abandon() {

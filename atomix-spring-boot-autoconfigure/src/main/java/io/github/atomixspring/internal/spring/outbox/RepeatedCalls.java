@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
@@ -276,8 +277,7 @@ public final class RepeatedCalls {
 		}
 
 		void follow(CompletableFuture<?> source) {
-			source.handle((result, failure) -> (failure != null) ? this.outcome.completeExceptionally(failure)
-					: this.outcome.complete(null));
+			source.whenComplete((result, failure) -> Futures.complete(this.outcome, null, failure));
 		}
 
 	}
