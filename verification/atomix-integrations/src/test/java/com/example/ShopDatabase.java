@@ -16,10 +16,15 @@
 
 package com.example;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.primitive.UnavailableException;
@@ -28,7 +33,6 @@ import org.h2.tools.Server;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Import;
-import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
@@ -40,6 +44,14 @@ import static org.awaitility.Awaitility.await;
 final class ShopDatabase implements AutoCloseable {
 
 	static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+	// Below the ports of the other modules' tests, which CI runs at the same time, and
+	// those that the system and a node with a registry choose at random.
+	private static final int FIRST_PORT = 7_000;
+
+	private static final int PORTS = 1_000;
+
+	private static final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
 
 	private final String name = "mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
 
@@ -57,14 +69,25 @@ final class ShopDatabase implements AutoCloseable {
 	}
 
 	/**
-	 * Returns a port below those that the system gives to outgoing connections, so that
-	 * it is still free after an outage.
+	 * Returns a port that is still free after an outage. A port looks free until its
+	 * server has started, so tests that run at the same time take the ports in turn.
 	 */
 	static int freePort() {
-		return IntStream.generate(TestSocketUtils::findAvailableTcpPort)
-			.filter((port) -> port < 20_000)
+		return IntStream.generate(() -> FIRST_PORT + turn.getAndIncrement() % PORTS)
+			.limit(PORTS)
+			.filter(ShopDatabase::isFree)
 			.findFirst()
 			.orElseThrow();
+	}
+
+	private static boolean isFree(int port) {
+		try {
+			new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+			return true;
+		}
+		catch (IOException ex) {
+			return false;
+		}
 	}
 
 	ApplicationContextRunner shop() {

@@ -17,8 +17,6 @@
 package io.github.atomixspring.operations;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -29,6 +27,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.testing.ClassPaths;
+import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -70,9 +69,7 @@ class AddressChangeIntegrationTests {
 	void theOthersFindAMemberUnderTheNewAddressOfItsName() throws IOException {
 		Map<String, Integer> ports = new LinkedHashMap<>();
 		for (String node : List.of("a", "b", "c")) {
-			try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-				ports.put(node, socket.getLocalPort());
-			}
+			ports.put(node, FreePorts.find(1).get(0));
 		}
 		this.members = ports.entrySet()
 			.stream()

@@ -17,17 +17,14 @@
 package io.github.atomixspring.operations;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
+import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -68,19 +65,10 @@ final class RollingUpgrade {
 		this.cluster = cluster;
 	}
 
-	private static String members() throws IOException {
-		Map<String, ServerSocket> sockets = new LinkedHashMap<>();
-		for (String node : NODES) {
-			sockets.put(node, new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-		}
-		String text = sockets.entrySet()
-			.stream()
-			.map((entry) -> entry.getKey() + "=127.0.0.1:" + entry.getValue().getLocalPort())
+	private static String members() {
+		return NODES.stream()
+			.map((node) -> node + "=127.0.0.1:" + FreePorts.find(1).get(0))
 			.collect(Collectors.joining(","));
-		for (ServerSocket socket : sockets.values()) {
-			socket.close();
-		}
-		return text;
 	}
 
 	/**

@@ -61,8 +61,8 @@ class SampleArgumentsTests {
 	}
 
 	@Test
-	void webPortOfMemberFollowsFromItsPort() throws IOException {
-		int port = freePort();
+	void webPortOfMemberFollowsFromItsPort() {
+		int port = SampleProcesses.freePort();
 		SampleArguments arguments = SampleArguments.parse("logs/server1", "localhost:" + (port - 3080));
 		assertThat(arguments.defaults()).containsEntry("server.port", port);
 	}
@@ -129,12 +129,6 @@ class SampleArgumentsTests {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> SampleArguments.parse(("--three-instances " + others).split(" ")))
 			.withMessageContaining("--three-instances");
-	}
-
-	private static int freePort() throws IOException {
-		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			return socket.getLocalPort();
-		}
 	}
 
 }

@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +43,7 @@ import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.testing.Connectors;
+import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
@@ -119,10 +119,8 @@ class GrpcLinkTests {
 		return connector;
 	}
 
-	private static Member downMember() throws IOException {
-		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			return new Member("down", "127.0.0.1", socket.getLocalPort());
-		}
+	private static Member downMember() {
+		return new Member("down", "127.0.0.1", FreePorts.find(1).get(0));
 	}
 
 	private static ServerFrame.Applied large(int size) {
