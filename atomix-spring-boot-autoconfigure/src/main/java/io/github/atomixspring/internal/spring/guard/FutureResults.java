@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
@@ -53,15 +54,8 @@ public final class FutureResults {
 			Supplier<? extends CompletionStage<?>> ending) {
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
 		work.whenComplete((value, failure) -> ending.get().whenComplete((ended, ex) -> {
-			if (failure != null) {
-				result.completeExceptionally(AtomixException.unwrap(failure));
-			}
-			else if (ex != null) {
-				result.completeExceptionally(AtomixException.unwrap(ex));
-			}
-			else {
-				result.complete(value);
-			}
+			Throwable first = (failure != null) ? failure : ex;
+			Futures.complete(result, value, (first != null) ? AtomixException.unwrap(first) : null);
 		}));
 		result.whenComplete((value, ex) -> {
 			if (result.isCancelled() && work instanceof Future<?> future) {

@@ -28,6 +28,7 @@ import java.util.function.BooleanSupplier;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.BackgroundWork;
 import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -178,10 +179,7 @@ final class Forwarder {
 			failure = ex;
 		}
 		for (CompletableFuture<Void> request : endTurn(backlog, outcome, failure)) {
-			if (failure != null) {
-				request.completeExceptionally(failure);
-			}
-			request.complete(null);
+			Futures.complete(request, null, failure);
 		}
 	}
 
