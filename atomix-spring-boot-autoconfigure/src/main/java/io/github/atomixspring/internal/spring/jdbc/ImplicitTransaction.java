@@ -24,7 +24,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /**
  * The transaction that a getter such as {@link Connection#getSchema} begins on PostgreSQL
  * if the pool has no auto-commit. Most pools would pass it on to the next borrower, so it
- * is rolled back on close.
+ * is rolled back on close. Close it only right before the connection returns to its pool.
  * <p>
  * A transaction that was open before is the application's, and is left alone. A rollback
  * could undo the schema of its tenant.

@@ -69,14 +69,19 @@ final class HibernateSession {
 	 */
 	void releaseConnection(boolean mayChange) {
 		LogicalConnectionImplementor connection = this.session.getJdbcCoordinator().getLogicalConnection();
-		if (connection.getConnectionHandlingMode() == PhysicalConnectionHandlingMode.DELAYED_ACQUISITION_AND_HOLD
-				&& !this.session.isTransactionInProgress() && !connection.getResourceRegistry().hasRegisteredResources()
-				&& !hasLocators()) {
+		if (canRelease()) {
 			if (mayChange && connection.isPhysicallyConnected() && hasEntities()) {
-				releasedTargets.put(this.session, SessionTarget.of(this.session));
+				releasedTargets.put(this.session, SessionTarget.of(this.session, (target) -> true));
 			}
 			connection.manualDisconnect();
 		}
+	}
+
+	private boolean canRelease() {
+		LogicalConnectionImplementor connection = this.session.getJdbcCoordinator().getLogicalConnection();
+		return connection.getConnectionHandlingMode() == PhysicalConnectionHandlingMode.DELAYED_ACQUISITION_AND_HOLD
+				&& !this.session.isTransactionInProgress() && !connection.getResourceRegistry().hasRegisteredResources()
+				&& !hasLocators();
 	}
 
 	Optional<Connection> heldConnection() {
@@ -116,8 +121,8 @@ final class HibernateSession {
 
 	private boolean reconnectsToOtherTarget() {
 		String released = releasedTargets.getOrDefault(this.session, SessionTarget.UNKNOWN);
-		return !released.equals(SessionTarget.UNKNOWN) && heldConnection().isEmpty()
-				&& !released.equals(SessionTarget.of(this.session));
+		return !released.equals(SessionTarget.UNKNOWN) && heldConnection().isEmpty() && !released
+			.equals(SessionTarget.of(this.session, (target) -> !target.equals(released) && canRelease()));
 	}
 
 	void afterBegin() {

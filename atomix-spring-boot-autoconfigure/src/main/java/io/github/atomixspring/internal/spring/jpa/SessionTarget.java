@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.spring.jpa;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.Predicate;
 
 import io.github.atomixspring.internal.spring.jdbc.ImplicitTransaction;
 import org.apache.commons.logging.Log;
@@ -39,15 +40,17 @@ final class SessionTarget {
 	/**
 	 * Returns a text that differs between tenants. If the data source may choose the
 	 * tenant, this fetches the connection of the session.
+	 * @param releases tells from that text whether the caller returns the connection to
+	 * its pool next
 	 */
-	static String of(SessionImplementor session) {
+	static String of(SessionImplementor session, Predicate<String> releases) {
 		try {
 			for (BoundEntityManager bound : BoundEntityManager.all()) {
 				if (bound.manager().getDelegate() == session && (bound.isRouted() || bound.mayChooseTenant())) {
 					Connection connection = session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection();
 					// The URL of a wrapper can also change for a read replica or a login.
 					return bound.isRouted() ? String.valueOf(connection.getMetaData().getURL())
-							: tenantOf(session, connection);
+							: tenantOf(session, connection, releases);
 				}
 			}
 			return String.valueOf(session.getTenantIdentifier());
@@ -58,10 +61,17 @@ final class SessionTarget {
 		}
 	}
 
-	private static String tenantOf(SessionImplementor session, Connection connection) throws SQLException {
-		try (ImplicitTransaction transaction = new ImplicitTransaction(connection)) {
-			return String.join("\n", session.getTenantIdentifier(), connection.getCatalog(), connection.getSchema());
+	private static String tenantOf(SessionImplementor session, Connection connection, Predicate<String> releases)
+			throws SQLException {
+		ImplicitTransaction transaction = new ImplicitTransaction(connection);
+		String tenant = String.join("\n", session.getTenantIdentifier(), connection.getCatalog(),
+				connection.getSchema());
+		// A wrapper may have set the schema only now. A rollback would undo that, and a
+		// session that keeps the connection would write to another tenant.
+		if (releases.test(tenant)) {
+			transaction.close();
 		}
+		return tenant;
 	}
 
 }
