@@ -62,6 +62,9 @@ class KeepReleasedDataTests {
 		if (name.equals("partitions")) {
 			run(ReleasedScheduledBackup.class, data.directory().getParent().toString(),
 					this.directory.resolve("scheduled").toString());
+			Path restored = this.directory.resolve("restored");
+			run(ReleasedRestoredMember.class, written.resolve(ReleasedNode.BACKUP).toString(), restored.toString());
+			new ReleasedRestoredMember(data.directory().getParent()).pack(restored);
 		}
 	}
 

@@ -82,7 +82,11 @@ public record ReleasedData(Path directory) {
 	void pack(Path source) throws IOException {
 		Files.createDirectories(this.directory);
 		Files.copy(source.resolve(ReleasedNode.DIGESTS), this.directory.resolve(ReleasedNode.DIGESTS));
-		try (OutputStream stream = Files.newOutputStream(this.directory.resolve(ARCHIVE));
+		zip(source, this.directory.resolve(ARCHIVE));
+	}
+
+	static void zip(Path source, Path zipFile) throws IOException {
+		try (OutputStream stream = Files.newOutputStream(zipFile);
 				ZipOutputStream archive = new ZipOutputStream(stream);
 				Stream<Path> files = Files.walk(source)) {
 			for (Path file : files.filter((found) -> !found.equals(source)).sorted().toList()) {
@@ -105,9 +109,12 @@ public record ReleasedData(Path directory) {
 	 * @throws IOException if it cannot be written
 	 */
 	public Path unpack(Path target) throws IOException {
+		return unzip(this.directory.resolve(ARCHIVE), target).resolve(ReleasedNode.NODE);
+	}
+
+	static Path unzip(Path zipFile, Path target) throws IOException {
 		Files.createDirectories(target);
-		try (InputStream stream = Files.newInputStream(this.directory.resolve(ARCHIVE));
-				ZipInputStream archive = new ZipInputStream(stream)) {
+		try (InputStream stream = Files.newInputStream(zipFile); ZipInputStream archive = new ZipInputStream(stream)) {
 			for (ZipEntry entry = archive.getNextEntry(); entry != null; entry = archive.getNextEntry()) {
 				Path file = target.resolve(entry.getName());
 				if (entry.isDirectory()) {
@@ -118,7 +125,7 @@ public record ReleasedData(Path directory) {
 				}
 			}
 		}
-		return target.resolve(ReleasedNode.NODE);
+		return target;
 	}
 
 	@Override

@@ -24,6 +24,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.cluster.Member;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +83,23 @@ class ReleasedDataIntegrationTests {
 			.orElseThrow();
 		expected.replaceAll((line) -> (line.startsWith("visits:")) ? visits : line);
 		assertAnswers(ReleasedNode.read(data.unpack(this.directory), data.digests().size(), true), expected);
+	}
+
+	@ParameterizedTest
+	@MethodSource("io.github.atomixspring.released.ReleasedRestoredMember#all")
+	void aRestoredMemberGoesOnWaitingAndServesOnceAnotherHasJoined(ReleasedRestoredMember kept) throws IOException {
+		List<Member> members = ReleasedRestoredMember.members();
+		try (AtomixReplica first = ReleasedRestoredMember.start(members, 0,
+				kept.unpack(this.directory.resolve("n1")))) {
+			ReleasedRestoredMember.awaitWaiting(first);
+			assertThat(first.statistics().gateway().serving()).isZero();
+			try (AtomixReplica second = ReleasedRestoredMember.start(members, 1, this.directory.resolve("n2"))) {
+				assertAnswers(ReleasedNode.answers(first), kept.answers());
+				assertThat(second.status().clusterId()).isEqualTo(first.status().clusterId());
+				first.terminate();
+				second.terminate();
+			}
+		}
 	}
 
 	@ParameterizedTest
