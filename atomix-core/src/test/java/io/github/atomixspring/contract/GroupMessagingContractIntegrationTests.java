@@ -178,7 +178,7 @@ class GroupMessagingContractIntegrationTests extends AbstractContractTests {
 	}
 
 	@Test
-	void messagesThatTogetherOverflowTheOutboxAllArrive() {
+	void messagesThatTogetherOverflowTheEventBufferAllArrive() {
 		GroupChannel<byte[], byte[]> large = GroupChannel.of("large", byte[].class);
 		Set<String> seen = ConcurrentHashMap.newKeySet();
 		for (int i = 0; i < 12; i++) {

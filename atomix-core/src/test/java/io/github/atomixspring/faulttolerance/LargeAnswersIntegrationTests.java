@@ -95,7 +95,7 @@ class LargeAnswersIntegrationTests {
 
 	@Test
 	void eventsThatCameTogetherArrive() throws Exception {
-		// More than a frame carries, and less than the outbox of a session holds.
+		// More than a frame carries, and less than the event buffer of a session holds.
 		int count = 12;
 		DistributedMap<String, byte[]> map = map(nodes.session(nodes.cluster().awaitLeader()), "events");
 		List<String> keys = fill(map, count);

@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
 final class EventNumbers {
 
 	/**
-	 * Events are acknowledged after so many bytes, an eighth of the outbox in the
+	 * Events are acknowledged after so many bytes, an eighth of the event buffer in the
 	 * cluster.
 	 */
 	private static final long ACKNOWLEDGE_BYTES = 1 << 20;
 
 	/**
-	 * Makes that at most 2,048 events, a fifth of what the outbox takes.
+	 * Makes that at most 2,048 events, a fifth of what the event buffer takes.
 	 */
 	private static final long EVENT_OVERHEAD = 512;
 
@@ -98,8 +98,8 @@ final class EventNumbers {
 
 	/**
 	 * Returns whether so many events have come that the cluster should hear of it before
-	 * the next regular keep-alive. Its outbox would overflow otherwise, although the
-	 * session keeps up.
+	 * the next regular keep-alive. Its event buffer would overflow otherwise, although
+	 * the session keeps up.
 	 * @return whether to acknowledge them now
 	 */
 	boolean isAcknowledgmentDue() {

@@ -75,7 +75,7 @@ interface Context {
 	long nextNumbers(int count);
 
 	/**
-	 * Appends an event to the outbox of a session. {@code ReplicatedState.StateContext}
+	 * Appends an event to the buffer of a session. {@code ReplicatedState.StateContext}
 	 * also adds it to the {@link ApplyResult}, so that it travels with the results of the
 	 * entry.
 	 * @param session the session; one that has ended is ignored

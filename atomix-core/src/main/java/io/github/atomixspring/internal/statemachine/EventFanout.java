@@ -94,7 +94,7 @@ final class EventFanout {
 
 	private final Context context;
 
-	private final BiConsumer<Long, Event> outboxes;
+	private final BiConsumer<Long, Event> eventBuffers;
 
 	private List<Runnable> deferred = new ArrayList<>();
 
@@ -104,19 +104,19 @@ final class EventFanout {
 
 	/**
 	 * Creates an instance that serves one entry after another.
-	 * @param outboxes appends an event to the outbox of a session
+	 * @param eventBuffers appends an event to the event buffer of a session
 	 */
-	EventFanout(Context context, BiConsumer<Long, Event> outboxes) {
+	EventFanout(Context context, BiConsumer<Long, Event> eventBuffers) {
 		this.context = context;
-		this.outboxes = outboxes;
+		this.eventBuffers = eventBuffers;
 	}
 
 	void send(long session, Event event) {
 		if (this.deferred.isEmpty()) {
-			this.outboxes.accept(session, event);
+			this.eventBuffers.accept(session, event);
 		}
 		else {
-			this.deferred.add(() -> this.outboxes.accept(session, event));
+			this.deferred.add(() -> this.eventBuffers.accept(session, event));
 		}
 	}
 
@@ -158,7 +158,7 @@ final class EventFanout {
 
 	private void deliver(List<Long> sessions, Event event) {
 		for (Long session : sessions) {
-			this.outboxes.accept(session, event);
+			this.eventBuffers.accept(session, event);
 		}
 	}
 

@@ -168,7 +168,7 @@ public final class ReplicatedState {
 		}
 		this.fanout.flush();
 		if (this.level >= FeatureLevel.SESSION_TOTALS) {
-			this.sessions.limitOutboxes();
+			this.sessions.limitEventBuffers();
 		}
 		return this.outcome.complete();
 	}
@@ -393,7 +393,7 @@ public final class ReplicatedState {
 		}
 		NumberedEvent appended = session.append(event);
 		this.outcome.event(id, appended);
-		// The outbox was full, and has stored a resync in place of the event.
+		// The event buffer was full, and has stored a resync in place of the event.
 		if (appended.event() != event && !event.isForListeners() && this.level >= FeatureLevel.BOUNDED_EVENTS) {
 			this.outcome.event(id, session.append(event));
 		}

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state of a session: what makes its commands take effect exactly once,
- * and its outbox of events.
+ * and its event buffer.
  */
 final class SessionRecord {
 
@@ -82,7 +82,7 @@ final class SessionRecord {
 	 */
 	private final TreeMap<Long, NumberedResult> results = new TreeMap<>();
 
-	private final ArrayDeque<NumberedEvent> outbox = new ArrayDeque<>();
+	private final ArrayDeque<NumberedEvent> eventBuffer = new ArrayDeque<>();
 
 	private final TreeSet<PrimitiveId> interests = new TreeSet<>();
 
@@ -94,7 +94,7 @@ final class SessionRecord {
 
 	private long eventNumber;
 
-	private long outboxBytes;
+	private long eventBytes;
 
 	private long resultBytes;
 
@@ -119,9 +119,9 @@ final class SessionRecord {
 	 * given ones, which also count all later changes.
 	 */
 	void countIn(SessionTotals next) {
-		this.totals.add(-outboxSize(), -this.resultBytes);
+		this.totals.add(-eventBufferSize(), -this.resultBytes);
 		this.totals = next;
-		next.add(outboxSize(), this.resultBytes);
+		next.add(eventBufferSize(), this.resultBytes);
 	}
 
 	long id() {
@@ -209,21 +209,21 @@ final class SessionRecord {
 	}
 
 	private void removeEvents(long last) {
-		while (!this.outbox.isEmpty() && this.outbox.element().number() <= last) {
-			long weight = this.outbox.remove().event().weight();
-			this.outboxBytes -= weight;
+		while (!this.eventBuffer.isEmpty() && this.eventBuffer.element().number() <= last) {
+			long weight = this.eventBuffer.remove().event().weight();
+			this.eventBytes -= weight;
 			this.totals.add(-weight - EVENT_OVERHEAD, 0);
 		}
 	}
 
 	/**
-	 * Appends an event. Where the outbox is full its events are dropped and a
+	 * Appends an event. Where the event buffer is full its events are dropped and a
 	 * {@link Event.Resync} takes their place.
 	 * @return the events to send now, one
 	 */
 	NumberedEvent append(Event event) {
 		Event appended = event;
-		if (this.outbox.size() >= MAX_EVENTS || this.outboxBytes >= MAX_EVENT_BYTES) {
+		if (this.eventBuffer.size() >= MAX_EVENTS || this.eventBytes >= MAX_EVENT_BYTES) {
 			removeEvents(Long.MAX_VALUE);
 			appended = new Event.Resync();
 		}
@@ -235,38 +235,38 @@ final class SessionRecord {
 
 	private void keep(NumberedEvent event) {
 		long weight = event.event().weight();
-		this.outbox.add(event);
-		this.outboxBytes += weight;
+		this.eventBuffer.add(event);
+		this.eventBytes += weight;
 		this.totals.add(weight + EVENT_OVERHEAD, 0);
 	}
 
 	/**
-	 * Returns what the outbox counts in the totals.
+	 * Returns what the event buffer counts in the totals.
 	 * @return the bytes
 	 */
-	long outboxSize() {
-		return this.outboxBytes + (long) this.outbox.size() * EVENT_OVERHEAD;
+	long eventBufferSize() {
+		return this.eventBytes + (long) this.eventBuffer.size() * EVENT_OVERHEAD;
 	}
 
 	/**
-	 * Replaces the events in the outbox by a {@link Event.Resync} with the number of the
-	 * last one. That is not sent: the events were, and only a session that resumes
+	 * Replaces the events in the event buffer by a {@link Event.Resync} with the number
+	 * of the last one. That is not sent: the events were, and only a session that resumes
 	 * without having them all has a gap.
 	 */
-	void trimOutbox() {
-		if (!this.outbox.isEmpty()) {
+	void trimEventBuffer() {
+		if (!this.eventBuffer.isEmpty()) {
 			removeEvents(Long.MAX_VALUE);
 			keep(new NumberedEvent(this.eventNumber, new Event.Resync()));
 		}
 	}
 
 	List<NumberedEvent> eventsAfter(long number) {
-		return this.outbox.stream().filter((event) -> event.number() > number).toList();
+		return this.eventBuffer.stream().filter((event) -> event.number() > number).toList();
 	}
 
 	SnapshotPart.Session capture() {
 		return new SnapshotPart.Session(this.id, this.token, this.node, this.timeout, this.deadline, this.sequence,
-				List.copyOf(this.results.values()), this.eventNumber, List.copyOf(this.outbox));
+				List.copyOf(this.results.values()), this.eventNumber, List.copyOf(this.eventBuffer));
 	}
 
 }

@@ -142,21 +142,21 @@ final class SessionTable {
 	}
 
 	/**
-	 * Trims the largest outboxes if all together are over their limit. It frees half of
-	 * that, so that the sessions are not sorted again for the next event.
+	 * Trims the largest event buffers if all together are over their limit. It frees half
+	 * of that, so that the sessions are not sorted again for the next event.
 	 */
-	void limitOutboxes() {
+	void limitEventBuffers() {
 		if (this.totals.eventBytes() <= SessionTotals.MAX_EVENT_BYTES) {
 			return;
 		}
 		// The sort is stable: of equal ones, the older session comes first.
 		List<SessionRecord> largestFirst = new ArrayList<>(this.sessions.values());
-		largestFirst.sort(Comparator.comparingLong(SessionRecord::outboxSize).reversed());
+		largestFirst.sort(Comparator.comparingLong(SessionRecord::eventBufferSize).reversed());
 		for (SessionRecord session : largestFirst) {
 			if (this.totals.eventBytes() <= SessionTotals.MAX_EVENT_BYTES / 2) {
 				return;
 			}
-			session.trimOutbox();
+			session.trimEventBuffer();
 		}
 	}
 

@@ -26,9 +26,9 @@ import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 
 /**
- * Lets the outboxes that are read from a snapshot share their events again. An event for
- * many sessions is in memory once, but in a snapshot once for each of them, and a member
- * must not need more heap to load a state than it needed to hold it.
+ * Lets the event buffers that are read from a snapshot share their events again. An event
+ * for many sessions is in memory once, but in a snapshot once for each of them, and a
+ * member must not need more heap to load a state than it needed to hold it.
  */
 final class SharedEvents {
 

@@ -38,9 +38,9 @@ import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state of a topic. Messages are not stored, but go to the outboxes of the
- * listening sessions. For an awaited message, the state records which sessions have yet
- * to receive it.
+ * The replicated state of a topic. Messages are not stored, but go to the event buffers
+ * of the listening sessions. For an awaited message, the state records which sessions
+ * have yet to receive it.
  */
 final class TopicService extends PublishingService {
 

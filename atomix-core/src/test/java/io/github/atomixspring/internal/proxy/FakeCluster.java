@@ -163,7 +163,8 @@ public final class FakeCluster {
 	}
 
 	/**
-	 * Has a session acknowledge all its events, so that its outbox does not overflow.
+	 * Has a session acknowledge all its events, so that its event buffer does not
+	 * overflow.
 	 */
 	void acknowledgeEvents(long id) {
 		append(List.of(new LogEntry.KeepAlive(id, 0, Long.MAX_VALUE)));

@@ -62,7 +62,7 @@ class EventFanoutTests {
 
 	private static final PrimitiveId TOPIC = PrimitiveId.of(PrimitiveType.TOPIC, "topic");
 
-	private static final int OUTBOX = 10_000;
+	private static final int EVENT_BUFFER = 10_000;
 
 	@ParameterizedTest
 	@ValueSource(ints = { 501, 502 })
@@ -113,10 +113,10 @@ class EventFanoutTests {
 				few.add(crowd.open(Crowd.TIMEOUT));
 				crowd.append(crowd.batch(few.get(few.size() - 1), new Command.Listen(map)));
 			}
-			items.add(crowd.batch(crowd.open(Crowd.TIMEOUT), Crowd.putAll(map, OUTBOX, 0)));
+			items.add(crowd.batch(crowd.open(Crowd.TIMEOUT), Crowd.putAll(map, EVENT_BUFFER, 0)));
 		}
 		ApplyResult applied = crowd.append(items.toArray(LogEntry.Item[]::new));
-		assertThat(few).allSatisfy((listener) -> assertThat(Crowd.events(applied, listener)).hasSize(OUTBOX)
+		assertThat(few).allSatisfy((listener) -> assertThat(Crowd.events(applied, listener)).hasSize(EVENT_BUFFER)
 			.doesNotHaveAnyElementsOfTypes(Event.Resync.class));
 	}
 
@@ -163,11 +163,11 @@ class EventFanoutTests {
 	}
 
 	@Test
-	void grantThatFindsTheOutboxFullFollowsTheResync() {
+	void grantThatFindsTheEventBufferFullFollowsTheResync() {
 		Crowd crowd = listening(FeatureLevel.LATEST, 1, MAP);
 		crowd.write(new LockMessages.Acquire(LOCK, 1, true, 0));
 		crowd.each((session) -> new LockMessages.Acquire(LOCK, 1, true, 0));
-		crowd.write(Crowd.putAll(MAP, OUTBOX, 0));
+		crowd.write(Crowd.putAll(MAP, EVENT_BUFFER, 0));
 		assertThat(Crowd.events(crowd.write(new LockMessages.Release(LOCK, 1)), first(crowd)))
 			.<Class<?>>map(Event::getClass)
 			.containsExactly(Event.Resync.class, LockMessages.Granted.class);

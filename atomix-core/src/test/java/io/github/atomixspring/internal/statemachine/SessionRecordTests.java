@@ -279,7 +279,7 @@ class SessionRecordTests {
 	}
 
 	@Test
-	void fullOutboxIsReplacedByResync() {
+	void fullEventBufferIsReplacedByResync() {
 		long other = this.log.open("b", 60_000);
 		this.log.submit(other, new Command.Listen(LONG));
 		increment(0, 1, 10_000);
@@ -292,7 +292,7 @@ class SessionRecordTests {
 	}
 
 	@Test
-	void largeOutboxIsReplacedByResync() {
+	void largeEventBufferIsReplacedByResync() {
 		long other = this.log.open("b", 60_000);
 		this.log.submit(other, new Command.Listen(MAP));
 		long writer = this.log.open("c", 60_000);

@@ -70,7 +70,7 @@ class SessionTotalsTests {
 	}
 
 	@Test
-	void largestOutboxesAreTrimmedAndOnlyASessionThatLacksEventsIsToldOfAGap() {
+	void largestEventBuffersAreTrimmedAndOnlyASessionThatLacksEventsIsToldOfAGap() {
 		StateLog log = at(FeatureLevel.SESSION_TOTALS);
 		List<Long> listeners = open(log, 50);
 		listeners.forEach((session) -> log.submit(session, new Command.Listen(VALUE)));

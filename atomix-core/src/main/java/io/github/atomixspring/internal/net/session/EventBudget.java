@@ -36,7 +36,7 @@ final class EventBudget {
 	 * once: a sixteenth of the heap, and at least 12 MiB. Beyond that, the connection
 	 * with the most events gets a {@code RESYNC} instead.
 	 * <p>
-	 * It takes the whole outbox of a session that resumes.
+	 * It takes the whole event buffer of a session that resumes.
 	 */
 	static final EventBudget PROCESS = new EventBudget(Math.max(12 << 20, Runtime.getRuntime().maxMemory() / 16));
 

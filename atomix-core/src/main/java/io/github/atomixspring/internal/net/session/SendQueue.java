@@ -59,7 +59,8 @@ public final class SendQueue implements LinkHandler {
 	 * The size of the events that wait for one connection. Beyond that, or once the
 	 * cluster no longer keeps them, one {@code RESYNC} replaces them.
 	 * <p>
-	 * More than the outbox of a session. The state tells of no gap when it trims that.
+	 * More than the event buffer of a session. The state tells of no gap when it trims
+	 * that.
 	 */
 	private static final long MAX_EVENT_WEIGHT = 12 << 20;
 
