@@ -45,7 +45,6 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
-import org.springframework.core.NativeDetector;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -115,11 +114,8 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
-		// A native image has no reflection data for the groups that are switched off.
-		if (!NativeDetector.inNativeImage()) {
-			find((type) -> beanFactory.getBeanNamesForType(type, true, false).length > 0, beanFactory::containsBean)
-				.forEach(logger::warn);
-		}
+		find((type) -> beanFactory.getBeanNamesForType(type, true, false).length > 0, beanFactory::containsBean)
+			.forEach(logger::warn);
 	}
 
 	/**

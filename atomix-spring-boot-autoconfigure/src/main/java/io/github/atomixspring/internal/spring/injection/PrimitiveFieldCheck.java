@@ -31,7 +31,6 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.core.NativeDetector;
 import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -57,8 +56,8 @@ final class PrimitiveFieldCheck implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		// The fields of a proxy are empty, and a native image may not let them be read.
-		if (!NativeDetector.inNativeImage() && !AopUtils.isAopProxy(bean) && this.checked.add(bean.getClass())) {
+		// The fields of a proxy are empty.
+		if (!AopUtils.isAopProxy(bean) && this.checked.add(bean.getClass())) {
 			try {
 				ReflectionUtils.doWithFields(bean.getClass(), (field) -> check(bean, field),
 						(field) -> field.getDeclaredAnnotations().length > 0);

@@ -45,7 +45,6 @@ import io.github.atomixspring.internal.spring.cache.CacheLogs;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.core.NativeDetector;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -189,10 +188,6 @@ public final class ValueFingerprint {
 	}
 
 	private static Optional<List<Field>> fields(Class<?> type) {
-		// A native image may hide fields from reflection.
-		if (NativeDetector.inNativeImage()) {
-			return Optional.empty();
-		}
 		List<Field> fields = new ArrayList<>();
 		ReflectionUtils.doWithFields(type, fields::add, (field) -> !Modifier.isStatic(field.getModifiers()));
 		// Only a serializable class itself knows which of its transient fields are state.
