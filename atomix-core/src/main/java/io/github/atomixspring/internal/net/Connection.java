@@ -99,6 +99,8 @@ public final class Connection implements FrameSink, Backlog {
 
 	private boolean first = true;
 
+	private volatile boolean receiving;
+
 	private long lastReadAt = System.nanoTime();
 
 	private volatile long lastSentAt = System.nanoTime();
@@ -158,6 +160,13 @@ public final class Connection implements FrameSink, Backlog {
 	public long silence() {
 		SocketStream current = this.socket;
 		return (current != null) ? current.silence() : Long.MAX_VALUE;
+	}
+
+	/**
+	 * Returns whether only a part of a frame has arrived.
+	 */
+	public boolean isReceiving() {
+		return this.receiving;
 	}
 
 	private void connect(Member member, @Nullable Supplier<SSLEngine> tls, Greeting greeting) {
@@ -335,6 +344,7 @@ public final class Connection implements FrameSink, Backlog {
 		long pingInterval = (service == Greeting.SESSION || service == Greeting.LOG) ? PING_INTERVAL
 				: CALLS_PING_INTERVAL;
 		for (dispatch(reader, target); !reader.hasEnded(); dispatch(reader, target)) {
+			this.receiving = reader.hasPartOfFrame();
 			long before = System.nanoTime();
 			plain.limitWait(Math.min(this.lastSentAt - before + pingInterval, this.lastReadAt - before + IDLE_TIMEOUT));
 			boolean alive = receive(plain, reader);

@@ -71,6 +71,13 @@ final class FrameReader {
 	}
 
 	/**
+	 * Returns whether there are bytes that {@link #next} has not returned yet.
+	 */
+	boolean hasPartOfFrame() {
+		return this.large != null || this.buffer.hasRemaining();
+	}
+
+	/**
 	 * Waits for more bytes for a short time.
 	 * @return whether any came
 	 * @throws IOException if the stream has ended

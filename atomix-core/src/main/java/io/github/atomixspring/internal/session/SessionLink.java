@@ -84,10 +84,16 @@ final class SessionLink implements LinkHandler {
 	}
 
 	/**
-	 * Begins another interval.
+	 * Begins another interval. The bytes of a large frame count, but the pings of the
+	 * transport do not, since a member that serves no session still sends them.
+	 * @param length the nanoseconds of the interval that has ended
 	 * @return how many intervals have passed since something arrived
 	 */
-	int nextInterval() {
+	int nextInterval(long length) {
+		Link target = this.link;
+		if (target != null && target.isReceiving() && target.silence() < length) {
+			this.silentIntervals = 0;
+		}
 		return this.silentIntervals++;
 	}
 

@@ -85,6 +85,8 @@ final class MemoryConnector implements Connector {
 
 	private LongSupplier silence = () -> Long.MAX_VALUE;
 
+	private boolean receiving;
+
 	private boolean avoided;
 
 	private Supplier<@Nullable TermReport> terms = () -> null;
@@ -140,6 +142,13 @@ final class MemoryConnector implements Connector {
 	void trickleFor(Duration duration) {
 		long end = this.network.nanoTime() + duration.toNanos();
 		this.silence = () -> Math.max(0, this.network.nanoTime() - end);
+	}
+
+	/**
+	 * Pretends that the bytes which arrive are those of a large frame.
+	 */
+	void beginLargeFrame() {
+		this.receiving = true;
 	}
 
 	@Override
@@ -296,6 +305,11 @@ final class MemoryConnector implements Connector {
 		@Override
 		public long silence() {
 			return MemoryConnector.this.silence.getAsLong();
+		}
+
+		@Override
+		public boolean isReceiving() {
+			return MemoryConnector.this.receiving;
 		}
 
 		private void arrive(ClientFrame frame) {

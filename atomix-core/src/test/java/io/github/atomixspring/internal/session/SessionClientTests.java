@@ -644,6 +644,27 @@ class SessionClientTests {
 	}
 
 	@Test
+	void leaderIsNotSilentWhileALargeAnswerArrives() {
+		connect();
+		this.network.dropAll();
+		this.network.beginLargeFrame();
+		this.network.trickleFor(Duration.ofMillis(5500));
+		pass(Duration.ofMillis(5500 + 3700));
+		assertThat(this.network.connections()).isEqualTo(1);
+		pass(Duration.ofMillis(1350));
+		assertThat(this.network.connections()).isEqualTo(2);
+	}
+
+	@Test
+	void leaderWhoseTransportOnlyPingsIsLeft() {
+		connect();
+		this.network.dropAll();
+		this.network.trickleFor(Duration.ofMinutes(1));
+		pass(Duration.ofMillis(5100));
+		assertThat(this.network.connections()).isEqualTo(2);
+	}
+
+	@Test
 	void silentMemberIsLeftSoon() {
 		this.network.dropAll();
 		this.session.start();

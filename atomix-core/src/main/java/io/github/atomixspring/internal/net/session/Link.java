@@ -48,6 +48,14 @@ public interface Link {
 	}
 
 	/**
+	 * Returns whether only a part of a frame has arrived. Any thread may ask.
+	 * @return false if the link cannot tell
+	 */
+	default boolean isReceiving() {
+		return false;
+	}
+
+	/**
 	 * Closes the link. The handler is told unless it was told before.
 	 */
 	void close();

@@ -87,6 +87,11 @@ final class WireLink implements Link, FrameHandler {
 	}
 
 	@Override
+	public boolean isReceiving() {
+		return this.connection.isReceiving();
+	}
+
+	@Override
 	public synchronized void close() {
 		this.early = null;
 		this.connection.abort(new IOException("the link was closed"));
