@@ -16,11 +16,12 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
-import org.jspecify.annotations.Nullable;
+import io.github.atomixspring.internal.spring.Mutex;
 
 /**
  * Lets an instance run only one task at a time that may have crashed an instance. The
@@ -31,7 +32,10 @@ final class SuspectTurn {
 	/** A long task must not hold up the tasks of other queues until its end. */
 	private static final long MAX_TURN = TimeUnit.SECONDS.toNanos(10);
 
-	private final AtomicReference<@Nullable Turn> last = new AtomicReference<>();
+	/** The suspects that are running. */
+	private final List<Turn> turns = new ArrayList<>();
+
+	private final Mutex lock = new Mutex();
 
 	private final LongSupplier nanoClock;
 
@@ -41,18 +45,30 @@ final class SuspectTurn {
 
 	/**
 	 * Gives a task the turn, until it is settled or lost, or its time is over.
-	 * @return false if another task has the turn
+	 * @param last whether this is its last attempt. That one runs alone however long it
+	 * takes, so that no other suspect can make it dead
+	 * @return false if the task has to wait for another
 	 */
-	boolean take(ListenerTask<?> task) {
-		Turn other = this.last.get();
-		long now = this.nanoClock.getAsLong();
-		return (other == null || other.isOver(now)) && this.last.compareAndSet(other, new Turn(task, now));
+	boolean take(ListenerTask<?> task, boolean last) {
+		return this.lock.get(() -> {
+			long now = this.nanoClock.getAsLong();
+			this.turns.removeIf(Turn::hasEnded);
+			boolean free = this.turns.stream().allMatch((turn) -> !last && turn.admitsOthers(now));
+			if (free) {
+				this.turns.add(new Turn(task, now, last));
+			}
+			return free;
+		});
 	}
 
-	private record Turn(ListenerTask<?> task, long since) {
+	private record Turn(ListenerTask<?> task, long since, boolean last) {
 
-		boolean isOver(long now) {
-			return this.task.isSettled() || !this.task.isHeld() || now - this.since >= MAX_TURN;
+		boolean hasEnded() {
+			return this.task.isSettled() || !this.task.isHeld();
+		}
+
+		boolean admitsOthers(long now) {
+			return !this.last && now - this.since >= MAX_TURN;
 		}
 
 	}

@@ -37,20 +37,43 @@ class SuspectTurnTests {
 
 	@Test
 	void taskRunsAloneForTenSeconds() {
-		assertThat(this.turn.take(task())).isTrue();
+		assertThat(this.turn.take(task(), false)).isTrue();
 		this.clock.addAndGet(Duration.ofSeconds(10).toNanos() - 1);
-		assertThat(this.turn.take(task())).isFalse();
+		assertThat(this.turn.take(task(), false)).isFalse();
 		this.clock.incrementAndGet();
-		assertThat(this.turn.take(task())).isTrue();
-		assertThat(this.turn.take(task())).as("the next task has a whole turn").isFalse();
+		assertThat(this.turn.take(task(), false)).isTrue();
+		assertThat(this.turn.take(task(), false)).as("the next task has a whole turn").isFalse();
 	}
 
 	@Test
 	void turnEndsWithItsTask() {
 		ListenerTask<?> first = task();
-		this.turn.take(first);
+		this.turn.take(first, false);
 		first.complete();
-		assertThat(this.turn.take(task())).isTrue();
+		assertThat(this.turn.take(task(), false)).isTrue();
+	}
+
+	@Test
+	void lastAttemptRunsAloneUntilItsEnd() {
+		ListenerTask<?> last = task();
+		assertThat(this.turn.take(last, true)).isTrue();
+		this.clock.addAndGet(Duration.ofHours(1).toNanos());
+		assertThat(this.turn.take(task(), false)).isFalse();
+		last.complete();
+		assertThat(this.turn.take(task(), false)).isTrue();
+	}
+
+	@Test
+	void lastAttemptWaitsForAllSuspectsThatAreRunning() {
+		ListenerTask<?> first = task();
+		ListenerTask<?> second = task();
+		this.turn.take(first, false);
+		this.clock.addAndGet(Duration.ofHours(1).toNanos());
+		assertThat(this.turn.take(second, false)).isTrue();
+		second.complete();
+		assertThat(this.turn.take(task(), true)).isFalse();
+		first.complete();
+		assertThat(this.turn.take(task(), true)).isTrue();
 	}
 
 	private static ListenerTask<?> task() {
