@@ -78,7 +78,7 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 	private final Mutex lock = new Mutex();
 
 	/** What was found before all singletons were there, null since then. */
-	private @Nullable Map<NamedBean, List<AnnotatedListener>> waiting = new LinkedHashMap<>();
+	private @Nullable Map<Object, List<AnnotatedListener>> waiting = new LinkedHashMap<>();
 
 	private @Nullable ConfigurableBeanFactory beanFactory;
 
@@ -129,18 +129,26 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 		}
 		else {
 			requireSingleton(beanName, type);
-			if (!defer(new NamedBean(beanName, type), found)) {
+			if (!defer(identify(beanName, type), found)) {
 				found.forEach(this::register);
 			}
 		}
 		return bean;
 	}
 
-	private boolean defer(NamedBean bean, List<AnnotatedListener> found) {
+	/**
+	 * Returns a key that only repeats if Spring creates a singleton again, as it does
+	 * with a bean of a cycle that gets a late proxy. Only the last object is then used.
+	 * Objects that the application has Spring initialize can share a name, and all count.
+	 */
+	private Object identify(String beanName, Class<?> type) {
+		boolean singleton = this.beanFactory != null && this.beanFactory.isCurrentlyInCreation(beanName);
+		return (singleton) ? new NamedBean(beanName, type) : new Object();
+	}
+
+	private boolean defer(Object bean, List<AnnotatedListener> found) {
 		return this.lock.get(() -> {
 			if (this.waiting != null) {
-				// Spring creates a bean of a cycle again if it gets a late proxy, as
-				// for @Async. Only the last object is used.
 				this.waiting.put(bean, found);
 			}
 			return this.waiting != null;
@@ -152,8 +160,8 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 	 */
 	@Override
 	public void afterSingletonsInstantiated() {
-		Map<NamedBean, List<AnnotatedListener>> found = this.lock.get(() -> {
-			Map<NamedBean, List<AnnotatedListener>> soFar = Objects.requireNonNullElse(this.waiting, Map.of());
+		Map<Object, List<AnnotatedListener>> found = this.lock.get(() -> {
+			Map<Object, List<AnnotatedListener>> soFar = Objects.requireNonNullElse(this.waiting, Map.of());
 			this.waiting = null;
 			return soFar;
 		});

@@ -30,6 +30,7 @@ import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import io.github.atomixspring.spring.lock.HeldLock;
+import io.github.atomixspring.spring.messaging.MessageListeners;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.testing.OneMember;
@@ -43,11 +44,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -187,6 +191,16 @@ class CircularReferencesTests {
 		application(Recreated.class, RecreatedUser.class).run((context) -> {
 			context.getBean(Atomix.class).taskQueue("recreated", String.class).submit("task");
 			await().untilAsserted(() -> assertThat(calls).containsExactly("instance " + instances));
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "createBean", "initializeBean" })
+	void objectsThatShareABeanNameAllListen(String way) {
+		application().withBean(Tenants.class, way).run((context) -> {
+			assertThat(context.getBean(MessageListeners.class).containers()).hasSize(6);
+			context.getBean(Atomix.class).topic("tenants", String.class).publish("news");
+			await().untilAsserted(() -> assertThat(calls).containsExactlyInAnyOrder("news 1", "news 2", "news 3"));
 		});
 	}
 
@@ -369,6 +383,38 @@ class CircularReferencesTests {
 
 		@Autowired
 		private Recreated recreated;
+
+	}
+
+	record Tenants(String way) implements BeanFactoryAware {
+
+		@Override
+		public void setBeanFactory(BeanFactory factory) {
+			AutowireCapableBeanFactory beans = (AutowireCapableBeanFactory) factory;
+			for (int i = 0; i < 3; i++) {
+				if (this.way.equals("createBean")) {
+					beans.createBean(Tenant.class);
+				}
+				else {
+					beans.initializeBean(new Tenant(), "tenant");
+				}
+			}
+		}
+
+	}
+
+	static class Tenant {
+
+		private final int number = instances.incrementAndGet();
+
+		@TopicListener(topic = "tenants", id = "#{T(java.util.UUID).randomUUID().toString()}")
+		void hear(String news) {
+			calls.add(news + " " + this.number);
+		}
+
+		@TaskListener(queue = "tenants", id = "#{T(java.util.UUID).randomUUID().toString()}")
+		void handle(String task) {
+		}
 
 	}
 
