@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
+import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
 import org.apache.commons.logging.Log;
@@ -355,8 +356,8 @@ class Candidacy {
 			try {
 				this.action.run();
 			}
-			catch (RuntimeException | Error ex) {
-				logger.error("A listener for the end of a leadership failed: " + this.action, ex);
+			catch (Throwable ex) {
+				SafeLog.log(logger::error, "A listener for the end of a leadership failed: " + this.action, ex);
 			}
 		}
 

@@ -29,7 +29,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
+import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.internal.spring.WorkGate;
+import io.github.atomixspring.internal.text.StackTraceText;
 import io.github.atomixspring.primitive.Registration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -297,9 +299,9 @@ public class LeaderLifecycle
 			catch (Exception | Error ex) {
 				String failure = "'" + lifecycle + "' could not be started on the leader of '" + this.election + "'";
 				if (retried == null) {
-					logger.error(failure, ex);
+					SafeLog.log(logger::error, failure, ex);
 				}
-				problem = failure + ", which keeps trying: " + ex;
+				problem = failure + ", which keeps trying: " + StackTraceText.describe(ex);
 				failed.add(lifecycle);
 			}
 		}
@@ -344,8 +346,10 @@ public class LeaderLifecycle
 					stop(lifecycle);
 				}
 				catch (Exception | Error ex) {
-					logger.error("'" + lifecycle + "' could not be stopped, although this instance is no longer "
-							+ "the leader of '" + this.election + "'", ex);
+					SafeLog.log(logger::error,
+							"'" + lifecycle + "' could not be stopped, although this instance is no longer "
+									+ "the leader of '" + this.election + "'",
+							ex);
 				}
 			}
 		}

@@ -26,6 +26,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.spring.NonTransactionalEvents;
+import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.internal.spring.election.listener.LeadershipListenerFailedEvent;
 import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
@@ -156,7 +157,7 @@ class LeadershipEventPublisher implements Candidacy.TermListener {
 			NonTransactionalEvents.publish(this.publisher, event);
 		}
 		catch (Exception | Error ex) {
-			logger.error("Listener of " + event + " failed", ex);
+			SafeLog.log(logger::error, "Listener of " + event + " failed", ex);
 			if (event instanceof AbstractLeadershipEvent change) {
 				publish(new LeadershipListenerFailedEvent(change));
 			}

@@ -31,8 +31,10 @@ import java.util.function.Consumer;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.election.listener.BeanCallback;
+import io.github.atomixspring.internal.text.StackTraceText;
 import io.github.atomixspring.primitive.Registration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -147,8 +149,10 @@ class LeadershipListeners {
 			}
 			StartRetries current = this.retries.updateAndGet(
 					(present) -> (present != null) ? present : new StartRetries(LeadershipListeners.this.node));
-			current.failed(this.listener + " has failed on the leader of '" + this.election + "', which keeps trying: "
-					+ failure, () -> LeadershipListeners.this.listenerThread.execute(() -> {
+			current.failed(
+					this.listener + " has failed on the leader of '" + this.election + "', which keeps trying: "
+							+ StackTraceText.describe(failure),
+					() -> LeadershipListeners.this.listenerThread.execute(() -> {
 						if (this.retries.get() == current) {
 							restart(leadership);
 						}
@@ -199,9 +203,9 @@ class LeadershipListeners {
 				}
 				return null;
 			}
-			catch (Exception | Error ex) {
+			catch (Throwable ex) {
 				if (logFailure) {
-					logger.error("Listener of " + leadership + " failed: " + this.listener, ex);
+					SafeLog.log(logger::error, "Listener of " + leadership + " failed: " + this.listener, ex);
 				}
 				return (ex instanceof UndeclaredThrowableException && ex.getCause() != null) ? ex.getCause() : ex;
 			}

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.spring.ProblemRegister;
+import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.internal.spring.Schedulers;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -92,7 +93,7 @@ final class LenientDecorator implements TaskDecorator {
 		this.problem = text;
 		this.problems.add(ProblemRegister.Topic.WARNINGS, this.source);
 		if (this.warnings.isDue()) {
-			logger.warn(text + ". This is logged at most once a minute", failure);
+			SafeLog.log(logger::warn, text + ". This is logged at most once a minute", failure);
 		}
 		attempt.run();
 		return true;

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeoutException;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver.Outcome;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
@@ -110,7 +111,8 @@ final class TaskAttempt<T> {
 				settle(new Conclusion(Kind.SKIPPED, ex));
 			}
 			else {
-				logger.warn("The application's TaskDecorator has failed after " + TaskNames.of(this.task), ex);
+				SafeLog.log(logger::warn, "The application's TaskDecorator has failed after " + TaskNames.of(this.task),
+						ex);
 			}
 		}
 	}
@@ -226,13 +228,13 @@ final class TaskAttempt<T> {
 		try {
 			step.run();
 		}
-		catch (RuntimeException ex) {
+		catch (Throwable ex) {
 			logUnobserved(ex);
 		}
 	}
 
-	private void logUnobserved(RuntimeException reason) {
-		logger.warn("The attempt at " + TaskNames.of(this.task) + " could not be observed", reason);
+	private void logUnobserved(Throwable reason) {
+		SafeLog.log(logger::warn, "The attempt at " + TaskNames.of(this.task) + " could not be observed", reason);
 	}
 
 	private void recordStart() {

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.messaging;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.internal.spring.guard.CallOutcome.Failed;
 import io.github.atomixspring.messaging.DistributedTopic;
@@ -112,7 +113,7 @@ final class TopicListenerMethod implements AnnotatedListener {
 					report(message, failed.failure());
 				}
 			}).exceptionally((ex) -> {
-				logger.error("The error handler of " + this.description + " failed", ex);
+				SafeLog.log(logger::error, "The error handler of " + this.description + " failed", ex);
 				return null;
 			});
 		}
@@ -122,7 +123,7 @@ final class TopicListenerMethod implements AnnotatedListener {
 				this.errorHandler.handle(message, failure);
 			}
 			else {
-				logger.error(this.description + " failed to process a message", failure);
+				SafeLog.log(logger::error, this.description + " failed to process a message", failure);
 			}
 		}
 
@@ -137,7 +138,7 @@ final class TopicListenerMethod implements AnnotatedListener {
 				told.invoke();
 			}
 			catch (Throwable ex) {
-				logger.error(this.description + " failed while it was notified of missed messages", ex);
+				SafeLog.log(logger::error, this.description + " failed while it was notified of missed messages", ex);
 			}
 		}
 

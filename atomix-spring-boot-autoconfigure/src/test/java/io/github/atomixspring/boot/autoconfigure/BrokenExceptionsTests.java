@@ -23,21 +23,26 @@ import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfigur
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.spring.annotation.TopicListener;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobOutcome;
+import io.github.atomixspring.spring.testing.BrokenException;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
-import org.springframework.util.Assert;
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -53,7 +58,8 @@ class BrokenExceptionsTests {
 	private static final OneMember cluster = OneMember.start();
 
 	private static final List<String> METHODS = List.of("hashCode", "toString", "getMessage", "getCause",
-			"getStackTrace", "endlessCauses");
+			"getStackTrace", "endlessCauses", "getMessage-checked", "getMessage-error", "getCause-checked",
+			"getCause-error", "getStackTrace-checked", "getStackTrace-error");
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class))
@@ -67,7 +73,7 @@ class BrokenExceptionsTests {
 			METHODS.forEach(cluster.node().taskQueue(queue, String.class)::submit);
 			TaskQueueAdmin admin = cluster.node().taskQueueAdmin();
 			await().until(() -> admin.queue(queue).join().dead() == METHODS.size());
-			assertThat(admin.tasks(queue, TaskState.DEAD, 0, 10).join()).allSatisfy((task) -> {
+			assertThat(admin.tasks(queue, TaskState.DEAD, 0, METHODS.size()).join()).allSatisfy((task) -> {
 				assertThat(task.attempts()).isEqualTo(2);
 				assertThat(task.failure().stackTrace()).as(task.payload()).contains("Broken");
 			});
@@ -90,6 +96,18 @@ class BrokenExceptionsTests {
 		});
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "news", "asyncNews" })
+	@ExtendWith(OutputCaptureExtension.class)
+	void topicListenerReportsEachFailure(String topic, CapturedOutput output) {
+		this.runner.run((context) -> {
+			METHODS.forEach(cluster.node().topic(topic, String.class)::publish);
+			await().untilAsserted(() -> assertThat(StringUtils.countOccurrencesOf(output.getAll(),
+					"of topic '" + topic + "' failed to process a message"))
+				.isEqualTo(METHODS.size()));
+		});
+	}
+
 	@EnableAsync(proxyTargetClass = true)
 	static class Failing {
 
@@ -101,78 +119,39 @@ class BrokenExceptionsTests {
 
 		@ClusterScheduled(name = "broken", cron = "@yearly")
 		void job() {
-			throw new Broken(this.methodInJob);
+			throw new BrokenException(this.methodInJob);
 		}
 
 		@TaskListener(queue = "thrown", maxAttempts = "2", backoff = "1ms")
 		void thrown(String method) {
-			throw new Broken(method);
+			throw new BrokenException(method);
 		}
 
 		@TaskListener(queue = "wrapped", maxAttempts = "2", backoff = "1ms")
 		void wrapped(String method) {
-			throw new IllegalStateException("The payment has failed", new Broken(method));
+			throw new IllegalStateException("The payment has failed", new BrokenException(method));
 		}
 
 		@TaskListener(queue = "future", maxAttempts = "2", backoff = "1ms")
 		CompletableFuture<Void> future(String method) {
-			return CompletableFuture.failedFuture(new Broken(method));
+			return CompletableFuture.failedFuture(new BrokenException(method));
 		}
 
 		@Async
 		@TaskListener(queue = "async", maxAttempts = "2", backoff = "1ms", concurrency = "2")
 		void async(String method) {
-			throw new Broken(method);
+			throw new BrokenException(method);
 		}
 
-	}
-
-	@SuppressWarnings("serial")
-	static class Broken extends RuntimeException {
-
-		private final String method;
-
-		Broken(String method) {
-			this.method = method;
+		@TopicListener(topic = "news")
+		void news(String method) {
+			throw new BrokenException(method);
 		}
 
-		private void call(String name) {
-			Assert.state(!name.equals(this.method), "expected by the test");
-		}
-
-		@Override
-		public String getMessage() {
-			call("getMessage");
-			return "declined";
-		}
-
-		@Override
-		public Throwable getCause() {
-			call("getCause");
-			return "endlessCauses".equals(this.method) ? new Broken(this.method) : null;
-		}
-
-		@Override
-		public StackTraceElement[] getStackTrace() {
-			call("getStackTrace");
-			return new StackTraceElement[0];
-		}
-
-		@Override
-		public boolean equals(Object other) {
-			return this == other;
-		}
-
-		@Override
-		public int hashCode() {
-			call("hashCode");
-			return 0;
-		}
-
-		@Override
-		public String toString() {
-			call("toString");
-			return super.toString();
+		@Async
+		@TopicListener(topic = "asyncNews")
+		void asyncNews(String method) {
+			throw new BrokenException(method);
 		}
 
 	}

@@ -24,6 +24,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.spring.testing.BrokenException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -208,6 +209,32 @@ class LeaderLifecycleTests {
 			public void stop() {
 				super.stop();
 				throw new NoClassDefFoundError("expected by the test");
+			}
+
+		};
+		Part early = new Part("early", 1);
+		Part late = new Part("late", 3);
+		start(early, broken, late);
+		this.election.electOurs();
+		await().until(late::isRunning);
+		this.election.elect("other");
+		await().until(() -> !early.isRunning());
+	}
+
+	@Test
+	void exceptionWhoseMessageFailsNeitherKeepsOthersFromStartingNorFromStopping() {
+		Part broken = new Part("broken", 2) {
+
+			@Override
+			public void start() {
+				super.start();
+				throw new BrokenException("getMessage-checked");
+			}
+
+			@Override
+			public void stop() {
+				super.stop();
+				throw new BrokenException("getMessage-error");
 			}
 
 		};

@@ -25,8 +25,11 @@ import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;
+import io.github.atomixspring.spring.testing.BrokenException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -60,15 +63,16 @@ class LeadershipListenersTests {
 		given(this.node.session()).willReturn(session);
 	}
 
-	@Test
-	void listenerThatFailsIsRevokedBeforeItsRetry() {
+	@ParameterizedTest
+	@ValueSource(strings = { "none", "getMessage", "getMessage-checked", "getMessage-error" })
+	void listenerThatFailsIsRevokedBeforeItsRetry(String fault) {
 		List<String> calls = new CopyOnWriteArrayList<>();
 		this.listeners.add("main", new LeadershipListener() {
 
 			@Override
 			public void onGranted(Leadership leadership) {
 				calls.add("granted");
-				throw new IllegalStateException("expected by the test");
+				throw new BrokenException(fault);
 			}
 
 			@Override
