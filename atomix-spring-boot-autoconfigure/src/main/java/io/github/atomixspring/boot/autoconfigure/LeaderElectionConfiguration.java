@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure;
 import java.time.Duration;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.ShutdownTimeouts;
 import io.github.atomixspring.spring.annotation.LeaderOnlyBeanPostProcessor;
 import io.github.atomixspring.spring.annotation.LeadershipListenerRegistrar;
 import io.github.atomixspring.spring.election.LeaderElections;
@@ -46,9 +47,9 @@ class LeaderElectionConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	LeaderElections atomixLeaderElections(Atomix atomix, AtomixProperties properties,
-			ApplicationEventPublisher publisher, AtomixThreads threads) {
+			ApplicationEventPublisher publisher, AtomixThreads threads, Environment environment) {
 		AtomixProperties.Leader leader = properties.getLeader();
-		Duration timeout = leader.getShutdownTimeout();
+		Duration timeout = new ShutdownTimeouts(environment).ofLeader().orElse(leader.getShutdownTimeout());
 		if (timeout.isNegative()) {
 			throw new InvalidConfigurationException("atomix.leader.shutdown-timeout", timeout,
 					"it must not be negative", "Use a duration with a unit, such as 20s");

@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure;
 import java.time.Duration;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.ShutdownTimeouts;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
@@ -34,10 +35,12 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
@@ -50,14 +53,20 @@ class ListenerConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	MessageListeners atomixMessageListeners(AtomixProperties properties) {
+	MessageListeners atomixMessageListeners(AtomixProperties properties, Environment environment) {
 		AtomixProperties.Listeners listeners = properties.getListeners();
-		Duration timeout = listeners.getShutdownTimeout();
+		Duration timeout = new ShutdownTimeouts(environment).ofListeners().orElse(listeners.getShutdownTimeout());
 		if (timeout.isNegative()) {
 			throw new InvalidConfigurationException("atomix.listeners.shutdown-timeout", timeout,
 					"it must not be negative", "Use a duration with a unit, such as 20s");
 		}
 		return new MessageListeners(timeout, listeners.isAutoStartup());
+	}
+
+	@Bean
+	ApplicationListener<ContextRefreshedEvent> atomixListenersShutdownPhase(Environment environment) {
+		return (event) -> new ShutdownTimeouts(environment).extendPhase(event.getApplicationContext(),
+				MessageListeners.PHASE);
 	}
 
 	@Bean

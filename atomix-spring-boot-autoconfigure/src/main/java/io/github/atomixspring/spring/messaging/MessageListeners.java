@@ -68,12 +68,13 @@ import org.springframework.util.function.SingletonSupplier;
  * {@code @Clustered}. Beans with listener methods are created at startup, even with lazy
  * initialization.
  * <p>
- * The wait for running calls lasts up to {@code atomix.listeners.shutdown-timeout} (20 s)
- * or {@code spring.lifecycle.timeout-per-shutdown-phase}, whichever is shorter. After
- * that, their tasks go to other instances, even if they are still running here, and their
- * open transactions roll back. A commit that has begun gets five more seconds. If a
- * listener method stops its own container or the application, the shutdown does not wait
- * for that method to return. The method's task is delivered again elsewhere.
+ * The wait for running calls lasts up to {@code atomix.listeners.shutdown-timeout} (20
+ * s). Unless you set that property, {@code spring.lifecycle.timeout-per-shutdown-phase}
+ * applies if it is shorter, or exceeds 30 s. After that, their tasks go to other
+ * instances, even if they are still running here, and their open transactions roll back.
+ * A commit that has begun gets five more seconds. If a listener method stops its own
+ * container or the application, the shutdown does not wait for that method to return. The
+ * method's task is delivered again elsewhere.
  *
  * @since 0.1.0
  */

@@ -41,6 +41,9 @@ public class AtomixJobsProperties {
 
 	/**
 	 * Maximum time to wait at shutdown for running jobs before they are interrupted.
+	 * Unless it is set, the longer of spring.lifecycle.timeout-per-shutdown-phase and
+	 * spring.task.scheduling.shutdown.await-termination-period applies if that exceeds 30
+	 * seconds.
 	 */
 	private Duration shutdownTimeout = Duration.ofSeconds(20);
 
