@@ -24,9 +24,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.util.ClassUtils;
 
 /**
  * Finds properties that exist, but do not apply to what the application has meant.
@@ -38,6 +40,10 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 	private static final String SHARED = "atomix.cache.enabled";
 
 	private static final String LOCAL = "atomix.cache.local.enabled";
+
+	private static final String REDIS_EXPIRY = "spring.cache.redis.time-to-live";
+
+	private static final String CAFFEINE_SPEC = "spring.cache.caffeine.spec";
 
 	private static final Pattern FOR_BOTH_CACHES = Pattern
 		.compile(".*\\.(blocking-futures|immediate-puts|keep-on-rollback|load-timeout)");
@@ -65,6 +71,37 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 			.filter((kind) -> !(LOCAL.equals(kind.getKey()) ? local : shared) && !isSet(kind.getKey(), "false"))
 			.map((kind) -> "The properties " + kind.getValue() + " apply to no cache. "
 					+ advice(kind.getKey(), local || shared));
+	}
+
+	/**
+	 * Finds an expiry that was set for the caches that those of Atomix have replaced.
+	 */
+	Stream<String> ofFormerExpiry(Predicate<String> hasBean) {
+		// For Redis, zero or less means that entries never expire.
+		boolean redis = value(REDIS_EXPIRY).matches("[^-]*[1-9].*");
+		boolean caffeine = value(CAFFEINE_SPEC).contains("expireAfter");
+		if (hasBean.test("atomixCacheManager")) {
+			return ((redis || caffeine) && value("atomix.cache.time-to-live").isEmpty())
+					? ofExpiry((redis) ? REDIS_EXPIRY : CAFFEINE_SPEC, "shared", "atomix.cache.time-to-live")
+					: Stream.empty();
+		}
+		return (hasBean.test("atomixCoherentCacheManager") && redis && !caffeine && !mayUseRedis())
+				? ofExpiry(REDIS_EXPIRY, "local", CAFFEINE_SPEC + "=expireAfterWrite=...") : Stream.empty();
+	}
+
+	private static Stream<String> ofExpiry(String property, String kind, String remedy) {
+		return Stream.of("Property '" + property + "' does not apply to " + kind
+				+ " caches, whose entries never expire " + "by default. Set '" + remedy + "', or remove the property");
+	}
+
+	private boolean mayUseRedis() {
+		return isSet("spring.cache.type", "redis") || (value("spring.cache.type").isEmpty()
+				&& ClassUtils.isPresent("org.springframework.data.redis.cache.RedisCacheManager", null));
+	}
+
+	// Unlike the environment, the binder accepts a placeholder that cannot be resolved.
+	private String value(String property) {
+		return Binder.get(this.environment).bind(property, String.class).orElseGet(() -> "");
 	}
 
 	private String advice(String enabled, boolean otherKind) {

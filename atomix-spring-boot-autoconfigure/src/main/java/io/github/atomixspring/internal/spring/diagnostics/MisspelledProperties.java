@@ -155,6 +155,7 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 			.toList();
 		IneffectiveProperties ineffective = new IneffectiveProperties(this.environment, known, set);
 		Stream.concat(ineffective.ofCaches(hasBean), ineffective.ofShortenedNames()).forEach(warnings::add);
+		ineffective.ofFormerExpiry(hasBean).forEach(warnings::add);
 		return warnings;
 	}
 

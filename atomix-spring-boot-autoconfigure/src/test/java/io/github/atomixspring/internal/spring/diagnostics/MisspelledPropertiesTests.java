@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -79,6 +80,30 @@ class MisspelledPropertiesTests {
 	@Test
 	void atomixAsTheCacheTypeGetsAWarning() {
 		assertThat(find("SPRING_CACHE_TYPE", "atomix")).singleElement().asString().contains("atomix.cache.enabled");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = ';',
+			textBlock = """
+					atomixCacheManager;         spring.cache.redis.time-to-live=5m;                                 atomix.cache.time-to-live
+					atomixCacheManager;         spring.cache.redis.timeToLive=5m;                                   atomix.cache.time-to-live
+					atomixCacheManager;         spring.cache.caffeine.spec=maximumSize=9,expireAfterAccess=5m;      atomix.cache.time-to-live
+					atomixCacheManager;         spring.cache.caffeine.spec=maximumSize=9;
+					atomixCacheManager;         spring.cache.redis.time-to-live=0;
+					atomixCacheManager;         spring.cache.redis.time-to-live=5m atomix.cache.time-to-live=1h;
+					atomixCoherentCacheManager; spring.cache.redis.time-to-live=5m spring.cache.type=caffeine;      spring.cache.caffeine.spec
+					atomixCoherentCacheManager; spring.cache.redis.time-to-live=5m spring.cache.type=redis;
+					atomixCoherentCacheManager; spring.cache.redis.time-to-live=5m spring.cache.caffeine.spec=expireAfterWrite=5m;
+					atomixCoherentCacheManager; spring.cache.caffeine.spec=expireAfterWrite=5m;
+					cacheManager;               spring.cache.redis.time-to-live=5m;
+					""")
+	void expiryOfFormerCachesGetsAWarning(String manager, String properties, String remedy) {
+		TestPropertyValues.of(properties.split(" ")).applyTo(this.environment);
+		List<String> warnings = new MisspelledProperties(this.environment, AtomixProperties.class,
+				InvalidConfigurationException::new)
+			.find((type) -> true, manager::equals);
+		assertThat(warnings).hasSize((remedy != null) ? 1 : 0)
+			.allSatisfy((warning) -> assertThat(warning).contains("Property 'spring.cache.", "Set '" + remedy));
 	}
 
 	@Test
