@@ -259,7 +259,7 @@ final class ListenerTask<T> implements Task<T> {
 		return settle(Outcome.FAILED, failure, () -> {
 			if (!isSettled()) {
 				this.log.error("moves " + TaskNames.of(this) + ", which " + reason + ", to the dead-letter queue"
-						+ ((orderingKey() != null) ? KEY_IS_BLOCKED : ""), null);
+						+ ((orderingKey() != null) ? KEY_IS_BLOCKED : ""), failure);
 			}
 			return this.task.deadLetter(failure);
 		});

@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Housekeeping;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.ProblemRegister;
+import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.internal.spring.work.Conclusion;
@@ -358,7 +359,7 @@ final class TaskSettler<T> {
 			task.deadLetter(reason, failure);
 		}
 		else {
-			moveOrDrop(task, reason);
+			moveOrDrop(task, reason, failure);
 		}
 	}
 
@@ -366,11 +367,11 @@ final class TaskSettler<T> {
 	 * Does what the deprecated options {@code maxDeliveries} and {@code deadLetters} ask
 	 * for.
 	 */
-	private void moveOrDrop(ListenerTask<T> task, String reason) {
+	private void moveOrDrop(ListenerTask<T> task, String reason, Throwable cause) {
 		DistributedTaskQueue<T> deadLetters = this.options.deadLetters();
 		if (deadLetters == null) {
-			logger.error(this.listener + " drops " + TaskNames.of(task) + ", which " + reason
-					+ "; there is no dead-letter queue");
+			SafeLog.log(logger::error, this.listener + " drops " + TaskNames.of(task) + ", which " + reason
+					+ "; there is no dead-letter queue", cause);
 			task.acknowledge();
 			return;
 		}
@@ -378,7 +379,7 @@ final class TaskSettler<T> {
 				+ ", to the dead-letter queue '" + deadLetters.name() + "'";
 		Futures.attempt(() -> task.copyTo(deadLetters)).whenComplete((submitted, failure) -> {
 			if (failure == null) {
-				logger.error(text);
+				SafeLog.log(logger::error, text, cause);
 				task.acknowledge();
 			}
 			else {

@@ -88,6 +88,14 @@ class GaveUpTests {
 	}
 
 	@Test
+	void errorOfADeadTaskHasItsExceptionAlthoughTheHandlerLogsNothing(CapturedOutput output) {
+		submit("is invalid");
+		this.runner.run((context) -> awaitDead());
+		assertThat(output).containsSubsequence("to the dead-letter queue", "IllegalArgumentException",
+				"Exports.export");
+	}
+
+	@Test
 	void handlerIsToldOfAnUnreadableTask() {
 		cluster.replica().taskQueue(this.queue, byte[].class).submit(new byte[] { -1 });
 		this.runner.run((context) -> awaitDead());
