@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.annotation;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -92,9 +93,9 @@ public class LeadershipListenerRegistrar
 			Class<?> type = (ScopedProxyUtils.isScopedTarget(bean)) ? null : findType(beanFactory, bean);
 			if (type != null) {
 				Supplier<Object> source = () -> beanFactory.getBean(bean);
-				register(type, OnLeadershipGranted.class, OnLeadershipGranted::election,
+				register(bean, type, OnLeadershipGranted.class, OnLeadershipGranted::election,
 						(method) -> LeadershipListenerMethod.granted(source, method));
-				register(type, OnLeadershipRevoked.class, OnLeadershipRevoked::election,
+				register(bean, type, OnLeadershipRevoked.class, OnLeadershipRevoked::election,
 						(method) -> LeadershipListenerMethod.revoked(source, method));
 			}
 		}
@@ -116,8 +117,8 @@ public class LeadershipListenerRegistrar
 		}
 	}
 
-	private <A extends Annotation> void register(Class<?> type, Class<A> annotationType, Function<A, String> name,
-			Function<Method, LeadershipListenerMethod> factory) {
+	private <A extends Annotation> void register(String bean, Class<?> type, Class<A> annotationType,
+			Function<A, String> name, Function<Method, LeadershipListenerMethod> factory) {
 		if (!PresentAnnotations.contains(type, annotationType)) {
 			return;
 		}
@@ -126,6 +127,7 @@ public class LeadershipListenerRegistrar
 						annotationType));
 		methods.forEach((method, annotation) -> {
 			LeadershipListenerMethod listener = factory.apply(method);
+			listener.checkProxy(Objects.requireNonNull(this.beanFactory).getType(bean));
 			String election = this.names.resolve(name.apply(annotation), listener.toString());
 			this.elections.get().addListener(election, listener);
 		});

@@ -28,6 +28,8 @@
  * do. Such mistakes include annotations on private, static or final methods, and in final
  * classes such as records. They also include names, durations, parameters and return
  * types that cannot work.
+ * <li>A proxy cannot intercept a package-private method that is inherited from another
+ * package. An annotation on it has no effect, and logs a warning at startup.
  * <li>A duration without a unit means milliseconds, and logs a warning at startup.
  * <li>Expressions in names also see beans and the environment, as in
  * <code>"reports-#{environment['spring.application.name']}"</code>.

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.spring.ProxyMethods;
 import io.github.atomixspring.internal.spring.SuspendingFunctions;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnceSupport;
@@ -86,6 +87,7 @@ final class ListenerMethod {
 		this.method = method;
 		this.place = annotation + " on method " + ClassUtils.getQualifiedMethodName(method, type);
 		this.invocable = invocable(method);
+		ProxyMethods.warnIfUnreachable(this.place, method, this.bean.getClass());
 		this.suspending = KotlinDetector.isSuspendingFunction(method);
 		this.advised = new AdvisedMethod(method.getName());
 		if (this.suspending && !ClassUtils.isPresent("kotlinx.coroutines.BuildersKt", getClass().getClassLoader())) {

@@ -220,7 +220,8 @@ public class ClusterScheduledBeanPostProcessor
 			}
 			else if (!this.jobs.get().add(job)) {
 				throw method.invalid("has the name '" + job.name() + "', which another job already uses",
-						"Give each job a unique name. Beans of one class get different names by "
+						"Give each job a unique name. If the jobs must not overlap, also add @Locked with the shared "
+								+ "name, and a maxWait that is longer than a run. Beans of one class get different names by "
 								+ "themselves, unless they are lazy or refresh-scoped");
 			}
 		}

@@ -33,6 +33,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeansException;
+import org.springframework.context.event.EventListener;
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -90,8 +91,19 @@ final class JobAnnotations {
 			boolean isOn = initialDelay.compareTo(Schedule.NEVER) < 0;
 			if (trigger.cron().isEmpty() && (isOn || (single && initialDelay.equals(Schedule.NEVER)))) {
 				String name = (jobs.isEmpty()) ? name(suffix) : name(suffix) + JobDefinition.FURTHER_SCHEDULE + (i + 1);
-				jobs.add(define(name, interval(trigger), initialDelay, work));
+				Schedule schedule = interval(trigger);
+				if (isOn && schedule.interval().equals(Schedule.NEVER) && !this.method.scheduled().isEmpty()) {
+					logger.warn(this.method + " has a @Scheduled that does not repeat. It runs once for the cluster, "
+							+ "and not after a restart. For work at each start, use a method that has only @Scheduled "
+							+ "and @Locked(otherwise = SKIP). For a single run, use @ClusterScheduled(initialDelay = ...) "
+							+ "without @Scheduled");
+				}
+				jobs.add(define(name, schedule, initialDelay, work));
 			}
+		}
+		if (!jobs.isEmpty() && this.method.find(EventListener.class) != null && !this.method.isLocked()) {
+			logger.warn(this.method + " also has @EventListener. Its calls are not runs of the job, so they happen on "
+					+ "each instance, and can overlap a run. Add @Locked with a maxWait that is longer than a run");
 		}
 		return jobs;
 	}

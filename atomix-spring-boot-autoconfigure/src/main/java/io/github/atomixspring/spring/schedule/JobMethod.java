@@ -32,6 +32,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.PresentAnnotations;
+import io.github.atomixspring.internal.spring.ProxyMethods;
 import io.github.atomixspring.internal.spring.SuspendingFunctions;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnceSupport;
@@ -54,6 +55,8 @@ import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
@@ -63,6 +66,9 @@ import org.springframework.util.ClassUtils;
  * A {@link ClusterScheduled} method of a bean, which is called through the bean's proxy.
  */
 final class JobMethod {
+
+	private static final Set<String> LOCKS = Set.of(Locked.class.getName(), ClusterConcurrencyLimit.class.getName(),
+			"net.javacrumbs.shedlock.spring.annotation.SchedulerLock");
 
 	private final Supplier<Object> bean;
 
@@ -105,6 +111,7 @@ final class JobMethod {
 		if (AopUtils.isCglibProxy(instance) && Modifier.isFinal(this.method.getModifiers())) {
 			throw invalid("is final, and its bean has a proxy", "Make the method overridable");
 		}
+		ProxyMethods.warnIfUnreachable(toString(), this.method, instance.getClass());
 		boolean suspending = KotlinDetector.isSuspendingFunction(this.method);
 		if (suspending && !ClassUtils.isPresent("kotlinx.coroutines.BuildersKt", getClass().getClassLoader())) {
 			throw invalid("is a suspending function", "Add the dependency kotlinx-coroutines-core");
@@ -146,6 +153,15 @@ final class JobMethod {
 	<A extends Annotation> @Nullable A find(Class<A> annotation) {
 		A found = AnnotatedElementUtils.findMergedAnnotation(this.method, annotation);
 		return (found != null) ? found : AnnotatedElementUtils.findMergedAnnotation(this.type, annotation);
+	}
+
+	/**
+	 * Returns whether a lock keeps other calls of the method from overlapping a run.
+	 */
+	boolean isLocked() {
+		return Stream.of(this.method, this.type)
+			.flatMap((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).stream())
+			.anyMatch((annotation) -> LOCKS.contains(annotation.getType().getName()));
 	}
 
 	Set<Scheduled> scheduled() {

@@ -20,13 +20,18 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.spring.annotation.Locked;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ReflectionUtils;
 
@@ -50,11 +55,7 @@ class JobAnnotationsTests {
 			mixed;        job: cron @daily (UTC), job~1: one run after 1s, job~3: fixed rate 5s
 			""")
 	void scheduleIsRead(String name, String expected) {
-		Method method = ReflectionUtils.findMethod(Forms.class, name);
-		List<JobDefinition> jobs = new JobAnnotations(
-				new JobMethod(new Forms(), Forms::new, Forms.class, Forms.class, method), (text) -> text)
-			.read("", JobRun::ensureHeld);
-		assertThat(jobs)
+		assertThat(read(name))
 			.extracting((job) -> job.name() + ": " + job.schedule()
 					+ ((job.settings().initialDelay().isZero()) ? ""
 							: " after " + Schedule.print(job.settings().initialDelay())))
@@ -68,7 +69,67 @@ class JobAnnotationsTests {
 		assertThat(output).containsOnlyOnce("no unit").contains("'timeout'", "30s");
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = ';', textBlock = """
+			once;       not after a restart
+			neverAgain; not after a restart
+			mixed;      not after a restart
+			onEvent;    @EventListener
+			""")
+	@ExtendWith(OutputCaptureExtension.class)
+	void formerRunAtEachStartIsAWarning(String name, String warning, CapturedOutput output) {
+		read(name);
+		assertThat(output).containsOnlyOnce(warning).contains("Forms." + name, "@Locked");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "zone", "neverAtAll", "microseconds", "onceInTheCluster", "manual", "lockedOnEvent",
+			"shedLockOnEvent", "onlyOnEvent" })
+	@ExtendWith(OutputCaptureExtension.class)
+	void jobThatRunsAsItSaysIsNoWarning(String name, CapturedOutput output) {
+		read(name);
+		assertThat(output).doesNotContain("Forms." + name);
+	}
+
+	private static List<JobDefinition> read(String name) {
+		Method method = ReflectionUtils.findMethod(Forms.class, name);
+		return new JobAnnotations(new JobMethod(new Forms(), Forms::new, Forms.class, Forms.class, method),
+				(text) -> text)
+			.read("", JobRun::ensureHeld);
+	}
+
 	static class Forms {
+
+		@ClusterScheduled(name = "job", initialDelay = "1s")
+		void onceInTheCluster() {
+		}
+
+		@Scheduled(initialDelayString = "36500d")
+		@ClusterScheduled("job")
+		void manual() {
+		}
+
+		@EventListener(ApplicationReadyEvent.class)
+		@ClusterScheduled(name = "job", fixedDelay = "1h")
+		void onEvent() {
+		}
+
+		@EventListener(ApplicationReadyEvent.class)
+		@ClusterScheduled(name = "job", fixedDelay = "1h")
+		@Locked("job")
+		void lockedOnEvent() {
+		}
+
+		@EventListener(ApplicationReadyEvent.class)
+		@ClusterScheduled(name = "job", fixedDelay = "1h")
+		@SchedulerLock(name = "job")
+		void shedLockOnEvent() {
+		}
+
+		@EventListener(ApplicationReadyEvent.class)
+		@ClusterScheduled(name = "job", cron = "-")
+		void onlyOnEvent() {
+		}
 
 		@ClusterScheduled(name = "job", fixedRate = "5000", timeout = "30")
 		void hasty() {

@@ -23,6 +23,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.spring.ProxyMethods;
 import io.github.atomixspring.internal.spring.election.listener.BeanCallback;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
@@ -30,6 +31,7 @@ import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
 import io.github.atomixspring.spring.annotation.OnLeadershipRevoked;
 import io.github.atomixspring.spring.election.Leadership;
 import io.github.atomixspring.spring.election.LeadershipListener;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.Ordered;
@@ -50,6 +52,8 @@ public abstract class LeadershipListenerMethod implements LeadershipListener, Be
 	private final String place;
 
 	private final boolean revocation;
+
+	private volatile boolean warned;
 
 	private LeadershipListenerMethod(Supplier<Object> bean, Method method, Class<? extends Annotation> annotation) {
 		this.bean = bean;
@@ -99,8 +103,18 @@ public abstract class LeadershipListenerMethod implements LeadershipListener, Be
 		}
 	}
 
+	/**
+	 * Warns once if the bean has a proxy that cannot override the method.
+	 * @param receiver the class of the bean, which lacks the proxy until a lazy bean is
+	 * created
+	 */
+	public void checkProxy(@Nullable Class<?> receiver) {
+		this.warned = this.warned || ProxyMethods.warnIfUnreachable(this.place, this.method, receiver);
+	}
+
 	void invoke(Leadership leadership) {
 		Object target = this.bean.get();
+		checkProxy(target.getClass());
 		Method invocable = AopUtils.selectInvocableMethod(this.method, target.getClass());
 		ReflectionUtils.makeAccessible(invocable);
 		try {

@@ -17,11 +17,11 @@
 package io.github.atomixspring.internal.spring.guard;
 
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.spring.ProxyMethods;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -70,13 +70,11 @@ public final class EarlyProxies {
 	}
 
 	private static boolean passesOn(Object proxy, Method method) {
-		boolean overridable = (method.getModifiers() & (Modifier.PRIVATE | Modifier.FINAL)) == 0;
 		if (AopUtils.isCglibProxy(proxy)) {
-			return overridable && ((method.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0
-					|| method.getDeclaringClass().getPackage() == proxy.getClass().getPackage());
+			return ProxyMethods.isOverridable(method, proxy.getClass());
 		}
 		boolean exposed = ClassUtils.hasMethod(proxy.getClass(), method);
-		if (!exposed && overridable) {
+		if (!exposed && ProxyMethods.isOverridable(method, method.getDeclaringClass())) {
 			LogFactory.getLog(EarlyProxies.class)
 				.warn("The method " + ClassUtils.getQualifiedMethodName(method) + " runs without transactions and "
 						+ "other advice, because the proxy of its bean does not expose it. Declare the method in an "

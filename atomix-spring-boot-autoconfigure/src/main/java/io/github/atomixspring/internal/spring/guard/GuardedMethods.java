@@ -32,6 +32,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.PresentAnnotations;
+import io.github.atomixspring.internal.spring.ProxyMethods;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.Otherwise;
 
@@ -175,6 +176,10 @@ public final class GuardedMethods<A extends Annotation> {
 		MethodIntrospector.MetadataLookup<List<GuardedMethod<A>>> lookup = (method) -> {
 			List<GuardedMethod<A>> guards = find(method, type);
 			guards.forEach(this::check);
+			// The annotation of a subclass does not mean what its superclass hides.
+			if (!ProxyMethods.isOverridable(method, type) && !find(method, method.getDeclaringClass()).isEmpty()) {
+				guards.forEach((guard) -> this.warnings.once(ProxyMethods.warning(guard.describe())));
+			}
 			return (guards.isEmpty()) ? null : guards;
 		};
 		return Set.copyOf(MethodIntrospector.selectMethods(type, lookup).values());
