@@ -30,7 +30,7 @@ class LoginCodeService {
 		this.gateway = gateway;
 	}
 
-	@RateLimited(name = "login-code-#{#email}", limit = 3, period = "1h")
+	@RateLimited(name = "login-code-#{#email.toLowerCase()}", limit = 3, period = "1h")
 	void sendCode(String email, String code) {
 		this.gateway.send(new Mail(email, "Your login code is " + code));
 	}

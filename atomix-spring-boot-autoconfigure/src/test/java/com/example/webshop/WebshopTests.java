@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 
 import io.github.atomixspring.Atomix;
@@ -30,10 +31,12 @@ import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheAutoConfigurat
 import io.github.atomixspring.boot.autoconfigure.integration.AtomixIntegrationAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.shedlock.AtomixShedLockAutoConfiguration;
+import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.group.DistributedGroup;
 import io.github.atomixspring.group.LocalGroupMember;
 import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.limit.PermitNotAcquiredException;
@@ -47,12 +50,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.annotation.EnableCaching;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.ArgumentMatchers.longThat;
 import static org.mockito.BDDMockito.given;
@@ -160,7 +166,7 @@ class WebshopTests {
 				codes.sendCode("ann@example.com", "1234");
 			}
 			assertThatExceptionOfType(PermitNotAcquiredException.class)
-				.isThrownBy(() -> codes.sendCode("ann@example.com", "1234"));
+				.isThrownBy(() -> codes.sendCode("Ann@example.com", "1234"));
 			context.getBean(Newsletter.class).invite(7, "bob@example.com");
 			then(this.gateway).should(times(4)).send(any());
 		});
@@ -217,12 +223,37 @@ class WebshopTests {
 	}
 
 	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void failuresThatAreRetriedAreLogged(CapturedOutput output) {
+		willThrow(new IllegalStateException("Receipt refused")).willDoNothing().given(this.gateway).send(MAIL);
+		given(this.gateway.sendAsync(MAIL))
+			.willReturn(CompletableFuture.failedFuture(new IllegalStateException("Reminder refused")))
+			.willReturn(CompletableFuture.completedFuture(null));
+		this.runner.withUserConfiguration(ReminderMails.class).run((context) -> {
+			context.getBean(Atomix.class).taskQueue("receipts", Mail.class).submit(MAIL);
+			context.getBean(Atomix.class).taskQueue("reminders", Mail.class).submit(MAIL);
+			await().untilAsserted(() -> then(this.gateway).should(times(2)).send(MAIL));
+			await().untilAsserted(() -> then(this.gateway).should(times(2)).sendAsync(MAIL));
+		});
+		assertThat(output).contains("Receipt refused", "Reminder refused");
+	}
+
+	@Test
+	void supportHearsOfATaskThatCannotBeRead() {
+		Task<?> unreadable = mock();
+		given(unreadable.id()).willReturn(7L);
+		given(unreadable.value()).willThrow(CodecException.class);
+		new ReminderMails(this.gateway).mailErrors().gaveUp(unreadable, new IllegalStateException());
+		then(this.gateway).should().send(new Mail("support@example.com", "Task 7 is dead"));
+	}
+
+	@Test
 	void supportHearsOfADeadTask() {
 		willThrow(new IllegalArgumentException("No such mailbox")).given(this.gateway).send(MAIL);
 		this.runner.withUserConfiguration(ReminderMails.class).run((context) -> {
 			context.getBean(Atomix.class).taskQueue("receipts", Mail.class).submit(MAIL);
 			await().untilAsserted(
-					() -> then(this.gateway).should().send(new Mail("support@example.com", "Not sent: " + MAIL)));
+					() -> then(this.gateway).should().send(argThat((mail) -> mail.to().startsWith("support"))));
 		});
 	}
 

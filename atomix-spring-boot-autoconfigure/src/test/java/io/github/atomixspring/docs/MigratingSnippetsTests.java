@@ -27,11 +27,22 @@ import java.util.concurrent.Future;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
+import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
 import io.github.atomixspring.spring.annotation.OnLeadershipRevoked;
+import io.github.atomixspring.spring.election.LeaderElections;
+import io.github.atomixspring.spring.election.Leadership;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -62,6 +73,44 @@ class MigratingSnippetsTests {
 		finally {
 			mailImport.executor.shutdownNow();
 		}
+	}
+
+	@Test
+	@Tag("full-length")
+	@ExtendWith(OutputCaptureExtension.class)
+	void workOfALeaderSelectorThatThrowsIsLoggedAndBeginsAgain(CapturedOutput output) {
+		MailImport mailImport = new MailImport();
+		mailImport.failing = true;
+		try {
+			SharedNode.contextRunner()
+				.withBean(MailImport.class, () -> mailImport)
+				.run((context) -> await().until(() -> mailImport.running));
+			assertThat(output).contains("The mailbox is gone");
+		}
+		finally {
+			mailImport.executor.shutdownNow();
+		}
+	}
+
+	@Test
+	@Tag("full-length")
+	void nextLeaderWaitsForTheWorkOfALeaderSelector() {
+		MailImport mailImport = new MailImport();
+		mailImport.cleanUp = new CompletableFuture<>();
+		SharedNode.contextRunner().withBean(MailImport.class, () -> mailImport).run((context) -> {
+			try {
+				await().until(() -> mailImport.running);
+				DistributedLeaderElection election = SingleMember.atomix().election("mail-import");
+				Object leadership = election.leadership();
+				mailImport.elections.stepDown("mail-import");
+				await().until(() -> mailImport.interrupted);
+				await().during(Duration.ofMillis(500)).until(() -> election.leadership().equals(leadership));
+			}
+			finally {
+				mailImport.cleanUp.complete(null);
+			}
+		});
+		mailImport.executor.shutdownNow();
 	}
 
 	static class Stock {
@@ -103,7 +152,16 @@ class MigratingSnippetsTests {
 
 	static class MailImport {
 
+		private static final Log logger = LogFactory.getLog(MailImport.class);
+
 		private final ExecutorService executor = Executors.newSingleThreadExecutor();
+
+		@Autowired
+		private LeaderElections elections;
+
+		private volatile CompletableFuture<?> cleanUp = CompletableFuture.completedFuture(null);
+
+		private volatile boolean failing;
 
 		private volatile boolean running;
 
@@ -113,8 +171,18 @@ class MigratingSnippetsTests {
 
 		// tag::curator-selector[]
 		@OnLeadershipGranted("mail-import")
-		void start() {
-			this.work = this.executor.submit(this::importMailUntilInterrupted);
+		void start(Leadership leadership) {
+			this.work = this.executor.submit(() -> {
+				try (Registration running = leadership.beginWork(); Registration binding = leadership.bind()) {
+					importMailUntilInterrupted();
+				}
+				catch (Throwable ex) {
+					logger.warn("The import has failed", ex);
+				}
+				if (leadership.isLeader()) {
+					this.elections.stepDown("mail-import");
+				}
+			});
 		}
 
 		@OnLeadershipRevoked("mail-import")
@@ -124,12 +192,17 @@ class MigratingSnippetsTests {
 		// end::curator-selector[]
 
 		private void importMailUntilInterrupted() {
+			if (this.failing) {
+				this.failing = false;
+				throw new IllegalStateException("The mailbox is gone");
+			}
 			this.running = true;
 			try {
 				new CountDownLatch(1).await();
 			}
 			catch (InterruptedException ex) {
 				this.interrupted = true;
+				this.cleanUp.join();
 			}
 		}
 

@@ -33,7 +33,7 @@ public class AtomixOrderWorkers {
 		this.mailer = mailer;
 	}
 
-	@TaskListener(queue = "confirmations", concurrency = "8", maxAttempts = "11", backoff = "3s")
+	@TaskListener(queue = "confirmations", concurrency = "8", maxAttempts = "11", backoff = "1m", maxBackoff = "12h")
 	void confirm(AtomixOrders.Confirmation task) {
 		this.mailer.sendConfirmation(task.orderId(), task.address());
 	}

@@ -30,6 +30,8 @@ import io.github.atomixspring.boot.test.AutoConfigureAtomix;
 import io.github.atomixspring.boot.test.TestWork;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
+import io.github.atomixspring.messaging.TaskDetails;
+import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.JobInfo;
@@ -43,6 +45,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -100,10 +103,12 @@ class MigratedApplicationTests {
 
 	@Test
 	void ordersAreConfirmedRemindedAndReported(@Autowired AtomixOrders orders, @Autowired RecordingMailer mailer,
-			@Autowired ClusterJobs jobs, @Autowired @Primitive("reminders") DistributedTaskQueue<Long> reminders) {
+			@Autowired ClusterJobs jobs, @Autowired TestWork work,
+			@Autowired @Primitive("reminders") DistributedTaskQueue<Long> reminders) {
 		orders.placed(1, "a@example.com", Instant.now().plus(Duration.ofDays(3)));
 		orders.placed(2, "b@example.com", Instant.now().plusSeconds(1));
 		orders.paid(1);
+		assertThat(work.runDelayed("confirmations")).as("retries").isOne();
 		orders.subscribe(17, "*/5 * * * * *", ZoneId.of("Europe/Berlin"));
 		orders.subscribe(18, "0 8 * * 1", ZoneId.of("Europe/Berlin"));
 		await().atMost(Duration.ofMinutes(1))
@@ -123,6 +128,25 @@ class MigratedApplicationTests {
 		reminders.placed(9, Instant.now());
 		assertThat(work.runDelayed("payment-reminders")).isOne();
 		assertThat(mailer.mails()).containsOnlyOnce("reminder 9");
+	}
+
+	@Test
+	void secondJobWithTheSameIdIsIgnored(@Autowired ClusterJobs jobs, @Autowired TestWork work) {
+		AtomixOrders orders = new AtomixOrders(this.atomix.taskQueue("unread", AtomixOrders.Confirmation.class),
+				this.atomix.taskQueue("repeated", Long.class), jobs);
+		orders.placed(5, "a@example.com", Instant.now().plus(Duration.ofDays(3)));
+		orders.placed(5, "a@example.com", Instant.now());
+		assertThat(work.tasks("repeated")).extracting(TaskDetails::state).containsExactly(TaskState.DELAYED);
+	}
+
+	@Test
+	void rollbackLeavesNoReminder(@Autowired AtomixPaymentReminders reminders, @Autowired TestWork work,
+			@Autowired TransactionTemplate transactions) {
+		transactions.executeWithoutResult((transaction) -> {
+			reminders.placed(10, Instant.now().plus(Duration.ofDays(3)));
+			transaction.setRollbackOnly();
+		});
+		assertThat(work.tasks("payment-reminders")).isEmpty();
 	}
 
 	private void awaitEntries(String... entries) {

@@ -29,7 +29,7 @@ import org.springframework.util.Assert;
  * in which it is a candidate acts as a role of the same name. Endpoints with that role
  * are started when this instance is elected, and stopped when its leadership ends. If the
  * instance shuts down or steps down, they are stopped before another leader can be
- * elected.
+ * elected, unless the application's event multicaster has an executor.
  * <p>
  * After a crash, another instance takes over after the session timeout.
  * <ul>
