@@ -98,6 +98,17 @@ final class FencedTransaction {
 		this.enclosing.forEach(this::enter);
 	}
 
+	/**
+	 * Lets the application's own first read begin the snapshot, since it may wait for the
+	 * lock of a row before. Call it before the application has used the transaction.
+	 */
+	void forgetReads() {
+		// The committed tokens keep former holders out until the rows are locked again.
+		if ((!this.rows.isEmpty() || !this.borrowed.isEmpty()) && this.database.endSnapshot()) {
+			this.enclosing.forEach(this::enter);
+		}
+	}
+
 	// Also if the row was taken before: a rollback to a savepoint may have freed it.
 	private void enter(Fence fence) {
 		if (fence.isReleased()) {
@@ -243,6 +254,12 @@ final class FencedTransaction {
 		 * @return the token of the row
 		 */
 		long take(Fence fence);
+
+		/**
+		 * Commits the work so far if its reads have fixed what the transaction sees.
+		 * @return whether it has committed, which frees the rows
+		 */
+		boolean endSnapshot();
 
 		/**
 		 * Tells why a fence is rejected.

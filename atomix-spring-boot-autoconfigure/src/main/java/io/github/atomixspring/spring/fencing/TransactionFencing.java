@@ -36,11 +36,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  *
  * @param table the table in its database
  * @param transactions the listener of the manager
+ * @param mayUseJpa false if the manager is one of plain JDBC
  * @param routing reports statements if the first one chooses the database, or null
  * @param foreignTokens recognizes the tokens of other clusters, or null
  */
-record TransactionFencing(FenceTable table, WorkTransactions transactions, @Nullable LazyRouting routing,
-		@Nullable ForeignTokens foreignTokens) implements WorkTransactions.Fencing {
+record TransactionFencing(FenceTable table, WorkTransactions transactions, boolean mayUseJpa,
+		@Nullable LazyRouting routing, @Nullable ForeignTokens foreignTokens) implements WorkTransactions.Fencing {
 
 	@Override
 	public void beforeBegin() {
@@ -61,8 +62,11 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, @Null
 						TransactionSynchronizationManager.getResource(this.table.dataSource())));
 		TransactionSynchronizationManager.registerSynchronization(new Completion(transaction));
 		transaction.begin();
-		LockedEntities.refreshAfterFencing();
-		manualLocks.forEach(CallerLocks.Hold::fenced);
+		boolean refreshed = LockedEntities.refreshAfterFencing(() -> manualLocks.forEach(CallerLocks.Hold::fenced));
+		// A manager of plain JDBC may share the connection of an outer JPA transaction.
+		if (refreshed && this.mayUseJpa) {
+			transaction.forgetReads();
+		}
 	}
 
 	@Override
@@ -108,6 +112,11 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, @Null
 				this.foreignTokens.accepted(this.table, fence);
 			}
 			return greatest;
+		}
+
+		@Override
+		public boolean endSnapshot() {
+			return this.table.endSnapshot(holder().getConnection());
 		}
 
 		private ConnectionHolder holder() {

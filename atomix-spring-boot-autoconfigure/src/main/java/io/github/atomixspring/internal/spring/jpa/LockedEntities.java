@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.spring.jpa;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -49,6 +50,9 @@ public final class LockedEntities {
 	private static final ThreadLocal<@Nullable Boolean> acquiring = new ThreadLocal<>();
 
 	private static final ThreadLocal<@Nullable Scope> innermost = new ThreadLocal<>();
+
+	/** Notes whether the refreshes after fencing have found entities. */
+	private static final ThreadLocal<@Nullable AtomicBoolean> found = new ThreadLocal<>();
 
 	private final boolean enabled;
 
@@ -150,12 +154,19 @@ public final class LockedEntities {
 	/**
 	 * Refreshes the entities of a transaction that has just locked its fence rows. A
 	 * former holder may have committed between the grant of the lock and now.
+	 * @param ofOtherLocks runs the results of {@link #newRefreshAfterFencing}
+	 * @return whether that may have read from the database
 	 */
-	public static void refreshAfterFencing() {
-		Scope scope = innermost.get();
-		if (scope != null) {
-			scope.refreshAfterFencing();
+	public static boolean refreshAfterFencing(Runnable ofOtherLocks) {
+		AtomicBoolean entities = new AtomicBoolean();
+		try (Registration binding = ThreadLocals.bind(found, entities)) {
+			Scope scope = innermost.get();
+			if (scope != null) {
+				scope.refreshAfterFencing();
+			}
+			ofOtherLocks.run();
 		}
+		return entities.get();
 	}
 
 	/**
@@ -207,6 +218,10 @@ public final class LockedEntities {
 		void refreshAfterFencing() {
 			for (BoundEntityManager manager : BoundEntityManager.all()) {
 				if (manager.isInTransaction() && this.fenced.add(manager.factory())) {
+					AtomicBoolean entities = found.get();
+					if (entities != null && manager.mayHaveEntities()) {
+						entities.set(true);
+					}
 					manager.refresh(this.warnings);
 				}
 			}
