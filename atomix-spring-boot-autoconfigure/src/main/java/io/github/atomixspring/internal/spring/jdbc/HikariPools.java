@@ -117,7 +117,8 @@ public final class HikariPools {
 		if (ownUser) {
 			properties.keySet().removeAll(List.of("user", "username", "password"));
 		}
-		return new DriverDataSource(url, pool.getDriverClassName(), properties, pool.getUsername(), pool.getPassword());
+		return OwnLoginTimeout.onlyForLogins(new DriverDataSource(url, pool.getDriverClassName(), properties,
+				pool.getUsername(), pool.getPassword()), pool.getDataSourceProperties(), url);
 	}
 
 	/**

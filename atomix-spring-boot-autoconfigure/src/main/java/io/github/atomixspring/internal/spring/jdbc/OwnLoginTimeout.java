@@ -16,9 +16,13 @@
 
 package io.github.atomixspring.internal.spring.jdbc;
 
+import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
@@ -33,6 +37,10 @@ public final class OwnLoginTimeout extends DelegatingDataSource {
 
 	/** Long enough for a slow login, and short enough to try again within a lease. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+	private static final String SOCKET_TIMEOUT = "socketTimeout";
+
+	private static final Pattern SOCKET_TIMEOUT_IN_URL = Pattern.compile("[?&]" + SOCKET_TIMEOUT + "=(\\d+)");
 
 	private volatile int seconds;
 
@@ -50,15 +58,35 @@ public final class OwnLoginTimeout extends DelegatingDataSource {
 		Properties own = new Properties();
 		own.putAll(properties);
 		String seconds = Long.toString(TIMEOUT.toSeconds());
+		String millis = Long.toString(TIMEOUT.toMillis());
 		switch (DatabaseDriver.fromJdbcUrl(url)) {
 			case POSTGRESQL, SQLSERVER -> own.putIfAbsent("loginTimeout", seconds);
-			case MARIADB, MYSQL -> own.putIfAbsent("connectTimeout", Long.toString(TIMEOUT.toMillis()));
+			case MARIADB -> own.putIfAbsent("connectTimeout", millis);
+			case MYSQL -> {
+				own.putIfAbsent("connectTimeout", millis);
+				// That property does not cover the handshake.
+				own.put(SOCKET_TIMEOUT, own.get("connectTimeout"));
+			}
 			case ORACLE -> own.putIfAbsent("oracle.jdbc.loginTimeout", seconds);
 			default -> {
 				// Other drivers keep the timeout of the application.
 			}
 		}
 		return own;
+	}
+
+	/**
+	 * Gives statements the socket timeout of the application back, where {@link #addTo}
+	 * has replaced it for the login.
+	 * @param properties the properties of the application's connections
+	 */
+	static DataSource onlyForLogins(DataSource driver, Properties properties, String url) {
+		if (DatabaseDriver.fromJdbcUrl(url) != DatabaseDriver.MYSQL) {
+			return driver;
+		}
+		Matcher inUrl = SOCKET_TIMEOUT_IN_URL.matcher(url);
+		Object millis = properties.getOrDefault(SOCKET_TIMEOUT, inUrl.find() ? inUrl.group(1) : "0");
+		return new StatementTimeout(driver, Integer.parseInt(millis.toString().trim()));
 	}
 
 	@Override
@@ -69,6 +97,32 @@ public final class OwnLoginTimeout extends DelegatingDataSource {
 	@Override
 	public void setLoginTimeout(int seconds) {
 		this.seconds = seconds;
+	}
+
+	private static final class StatementTimeout extends DelegatingDataSource {
+
+		private final int millis;
+
+		StatementTimeout(DataSource driver, int millis) {
+			super(driver);
+			this.millis = millis;
+		}
+
+		@Override
+		public Connection getConnection() throws SQLException {
+			return apply(super.getConnection());
+		}
+
+		@Override
+		public Connection getConnection(String username, String password) throws SQLException {
+			return apply(super.getConnection(username, password));
+		}
+
+		private Connection apply(Connection connection) throws SQLException {
+			connection.setNetworkTimeout(Runnable::run, this.millis);
+			return connection;
+		}
+
 	}
 
 }
