@@ -22,32 +22,19 @@ import java.sql.SQLException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The transaction that a getter such as {@link Connection#getSchema} begins on PostgreSQL
- * if the pool has no auto-commit. Most pools would pass it on to the next borrower, so it
- * is rolled back on close. Close it only right before the connection returns to its pool.
- * <p>
- * A transaction that was open before is the application's, and is left alone. A rollback
- * could undo the schema of its tenant.
+ * The transaction that a connection without auto-commit begins outside of Spring's
+ * transactions, with a query or with a getter such as {@link Connection#getSchema}. Most
+ * pools would pass it and its snapshot on to the next borrower, so it is committed on
+ * close. A rollback could undo the schema that a wrapper has set for its tenant.
+ *
+ * @param connection the connection that may have such a transaction
  */
-public final class ImplicitTransaction implements AutoCloseable {
-
-	private final Connection connection;
-
-	private final boolean own;
-
-	/**
-	 * Creates an instance, before the getters are called.
-	 */
-	public ImplicitTransaction(Connection connection) throws SQLException {
-		this.connection = connection;
-		this.own = !connection.getAutoCommit() && !TransactionSynchronizationManager.isActualTransactionActive()
-				&& PhysicalConnection.isIdlePostgres(connection);
-	}
+public record ImplicitTransaction(Connection connection) implements AutoCloseable {
 
 	@Override
 	public void close() throws SQLException {
-		if (this.own) {
-			this.connection.rollback();
+		if (!this.connection.getAutoCommit() && !TransactionSynchronizationManager.isActualTransactionActive()) {
+			this.connection.commit();
 		}
 	}
 

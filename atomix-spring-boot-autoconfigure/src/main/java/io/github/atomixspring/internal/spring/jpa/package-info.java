@@ -17,6 +17,11 @@
 /**
  * Keeps JPA entities current under locks. The refresh of entities and the warnings about
  * stale ones belong here.
+ * <p>
+ * This package is frozen. It depends on the internals of Hibernate and on the habits of
+ * drivers, pools and their wrappers, and changes for one of them have repeatedly broken
+ * another. Change it only to follow Hibernate, or to correct a wrong result that a test
+ * shows. Then run its tests on PostgreSQL, MariaDB and MySQL.
  */
 @NullMarked
 package io.github.atomixspring.internal.spring.jpa;

@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.spring.jdbc;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AutoClose;
@@ -30,8 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
 
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
@@ -47,7 +47,7 @@ class ImplicitTransactionTests {
 	private final DatabaseServer server = new DatabaseServer();
 
 	@Test
-	void transactionOfAGetterIsRolledBack() throws Exception {
+	void transactionOfAGetterIsEnded() throws Exception {
 		try (Connection connection = connect()) {
 			readSchema(connection);
 			assertThat(connection.unwrap(BaseConnection.class).getTransactionState()).isEqualTo(TransactionState.IDLE);
@@ -64,13 +64,18 @@ class ImplicitTransactionTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { SQLFeatureNotSupportedException.class, UnsupportedOperationException.class,
-			AbstractMethodError.class })
-	void driverThatCannotBeUnwrappedIsLeftAlone(Class<? extends Throwable> failure) throws SQLException {
+	@ValueSource(booleans = { true, false })
+	void autoCommitAndATransactionOfSpringAreLeftAlone(boolean autoCommit) throws SQLException {
 		Connection connection = mock();
-		given(connection.isWrapperFor(any())).willThrow(failure);
-		readSchema(connection);
-		then(connection).should(never()).rollback();
+		given(connection.getAutoCommit()).willReturn(autoCommit);
+		TransactionSynchronizationManager.setActualTransactionActive(!autoCommit);
+		try {
+			readSchema(connection);
+		}
+		finally {
+			TransactionSynchronizationManager.setActualTransactionActive(false);
+		}
+		then(connection).should(never()).commit();
 	}
 
 	private Connection connect() throws Exception {
