@@ -23,6 +23,7 @@
 		<argLine>-Djunit.jupiter.extensions.autodetection.enabled=true</argLine>
 		<!-- So that the longest do not come last. -->
 		<failsafe.runOrder>alphabetical</failsafe.runOrder>
+		<test.shared-sources.skip>false</test.shared-sources.skip>
 	</properties>
 	<dependencies>
 		<dependency>

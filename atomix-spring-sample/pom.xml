@@ -14,6 +14,8 @@
 		<surefire.forkCount>2</surefire.forkCount>
 		<!-- The tests mostly wait for their processes. -->
 		<failsafe.forkCount>3</failsafe.forkCount>
+		<test.shared-sources.skip>false</test.shared-sources.skip>
+		<test.first-port>9000</test.first-port>
 	</properties>
 	<dependencies>
 		<dependency>

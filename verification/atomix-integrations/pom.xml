@@ -14,6 +14,8 @@
 		<!-- All its tests are slow ones. -->
 		<surefire.failIfNoTests>false</surefire.failIfNoTests>
 		<jar.skipIfEmpty>true</jar.skipIfEmpty>
+		<test.shared-sources.skip>false</test.shared-sources.skip>
+		<test.first-port>6000</test.first-port>
 	</properties>
 	<dependencies>
 		<dependency>

@@ -32,6 +32,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.testing.FreePorts;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -134,8 +135,8 @@ class KafkaListenerTests {
 	void fixedMembersWithoutAMajorityLoseNoRecord(@TempDir Path directory) {
 		ApplicationContextRunner members = new ApplicationContextRunner().withUserConfiguration(ShopDatabase.Shop.class)
 			.withPropertyValues("atomix.cluster.name=shop",
-					"atomix.cluster.members=a=127.0.0.1:%d,b=127.0.0.1:%d".formatted(ShopDatabase.freePort(),
-							ShopDatabase.freePort()),
+					"atomix.cluster.members=a=127.0.0.1:%d,b=127.0.0.1:%d".formatted(FreePorts.find(),
+							FreePorts.find()),
 					"atomix.storage.directory=" + directory + "/${atomix.node.id}",
 					"atomix.session.operation-timeout=1s");
 		ApplicationContextRunner second = members.withPropertyValues("atomix.node.id=b");

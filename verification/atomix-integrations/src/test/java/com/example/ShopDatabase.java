@@ -16,18 +16,13 @@
 
 package com.example;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.testing.FreePorts;
 import org.h2.tools.Server;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -45,17 +40,9 @@ final class ShopDatabase implements AutoCloseable {
 
 	static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-	// Below the ports of the other modules' tests, which CI runs at the same time, and
-	// those that the system and a node with a registry choose at random.
-	private static final int FIRST_PORT = 7_000;
-
-	private static final int PORTS = 1_000;
-
-	private static final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
-
 	private final String name = "mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
 
-	private final int port = freePort();
+	private final int port = FreePorts.find();
 
 	private Server server;
 
@@ -66,28 +53,6 @@ final class ShopDatabase implements AutoCloseable {
 					"sa", "")
 			.close();
 		start();
-	}
-
-	/**
-	 * Returns a port that is still free after an outage. A port looks free until its
-	 * server has started, so tests that run at the same time take the ports in turn.
-	 */
-	static int freePort() {
-		return IntStream.generate(() -> FIRST_PORT + turn.getAndIncrement() % PORTS)
-			.limit(PORTS)
-			.filter(ShopDatabase::isFree)
-			.findFirst()
-			.orElseThrow();
-	}
-
-	private static boolean isFree(int port) {
-		try {
-			new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
-			return true;
-		}
-		catch (IOException ex) {
-			return false;
-		}
 	}
 
 	ApplicationContextRunner shop() {

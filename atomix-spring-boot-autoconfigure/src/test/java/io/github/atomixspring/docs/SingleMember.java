@@ -24,8 +24,8 @@ import java.util.List;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -55,7 +55,7 @@ public class SingleMember implements BeforeAllCallback {
 	 * Finds a port of the loopback interface that nobody uses.
 	 */
 	static int freePort() {
-		return FreePort.find();
+		return FreePorts.find();
 	}
 
 	/**

@@ -35,8 +35,8 @@ import java.util.stream.IntStream;
 import com.example.counter.CounterApplication;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.spring.election.LeaderElections;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -79,7 +79,7 @@ class WithoutDatabaseIntegrationTests {
 	void start(@TempDir Path directory, CapturedOutput output) throws IOException {
 		String yaml = Pattern.compile("localhost:\\d+")
 			.matcher(Block.of(PAGE, "yaml").get(0).text())
-			.replaceAll((address) -> "localhost:" + FreePort.find())
+			.replaceAll((address) -> "localhost:" + FreePorts.find())
 			.replace("data/", directory + "/");
 		Path file = Files.writeString(directory.resolve("application.yml"), yaml);
 		List<CompletableFuture<ConfigurableApplicationContext>> starts = new ArrayList<>();

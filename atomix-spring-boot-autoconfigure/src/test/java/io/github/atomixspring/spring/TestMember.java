@@ -23,8 +23,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.testing.FreePorts;
 
 import org.springframework.util.FileSystemUtils;
 
@@ -44,7 +44,7 @@ public final class TestMember implements AutoCloseable {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		Member alone = new Member("n1", "127.0.0.1", FreePort.find());
+		Member alone = new Member("n1", "127.0.0.1", FreePorts.find());
 		this.replica = AtomixReplica.builder().members(List.of(alone)).storageDirectory(this.directory).build();
 	}
 

@@ -26,6 +26,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
+import io.github.atomixspring.testing.FreePorts;
+
 /**
  * The built jar taken apart, with an archive of the classes that a start of the sample
  * needs. The processes of the tests start with it in about half of the processor time.
@@ -90,7 +92,7 @@ final class ClassArchive {
 		try (SampleProcess training = SampleProcess.start("training", data,
 				List.of(JVM_OPTIONS, "-XX:TieredStopAtLevel=1", "-XX:ArchiveClassesAtExit=" + unfinished),
 				List.of("-jar", directory.resolve(jar.getFileName()).toString()),
-				List.of("--server.port=0", "--atomix.node.address=127.0.0.1:" + SampleProcesses.freePort()))) {
+				List.of("--server.port=0", "--atomix.node.address=127.0.0.1:" + FreePorts.find()))) {
 			training.awaitHealthy(Limits.TIMEOUT);
 			training.stop();
 			require(Files.exists(unfinished), training);

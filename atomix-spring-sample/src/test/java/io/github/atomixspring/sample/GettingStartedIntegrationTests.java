@@ -37,6 +37,7 @@ import com.example.shop.ShopApplication;
 import io.github.atomixspring.sample.SampleProcess.Printed;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.election.Leadership;
+import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,7 +90,7 @@ class GettingStartedIntegrationTests {
 
 	@BeforeEach
 	void start() {
-		List<Integer> ports = Stream.generate(SampleProcesses::freePort).distinct().limit(NODES.size()).toList();
+		List<Integer> ports = Stream.generate(FreePorts::find).distinct().limit(NODES.size()).toList();
 		this.members = IntStream.range(0, NODES.size())
 			.mapToObj((i) -> NODES.get(i) + "=localhost:" + ports.get(i))
 			.collect(Collectors.joining(","));

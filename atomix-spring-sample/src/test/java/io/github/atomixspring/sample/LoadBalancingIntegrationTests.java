@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -60,7 +61,7 @@ class LoadBalancingIntegrationTests {
 	@Test
 	@Tag("long")
 	void requestsGoToAllProcessesAndToNoneThatIsGone() {
-		String address = "localhost:" + SampleProcesses.freePort();
+		String address = "localhost:" + FreePorts.find();
 		SampleProcess member = start("member", "logs/server1", address);
 		member.awaitHealthy(Limits.TIMEOUT);
 		SampleProcess client = start("client", "--atomix.mode=client", "--atomix.cluster.members=" + address);

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +57,7 @@ class MissingMembersIntegrationTests {
 	@TempDir
 	private Path root;
 
-	private final List<String> members = Stream.generate(SampleProcesses::freePort)
+	private final List<String> members = Stream.generate(FreePorts::find)
 		.distinct()
 		.limit(3)
 		.map((port) -> "localhost:" + port)

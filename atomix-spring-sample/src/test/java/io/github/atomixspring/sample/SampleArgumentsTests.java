@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,7 +63,7 @@ class SampleArgumentsTests {
 
 	@Test
 	void webPortOfMemberFollowsFromItsPort() {
-		int port = SampleProcesses.freePort();
+		int port = FreePorts.find();
 		SampleArguments arguments = SampleArguments.parse("logs/server1", "localhost:" + (port - 3080));
 		assertThat(arguments.defaults()).containsEntry("server.port", port);
 	}

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
 
@@ -64,7 +65,7 @@ final class SampleCluster implements AutoCloseable {
 		this.root = root;
 		this.processes = new SampleProcesses(jvmOptions);
 		this.options = List.of(options);
-		this.members = Stream.generate(SampleProcesses::freePort)
+		this.members = Stream.generate(FreePorts::find)
 			.distinct()
 			.limit(SIZE)
 			.map((port) -> host + ":" + port)

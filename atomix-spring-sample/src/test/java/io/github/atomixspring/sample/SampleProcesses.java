@@ -16,16 +16,11 @@
 
 package io.github.atomixspring.sample;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
@@ -34,14 +29,6 @@ import org.awaitility.Awaitility;
  * All processes that a test has started, none of which survives it.
  */
 public final class SampleProcesses implements AutoCloseable {
-
-	private static final int PORTS = 750;
-
-	// Below the ports that the system, a node with a registry and the test starter choose
-	// at random. Each JVM has its own ports, since that of a stopped member looks free.
-	private static final int FIRST_PORT = 9_000 + Integer.getInteger("test.fork", 0) % 4 * PORTS;
-
-	private static final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
 
 	/**
 	 * Several machines on one: what the compilers and collectors do for one takes from
@@ -59,22 +46,6 @@ public final class SampleProcesses implements AutoCloseable {
 	 */
 	public SampleProcesses(String... jvmOptions) {
 		this.jvmOptions = Stream.concat(FRUGAL.stream(), Stream.of(jvmOptions)).toList();
-	}
-
-	/**
-	 * Finds a port that is free on all interfaces.
-	 */
-	public static int freePort() {
-		int port = FIRST_PORT + turn.getAndIncrement() % PORTS;
-		try (ServerSocket socket = new ServerSocket()) {
-			socket.setReuseAddress(true);
-			socket.bind(new InetSocketAddress(port));
-			return port;
-		}
-		catch (IOException ex) {
-			// In use: another one.
-			return freePort();
-		}
 	}
 
 	/**

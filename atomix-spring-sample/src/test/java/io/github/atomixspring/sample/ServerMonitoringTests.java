@@ -21,6 +21,7 @@ import java.util.List;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.spring.messaging.TaskQueueMonitor;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ class ServerMonitoringTests {
 
 	@DynamicPropertySource
 	static void member(DynamicPropertyRegistry registry) {
-		String members = "n1=127.0.0.1:" + SampleProcesses.freePort();
+		String members = "n1=127.0.0.1:" + FreePorts.find();
 		registry.add("atomix.storage.directory", directory::toString);
 		registry.add("atomix.node.id", () -> "n1");
 		registry.add("atomix.cluster.members", () -> members);

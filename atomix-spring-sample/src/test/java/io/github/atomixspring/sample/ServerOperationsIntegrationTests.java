@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
@@ -61,15 +62,15 @@ class ServerOperationsIntegrationTests {
 	 */
 	private static final String POD = "127.0.0.2";
 
-	private final String first = "n1=127.0.0.1:" + SampleProcesses.freePort();
+	private final String first = "n1=127.0.0.1:" + FreePorts.find();
 
-	private final String added = "n4=127.0.0.1:" + SampleProcesses.freePort();
+	private final String added = "n4=127.0.0.1:" + FreePorts.find();
 
-	private final int servicePort = SampleProcesses.freePort();
+	private final int servicePort = FreePorts.find();
 
-	private final int podPort = SampleProcesses.freePort();
+	private final int podPort = FreePorts.find();
 
-	private final int managementPort = SampleProcesses.freePort();
+	private final int managementPort = FreePorts.find();
 
 	@TempDir
 	private Path root;

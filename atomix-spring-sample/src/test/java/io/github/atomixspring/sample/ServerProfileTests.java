@@ -22,6 +22,7 @@ import java.time.Duration;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,8 +69,8 @@ class ServerProfileTests {
 	static void member(DynamicPropertyRegistry registry) {
 		registry.add("atomix.storage.directory", directory::toString);
 		registry.add("atomix.node.id", () -> "n1");
-		String members = "n1=127.0.0.1:" + SampleProcesses.freePort() + ",n2=127.0.0.1:" + SampleProcesses.freePort()
-				+ ",n3=127.0.0.1:" + SampleProcesses.freePort();
+		String members = "n1=127.0.0.1:" + FreePorts.find() + ",n2=127.0.0.1:" + FreePorts.find() + ",n3=127.0.0.1:"
+				+ FreePorts.find();
 		registry.add("atomix.cluster.members", () -> members);
 	}
 

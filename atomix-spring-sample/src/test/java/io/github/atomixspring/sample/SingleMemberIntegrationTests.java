@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -77,8 +78,7 @@ class SingleMemberIntegrationTests {
 
 	private static String[] memberArguments() {
 		// The default address may be in use by somebody at work with the sample.
-		return new String[] { "--server.port=0", SESSION,
-				"--atomix.node.address=127.0.0.1:" + SampleProcesses.freePort() };
+		return new String[] { "--server.port=0", SESSION, "--atomix.node.address=127.0.0.1:" + FreePorts.find() };
 	}
 
 	@Test
@@ -124,7 +124,7 @@ class SingleMemberIntegrationTests {
 	@Test
 	@Tag("slow")
 	void clientSharesWhatTheMemberHas() {
-		int port = SampleProcesses.freePort();
+		int port = FreePorts.find();
 		SampleProcess member = start("single", "data/one", "localhost:" + port, "--server.port=0", SESSION);
 		member.awaitHealthy(Limits.TIMEOUT);
 		this.processes.awaitElections(1);
@@ -145,7 +145,7 @@ class SingleMemberIntegrationTests {
 	@Test
 	@Tag("slow")
 	void plainServerServesOthersAndEndsAsTheJvmDoes() {
-		int port = SampleProcesses.freePort();
+		int port = FreePorts.find();
 		SampleProcess server = start("server", "--spring.profiles.active=server", "--server.port=0", SESSION,
 				"--atomix.node.address=127.0.0.1:" + port);
 		server.awaitHealthy(Limits.TIMEOUT);

@@ -31,6 +31,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.testing.FreePorts;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,7 @@ class TicksIntegrationTests {
 
 	@Test
 	void threeMembersAndTwoClients() throws IOException {
-		List<Integer> ports = Stream.generate(SampleProcesses::freePort).distinct().limit(3).toList();
+		List<Integer> ports = Stream.generate(FreePorts::find).distinct().limit(3).toList();
 		String members = "--atomix.cluster.members=n0=127.0.0.1:%d,n1=127.0.0.1:%d,n2=127.0.0.1:%d"
 			.formatted(ports.toArray());
 		run((node) -> List.of(members, "--atomix.node.id=n" + node,

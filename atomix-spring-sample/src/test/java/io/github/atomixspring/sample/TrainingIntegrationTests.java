@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,7 +53,7 @@ class TrainingIntegrationTests {
 		try (SampleProcess member = SampleProcess.start("member", work,
 				List.of("@" + image.resolve("java.options"), "-Xlog:class+load:classes.log:none"),
 				List.of("-jar", image.resolve(jar.getFileName()).toString()),
-				List.of("--server.port=0", "--atomix.node.address=127.0.0.1:" + SampleProcesses.freePort()))) {
+				List.of("--server.port=0", "--atomix.node.address=127.0.0.1:" + FreePorts.find()))) {
 			member.awaitHealthy(Limits.TIMEOUT);
 		}
 		List<String> ratis = Files.readAllLines(work.resolve("classes.log"))

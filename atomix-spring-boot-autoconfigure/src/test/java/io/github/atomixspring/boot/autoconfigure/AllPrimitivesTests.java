@@ -44,6 +44,7 @@ import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.sync.DistributedCountDownLatch;
 import io.github.atomixspring.sync.DistributedCyclicBarrier;
 import io.github.atomixspring.sync.DistributedSemaphore;
+import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.transaction.TransactionService;
 import io.github.atomixspring.value.DistributedIdGenerator;
 import io.github.atomixspring.value.DistributedLong;
@@ -80,7 +81,7 @@ class AllPrimitivesTests {
 	void injectedPrimitivesWork() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
 			.withPropertyValues("atomix.storage.directory=" + this.directory,
-					"atomix.node.address=127.0.0.1:" + FreePort.find(), "atomix.semaphores.semaphore.permits=2",
+					"atomix.node.address=127.0.0.1:" + FreePorts.find(), "atomix.semaphores.semaphore.permits=2",
 					"atomix.count-down-latches.latch.count=1", "atomix.cyclic-barriers.barrier.parties=1",
 					"atomix.queues.waiting-room.name=queue", "atomix.queues.waiting-room.type=java.lang.String",
 					"atomix.queues.waiting-room.capacity=1")

@@ -39,6 +39,7 @@ import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import io.github.atomixspring.spring.event.LeadershipRevokedEvent;
 import io.github.atomixspring.spring.health.AtomixClusterHealthIndicator;
+import io.github.atomixspring.testing.FreePorts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,7 +84,7 @@ class AtomixAutoConfigurationTests {
 		this.contextRunner = new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
 			.withPropertyValues("atomix.storage.directory=" + this.directory,
-					"atomix.node.address=127.0.0.1:" + FreePort.find());
+					"atomix.node.address=127.0.0.1:" + FreePorts.find());
 	}
 
 	@Test
@@ -165,8 +166,8 @@ class AtomixAutoConfigurationTests {
 	void startsWithoutQuorum() {
 		this.contextRunner
 			.withPropertyValues("atomix.node.address=", "atomix.node.id=n1",
-					"atomix.cluster.members=n1=127.0.0.1:" + FreePort.find() + ",n2=127.0.0.1:" + FreePort.find()
-							+ ",n3=127.0.0.1:" + FreePort.find())
+					"atomix.cluster.members=n1=127.0.0.1:" + FreePorts.find() + ",n2=127.0.0.1:" + FreePorts.find()
+							+ ",n3=127.0.0.1:" + FreePorts.find())
 			.withUserConfiguration(Work.class)
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
@@ -181,7 +182,7 @@ class AtomixAutoConfigurationTests {
 	@Tag("full-length")
 	void waitingForOthersIsToldAndCanBeEnded(CapturedOutput output) {
 		// The id tells its threads from those of the node that other test classes share.
-		int port = FreePort.find();
+		int port = FreePorts.find();
 		this.contextRunner
 			.withPropertyValues("atomix.node.address=", "atomix.node.id=w1",
 					"atomix.cluster.members=w1=127.0.0.1:" + port + ",n2=no-such-host.invalid:5679")
@@ -232,7 +233,7 @@ class AtomixAutoConfigurationTests {
 
 	@Test
 	void clientUsesTheClusterOfAReplica() {
-		int port = FreePort.find();
+		int port = FreePorts.find();
 		this.contextRunner.withPropertyValues("atomix.node.address=127.0.0.1:" + port)
 			.withUserConfiguration(Prices.class)
 			.run((replica) -> {
@@ -251,7 +252,7 @@ class AtomixAutoConfigurationTests {
 
 	@Test
 	void customizersAndConnectionDetailsAreUsed() {
-		int port = FreePort.find();
+		int port = FreePorts.find();
 		AtomicReference<AtomixReplica.Builder> customized = new AtomicReference<>();
 		this.contextRunner.withPropertyValues("atomix.node.address=", "atomix.node.id=other")
 			.withBean(AtomixConnectionDetails.class, () -> () -> List.of(new Member("other", "127.0.0.1", port)))
@@ -266,7 +267,7 @@ class AtomixAutoConfigurationTests {
 	void connectionDetailsMayNameTheClusterAndItsPartitions() {
 		AtomixConnectionDetails details = new AtomixConnectionDetails() {
 
-			private final Member member = new Member("n1", "127.0.0.1", FreePort.find());
+			private final Member member = new Member("n1", "127.0.0.1", FreePorts.find());
 
 			@Override
 			public List<Member> getMembers() {

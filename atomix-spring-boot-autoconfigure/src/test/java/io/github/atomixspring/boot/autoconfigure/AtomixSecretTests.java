@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.testing.FreePorts;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +64,7 @@ class AtomixSecretTests {
 
 	private static final String SECRET = "atomix.security.secret=" + VALUE;
 
-	private final String members = "atomix.cluster.members=n1=127.0.0.1:" + FreePort.find();
+	private final String members = "atomix.cluster.members=n1=127.0.0.1:" + FreePorts.find();
 
 	@TempDir
 	private Path directory;

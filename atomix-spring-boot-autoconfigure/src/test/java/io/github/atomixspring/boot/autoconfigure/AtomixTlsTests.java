@@ -26,6 +26,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.testing.FreePorts;
 import org.assertj.core.api.AbstractStringAssert;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
@@ -76,7 +77,7 @@ class AtomixTlsTests {
 	@TempDir
 	private Path directory;
 
-	private final String address = "127.0.0.1:" + FreePort.find();
+	private final String address = "127.0.0.1:" + FreePorts.find();
 
 	private final DefaultSslBundleRegistry bundles = new DefaultSslBundleRegistry("member",
 			TestKeyStores.bundle(memberKey, trust));

@@ -37,6 +37,7 @@ import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
 import io.github.atomixspring.sync.DistributedSemaphore;
+import io.github.atomixspring.testing.FreePorts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,7 +89,7 @@ class BackgroundStartTests {
 
 	@Test
 	void contextThatFailsDuringTheStartLeavesNoPortAndNoLease() throws IOException {
-		int port = FreePort.find();
+		int port = FreePorts.find();
 		this.runner.withPropertyValues("atomix.registry.port=" + port, "atomix.registry.lease=10m")
 			.withBean("failing", Object.class, () -> {
 				releaseRegistry();

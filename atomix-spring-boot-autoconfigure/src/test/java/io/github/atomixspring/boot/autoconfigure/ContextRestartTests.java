@@ -26,6 +26,7 @@ import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.election.LeaderElections;
+import io.github.atomixspring.testing.FreePorts;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -59,7 +60,7 @@ class ContextRestartTests {
 
 	@BeforeAll
 	static void findPort() {
-		port = FreePort.find();
+		port = FreePorts.find();
 	}
 
 	@Test

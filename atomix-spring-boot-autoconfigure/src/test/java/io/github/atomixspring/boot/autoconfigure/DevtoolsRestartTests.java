@@ -28,6 +28,7 @@ import java.util.function.BiConsumer;
 
 import io.github.atomixspring.internal.spring.node.TestDefaults;
 import io.github.atomixspring.spring.testing.ChildJvm;
+import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,7 @@ class DevtoolsRestartTests {
 
 	@Test
 	void applicationRestartsWithNewClassesAndLeavesNoThread() throws Exception {
-		String address = "127.0.0.1:" + FreePort.find();
+		String address = "127.0.0.1:" + FreePorts.find();
 		ClassLoader first = run("first", address);
 		assertNoThreads(first);
 		ClassLoader second = run("second", address);
@@ -132,7 +133,7 @@ class DevtoolsRestartTests {
 			Class.forName(TestDefaults.class.getName());
 			DevtoolsRestartTests tests = new DevtoolsRestartTests();
 			tests.directory = Path.of(args[0]);
-			String address = "127.0.0.1:" + FreePort.find();
+			String address = "127.0.0.1:" + FreePorts.find();
 			List<WeakReference<ClassLoader>> loaders = List.of(new WeakReference<>(tests.run("first", address)),
 					new WeakReference<>(tests.run("second", address)));
 			// The JDK remembers the record class whose equals() it has linked last.

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,7 +73,7 @@ class ExitInCallbackIntegrationTests {
 						"-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
 						ExitingApplication.class.getName(), "--exit=" + where, "--spring.main.banner-mode=off",
 						// Four processes that start at once are slow on a busy machine.
-						"--atomix.session.operation-timeout=1m", "--atomix.node.address=127.0.0.1:" + FreePort.find(),
+						"--atomix.session.operation-timeout=1m", "--atomix.node.address=127.0.0.1:" + FreePorts.find(),
 						"--atomix.storage.directory=" + this.directory.resolve(where)));
 		File output = output(where).toFile();
 		return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output).start();

@@ -30,6 +30,7 @@ import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobOutcome;
 import io.github.atomixspring.spring.testing.DatabaseServer;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,7 +110,7 @@ class HealthyLogTests {
 	@Test
 	void rollingRestartOfFixedMembers(@TempDir Path directory) {
 		String members = IntStream.range(0, 3)
-			.mapToObj((i) -> "n" + i + "=127.0.0.1:" + FreePort.find())
+			.mapToObj((i) -> "n" + i + "=127.0.0.1:" + FreePorts.find())
 			.collect(Collectors.joining(","));
 		IntFunction<ConfigurableApplicationContext> start = (i) -> this.instances.start("atomix.node.id=n" + i,
 				"atomix.cluster.members=" + members, "atomix.storage.directory=" + directory.resolve("n" + i));

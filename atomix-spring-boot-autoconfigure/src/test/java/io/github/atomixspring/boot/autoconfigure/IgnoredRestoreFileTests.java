@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +45,7 @@ class IgnoredRestoreFileTests {
 	@Test
 	void client(CapturedOutput output) throws IOException {
 		assertWarns(new ApplicationContextRunner().withPropertyValues("atomix.mode=client",
-				"atomix.cluster.members=n1=127.0.0.1:" + FreePort.find()), output);
+				"atomix.cluster.members=n1=127.0.0.1:" + FreePorts.find()), output);
 	}
 
 	@Test

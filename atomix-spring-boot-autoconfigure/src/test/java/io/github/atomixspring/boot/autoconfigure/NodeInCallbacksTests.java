@@ -28,6 +28,7 @@ import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.lock.HeldLock;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,7 +72,7 @@ class NodeInCallbacksTests {
 	private ApplicationContextRunner configured(ApplicationContextRunner runner) {
 		return runner.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
 			.withPropertyValues("atomix.node.id=" + ID, "atomix.storage.directory=" + this.directory,
-					"atomix.node.address=127.0.0.1:" + FreePort.find())
+					"atomix.node.address=127.0.0.1:" + FreePorts.find())
 			.withBean(Calls.class, () -> new Calls(this.calls));
 	}
 
@@ -142,7 +143,7 @@ class NodeInCallbacksTests {
 					() -> AtomixReplica.builder()
 						.nodeId(ID)
 						.storageDirectory(this.directory.resolve("own"))
-						.members(List.of(new Member(ID, "127.0.0.1", FreePort.find())))
+						.members(List.of(new Member(ID, "127.0.0.1", FreePorts.find())))
 						.build())
 			.withBean(Counts.class)
 			.run((context) -> assertThat(context.getBean(Counts.class).numbers.get("calls")).isEqualTo(2));

@@ -25,6 +25,7 @@ import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
+import io.github.atomixspring.testing.FreePorts;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -49,7 +50,7 @@ public class OptionalApplication {
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(OptionalApplication.class)
 			.web(WebApplicationType.NONE)
 			.registerShutdownHook(false)
-			.properties("atomix.mode=client", "atomix.cluster.members=127.0.0.1:" + FreePort.find(),
+			.properties("atomix.mode=client", "atomix.cluster.members=127.0.0.1:" + FreePorts.find(),
 					"atomix.session.operation-timeout=100ms", "management.endpoints.web.exposure.include=*",
 					"spring.main.banner-mode=off")
 			.run()) {

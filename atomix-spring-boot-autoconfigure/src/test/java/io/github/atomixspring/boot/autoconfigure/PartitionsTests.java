@@ -29,6 +29,7 @@ import io.github.atomixspring.spring.actuate.AtomixDescriptor.MemberStatus;
 import io.github.atomixspring.spring.actuate.AtomixEndpoint;
 import io.github.atomixspring.spring.health.AtomixClusterHealthIndicator;
 import io.github.atomixspring.spring.integration.AtomixMetadataStore;
+import io.github.atomixspring.testing.FreePorts;
 import io.micrometer.core.instrument.MeterRegistry;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -56,7 +57,7 @@ class PartitionsTests {
 	@Test
 	void allIntegrationsWorkWithSeveralPartitions() {
 		new ApplicationContextRunner().withPropertyValues(Everything.PROPERTIES)
-			.withPropertyValues("atomix.partitions=4", "atomix.node.address=127.0.0.1:" + FreePort.find(),
+			.withPropertyValues("atomix.partitions=4", "atomix.node.address=127.0.0.1:" + FreePorts.find(),
 					"atomix.storage.directory=" + this.directory)
 			.withUserConfiguration(Everything.class)
 			.run((context) -> {

@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure;
 import io.github.atomixspring.collection.DistributedSet;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.annotation.Primitive;
+import io.github.atomixspring.testing.FreePorts;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceContext;
@@ -43,7 +44,7 @@ class PersistenceAnnotationRegistrarTests {
 	@Test
 	void beansWithMapsAndSetsStartWithoutACluster() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
-			.withPropertyValues("atomix.mode=client", "atomix.cluster.members=127.0.0.1:" + FreePort.find(),
+			.withPropertyValues("atomix.mode=client", "atomix.cluster.members=127.0.0.1:" + FreePorts.find(),
 					"atomix.session.operation-timeout=100ms", "atomix.maps.declared.value-type=java.lang.String")
 			.withUserConfiguration(Flags.class, Shop.class)
 			.run((context) -> assertThat(context).hasSingleBean(Shop.class).hasBean("declared"));

@@ -32,6 +32,7 @@ import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -87,7 +88,7 @@ class RegistrySettingsTests {
 
 	@Test
 	void replicaAndClientFindEachOtherByTheBean(CapturedOutput output) {
-		int port = FreePort.find();
+		int port = FreePorts.find();
 		this.withBean
 			.withPropertyValues("atomix.node.id=a", "atomix.registry.port=" + port,
 					"atomix.storage.directory=" + this.directory, "spring.main.cloud-platform=kubernetes",
@@ -155,7 +156,7 @@ class RegistrySettingsTests {
 	void noneIgnoresTheBean() {
 		this.withBean
 			.withPropertyValues("atomix.cluster.registry=none", "atomix.mode=client",
-					"atomix.cluster.members=127.0.0.1:" + FreePort.find())
+					"atomix.cluster.members=127.0.0.1:" + FreePorts.find())
 			.run((context) -> assertThat(context.getBean(Atomix.class).registryStatus()).isEmpty());
 	}
 
@@ -163,7 +164,7 @@ class RegistrySettingsTests {
 	void propertiesWithoutARegistryAreTold(CapturedOutput output) {
 		this.plain
 			.withPropertyValues("atomix.storage.directory=" + this.directory,
-					"atomix.node.address=127.0.0.1:" + FreePort.find())
+					"atomix.node.address=127.0.0.1:" + FreePorts.find())
 			.run((context) -> assertThat(output).contains("'atomix.registry' have"));
 	}
 

@@ -23,6 +23,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
 import io.github.atomixspring.spring.actuate.AtomixEndpoint;
 import io.github.atomixspring.spring.election.LeaderElections;
+import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -64,7 +65,7 @@ class SingleNodeTests {
 			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class,
 					AtomixHealthContributorAutoConfiguration.class))
 			.withPropertyValues("atomix.storage.directory=" + this.directory,
-					"atomix.node.address=127.0.0.1:" + FreePort.find());
+					"atomix.node.address=127.0.0.1:" + FreePorts.find());
 	}
 
 	@Test
@@ -107,7 +108,7 @@ class SingleNodeTests {
 			});
 		this.contextRunner
 			.withPropertyValues(KUBERNETES, "atomix.node.address=",
-					"atomix.cluster.members=n1=127.0.0.1:" + FreePort.find())
+					"atomix.cluster.members=n1=127.0.0.1:" + FreePorts.find())
 			.run(SingleNodeTests::assertUpWithoutProblem);
 		assertThat(output).doesNotContain("a cluster of one");
 	}

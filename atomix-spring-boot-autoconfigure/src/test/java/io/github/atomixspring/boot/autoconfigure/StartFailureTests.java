@@ -34,6 +34,7 @@ import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.sync.DistributedSemaphore;
+import io.github.atomixspring.testing.FreePorts;
 import org.assertj.core.api.AbstractStringAssert;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,7 +85,7 @@ class StartFailureTests {
 	@BeforeEach
 	void prepare(CapturedOutput output) {
 		this.output = output;
-		this.port = FreePort.find();
+		this.port = FreePorts.find();
 	}
 
 	@Test
@@ -254,7 +255,8 @@ class StartFailureTests {
 		try (ConfigurableApplicationContext first = start()) {
 			assertThat(first.isRunning()).isTrue();
 			// The first node starts threads of its own meanwhile.
-			assertStartFails(Application.class, "--atomix.node.address=127.0.0.1:" + FreePort.find()).contains("in use")
+			assertStartFails(Application.class, "--atomix.node.address=127.0.0.1:" + FreePorts.find())
+				.contains("in use")
 				.contains("'atomix.storage.directory'");
 		}
 	}

@@ -32,6 +32,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,9 +71,9 @@ class StartupTimeoutTests {
 
 	private static final String IMPATIENT = "atomix.session.operation-timeout=200ms";
 
-	private final Member a = new Member("a", "127.0.0.1", FreePort.find());
+	private final Member a = new Member("a", "127.0.0.1", FreePorts.find());
 
-	private final Member b = new Member("b", "127.0.0.1", FreePort.find());
+	private final Member b = new Member("b", "127.0.0.1", FreePorts.find());
 
 	@TempDir
 	private Path directory;

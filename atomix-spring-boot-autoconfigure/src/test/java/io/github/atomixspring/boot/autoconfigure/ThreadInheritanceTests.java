@@ -31,6 +31,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.spring.jdbc.RegistryPool;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.election.LeaderElections;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,7 +88,7 @@ class ThreadInheritanceTests {
 		new ApplicationContextRunner().withClassLoader(loader)
 			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class))
 			.withPropertyValues("spring.threads.virtual.enabled=" + virtual,
-					"atomix.cluster.members=n1=127.0.0.1:" + FreePort.find(),
+					"atomix.cluster.members=n1=127.0.0.1:" + FreePorts.find(),
 					"atomix.storage.directory=" + this.directory)
 			.withInitializer((context) -> this.tenant.set("acme"))
 			.run((context) -> {
@@ -104,8 +105,8 @@ class ThreadInheritanceTests {
 
 	@Test
 	void membersInheritNothingFromTheirOperator() {
-		List<Member> members = List.of(new Member("n1", "127.0.0.1", FreePort.find()),
-				new Member("n2", "127.0.0.1", FreePort.find()));
+		List<Member> members = List.of(new Member("n1", "127.0.0.1", FreePorts.find()),
+				new Member("n2", "127.0.0.1", FreePorts.find()));
 		this.tenant.set("acme");
 		try (AtomixReplica one = replica("n1", members); AtomixReplica two = replica("n2", members)) {
 			one.start();

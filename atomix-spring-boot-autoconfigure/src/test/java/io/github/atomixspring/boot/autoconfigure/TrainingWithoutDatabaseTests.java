@@ -26,6 +26,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.internal.spring.diagnostics.PropertyNames;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -185,7 +186,7 @@ class TrainingWithoutDatabaseTests {
 		MockEnvironment environment = new MockEnvironment().withProperty("spring.config.import", "atomix:settings")
 			.withProperty("atomix.mode", "client")
 			.withProperty("atomix.config.timeout", "200ms")
-			.withProperty("atomix.cluster.members", "n1=127.0.0.1:" + FreePort.find());
+			.withProperty("atomix.cluster.members", "n1=127.0.0.1:" + FreePorts.find());
 		assertThatNoException().isThrownBy(() -> ConfigDataEnvironmentPostProcessor.applyTo(environment));
 	}
 

@@ -31,6 +31,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
+import io.github.atomixspring.testing.FreePorts;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
@@ -149,7 +150,7 @@ class VirtualThreadsTests {
 	private void run(ThrowingConsumer<AssertableApplicationContext> use) {
 		new ApplicationContextRunner().withPropertyValues(Everything.PROPERTIES)
 			.withPropertyValues("spring.threads.virtual.enabled=true", "atomix.storage.directory=" + this.directory,
-					"atomix.node.address=127.0.0.1:" + FreePort.find())
+					"atomix.node.address=127.0.0.1:" + FreePorts.find())
 			.withUserConfiguration(Everything.class)
 			.withBean(EventRecorder.class)
 			.run(use::accept);

@@ -26,6 +26,7 @@ import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -58,8 +59,8 @@ class WaitingMemberTests {
 			.withUserConfiguration(Work.class)
 			.withPropertyValues("atomix.storage.directory=" + directory, "atomix.node.id=a",
 					"atomix.cache.enabled=true", "atomix.session.operation-timeout=500ms",
-					"atomix.cluster.members=a=127.0.0.1:%d,b=127.0.0.1:%d,c=127.0.0.1:%d".formatted(FreePort.find(),
-							FreePort.find(), FreePort.find()))
+					"atomix.cluster.members=a=127.0.0.1:%d,b=127.0.0.1:%d,c=127.0.0.1:%d".formatted(FreePorts.find(),
+							FreePorts.find(), FreePorts.find()))
 			.run((context) -> {
 				assertThat(context.getBean(CacheManager.class).getCache("prices").get("tea")).isNull();
 				// This times out after the first attempts of the background work.

@@ -48,6 +48,7 @@ import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobHandler;
 import io.github.atomixspring.spring.schedule.JobInfo;
 import io.github.atomixspring.spring.schedule.JobSchedule;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -108,7 +109,7 @@ class WorkStartTests {
 	@BeforeAll
 	static void startNode(@TempDir Path directory) {
 		node = AtomixReplica.builder()
-			.members(List.of(new Member("n1", "127.0.0.1", FreePort.find())))
+			.members(List.of(new Member("n1", "127.0.0.1", FreePorts.find())))
 			.storageDirectory(directory)
 			.build();
 		node.start();

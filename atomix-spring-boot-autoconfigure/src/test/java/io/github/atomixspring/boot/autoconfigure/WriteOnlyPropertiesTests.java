@@ -33,6 +33,7 @@ import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.JobHandler;
 import io.github.atomixspring.spring.schedule.JobRun;
 import io.github.atomixspring.spring.schedule.JobSchedule;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -66,7 +67,7 @@ class WriteOnlyPropertiesTests {
 			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixCacheAutoConfiguration.class,
 					AtomixJobsAutoConfiguration.class))
 			.withPropertyValues("atomix.storage.directory=" + this.directory,
-					"atomix.node.address=127.0.0.1:" + FreePort.find(), "atomix.cache.enabled=true")
+					"atomix.node.address=127.0.0.1:" + FreePorts.find(), "atomix.cache.enabled=true")
 			.withUserConfiguration(Users.class)
 			.withBean("shop", Shop.class);
 		runner.withPropertyValues("atomix.serialization.store-write-only=true").run((context) -> {

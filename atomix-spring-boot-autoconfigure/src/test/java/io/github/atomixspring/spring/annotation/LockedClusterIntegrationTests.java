@@ -35,10 +35,10 @@ import java.util.stream.Collectors;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.lock.HeldLock;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -79,7 +79,7 @@ class LockedClusterIntegrationTests {
 	void start(@TempDir Path directory) {
 		List<String> ids = List.of("n1", "n2", "n3");
 		String members = ids.stream()
-			.map((id) -> id + "=127.0.0.1:" + FreePort.find())
+			.map((id) -> id + "=127.0.0.1:" + FreePorts.find())
 			.collect(Collectors.joining(","));
 		for (String id : ids) {
 			this.contexts.put(id, run("atomix.node.id=" + id, "atomix.cluster.members=" + members,

@@ -21,9 +21,9 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.boot.autoconfigure.limit.AtomixLimitsAutoConfiguration;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +45,7 @@ class UnansweredWaitTests {
 		new ApplicationContextRunner()
 			.withConfiguration(
 					AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixLimitsAutoConfiguration.class))
-			.withPropertyValues("atomix.mode=client", "atomix.cluster.members=n1=127.0.0.1:" + FreePort.find(),
+			.withPropertyValues("atomix.mode=client", "atomix.cluster.members=n1=127.0.0.1:" + FreePorts.find(),
 					"atomix.session.operation-timeout=5m")
 			.withBean(Work.class)
 			.run((context) -> {

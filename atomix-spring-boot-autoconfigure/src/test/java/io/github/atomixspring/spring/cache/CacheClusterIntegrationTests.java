@@ -28,10 +28,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.shedlock.AtomixLockProvider;
+import io.github.atomixspring.testing.FreePorts;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -62,7 +62,7 @@ class CacheClusterIntegrationTests {
 	void start(@TempDir Path directory) {
 		List<Member> members = new ArrayList<>();
 		for (String id : List.of("n1", "n2", "n3")) {
-			members.add(new Member(id, "127.0.0.1", FreePort.find()));
+			members.add(new Member(id, "127.0.0.1", FreePorts.find()));
 		}
 		members.forEach((member) -> this.replicas.add(AtomixReplica.builder()
 			.nodeId(member.id())

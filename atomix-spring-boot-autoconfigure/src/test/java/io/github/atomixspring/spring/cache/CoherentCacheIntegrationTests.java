@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.spring.testing.ChildJvm;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,7 +60,7 @@ class CoherentCacheIntegrationTests {
 	void noReadIsOldAlsoAfterAProcessWasFrozen() throws Exception {
 		Path source = Files.createFile(this.directory.resolve("source"));
 		String members = IntStream.range(0, 3)
-			.mapToObj((i) -> "n" + i + "=127.0.0.1:" + FreePort.find())
+			.mapToObj((i) -> "n" + i + "=127.0.0.1:" + FreePorts.find())
 			.collect(Collectors.joining(","));
 		for (int i = 0; i < 3; i++) {
 			this.processes

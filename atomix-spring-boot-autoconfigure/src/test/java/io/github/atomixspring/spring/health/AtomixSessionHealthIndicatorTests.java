@@ -18,9 +18,9 @@ package io.github.atomixspring.spring.health;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,7 +77,7 @@ class AtomixSessionHealthIndicatorTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2 })
 	void problemOfAClientNamesTheAddressThatFails(int partitions) {
-		String address = "127.0.0.1:" + FreePort.find();
+		String address = "127.0.0.1:" + FreePorts.find();
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
 			.withPropertyValues("atomix.mode=client", "atomix.cluster.members=" + address,
 					"atomix.partitions=" + partitions)

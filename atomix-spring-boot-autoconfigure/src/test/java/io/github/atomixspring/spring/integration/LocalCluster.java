@@ -28,9 +28,9 @@ import java.util.List;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.testing.FreePorts;
 
 import org.springframework.util.FileSystemUtils;
 
@@ -106,7 +106,7 @@ final class LocalCluster implements AutoCloseable {
 	}
 
 	static int freePort() {
-		return FreePort.find();
+		return FreePorts.find();
 	}
 
 	@Override

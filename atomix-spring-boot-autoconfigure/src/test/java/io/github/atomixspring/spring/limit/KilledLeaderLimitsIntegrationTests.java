@@ -27,11 +27,11 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit;
 import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.testing.ChildJvm;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,8 +55,8 @@ class KilledLeaderLimitsIntegrationTests {
 
 	@Test
 	void limitsAreKept(@TempDir Path data) throws Exception {
-		String members = "a=127.0.0.1:%d,b=127.0.0.1:%d,c=127.0.0.1:%d".formatted(FreePort.find(), FreePort.find(),
-				FreePort.find());
+		String members = "a=127.0.0.1:%d,b=127.0.0.1:%d,c=127.0.0.1:%d".formatted(FreePorts.find(), FreePorts.find(),
+				FreePorts.find());
 		try (ChildJvm a = start("a", members, data);
 				ChildJvm b = start("b", members, data);
 				ChildJvm c = start("c", members, data)) {

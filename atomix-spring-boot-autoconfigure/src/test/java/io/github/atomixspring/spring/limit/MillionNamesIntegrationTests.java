@@ -30,7 +30,6 @@ import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.internal.ratelimit.RateSlots;
 import io.github.atomixspring.map.DistributedMap;
@@ -40,6 +39,7 @@ import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.testing.ChildJvm;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,7 +70,7 @@ class MillionNamesIntegrationTests {
 	@Timeout(value = 30, unit = TimeUnit.MINUTES)
 	void locksAndJobsGoOn(@TempDir Path data) throws Exception {
 		try (ChildJvm member = new ChildJvm("128m", Shop.class, "--atomix.node.id=a",
-				"--atomix.cluster.members=a=127.0.0.1:" + FreePort.find(), "--atomix.storage.directory=" + data)) {
+				"--atomix.cluster.members=a=127.0.0.1:" + FreePorts.find(), "--atomix.storage.directory=" + data)) {
 			assertThat(ask(member, "call 0 1000 10")).isEqualTo(10_000);
 			long permitted = 1000;
 			for (int from = 1000; from < NAMES; from += STEP) {

@@ -24,8 +24,8 @@ import java.util.List;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.testing.FreePorts;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -38,7 +38,7 @@ final class ListenerCluster implements AutoCloseable {
 
 	private final Path directory;
 
-	private final int port = FreePort.find();
+	private final int port = FreePorts.find();
 
 	private final AtomixReplica replica;
 

@@ -26,11 +26,11 @@ import java.util.concurrent.CountDownLatch;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -127,8 +127,8 @@ class ListenerLifecycleTests {
 
 	@Test
 	void contextStartsAndStopsWithoutQuorum(@TempDir Path directory) {
-		String members = "n1=127.0.0.1:" + FreePort.find() + ",n2=127.0.0.1:" + FreePort.find() + ",n3=127.0.0.1:"
-				+ FreePort.find();
+		String members = "n1=127.0.0.1:" + FreePorts.find() + ",n2=127.0.0.1:" + FreePorts.find() + ",n3=127.0.0.1:"
+				+ FreePorts.find();
 		long begin = System.nanoTime();
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
 			.withPropertyValues("atomix.storage.directory=" + directory, "atomix.node.id=n1",

@@ -26,11 +26,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.spring.annotation.Clustered;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -67,7 +67,7 @@ class ListenersIntegrationTests {
 
 	@BeforeEach
 	void start() {
-		this.ports = IntStream.range(0, MEMBERS).mapToObj((member) -> FreePort.find()).toList();
+		this.ports = IntStream.range(0, MEMBERS).mapToObj((member) -> FreePorts.find()).toList();
 		for (int member = 0; member < MEMBERS; member++) {
 			this.applications.add(startMember(member));
 		}

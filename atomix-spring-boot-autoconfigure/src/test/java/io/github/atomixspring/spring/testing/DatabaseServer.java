@@ -28,7 +28,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
 
-import io.github.atomixspring.boot.autoconfigure.FreePort;
+import io.github.atomixspring.testing.FreePorts;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.Assumptions;
 
@@ -51,7 +51,7 @@ public final class DatabaseServer implements AutoCloseable {
 
 	private static final String MYSQL_PORT = System.getProperty("mysql.port");
 
-	private String port = Integer.toString(FreePort.find());
+	private String port = Integer.toString(FreePorts.find());
 
 	private final Deque<AutoCloseable> cleanups = new ArrayDeque<>();
 

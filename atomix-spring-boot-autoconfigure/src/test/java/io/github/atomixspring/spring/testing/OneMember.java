@@ -27,8 +27,8 @@ import java.util.List;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.testing.FreePorts;
 
 import org.springframework.util.FileSystemUtils;
 
@@ -54,7 +54,7 @@ public final class OneMember implements AutoCloseable {
 	private final List<Atomix> clients = new ArrayList<>();
 
 	private OneMember(Duration sessionTimeout) {
-		this.member = new Member("n1", UNREACHABLE, FreePort.find());
+		this.member = new Member("n1", UNREACHABLE, FreePorts.find());
 		try {
 			this.directory = Files.createTempDirectory("atomix-spring");
 		}

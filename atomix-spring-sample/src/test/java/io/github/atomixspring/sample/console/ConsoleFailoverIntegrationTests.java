@@ -36,6 +36,7 @@ import java.util.stream.Collectors;
 import io.github.atomixspring.sample.Limits;
 import io.github.atomixspring.sample.SampleProcess;
 import io.github.atomixspring.sample.SampleProcesses;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,11 +112,9 @@ class ConsoleFailoverIntegrationTests {
 	}
 
 	private void startMembers() {
-		String all = IDS.stream()
-			.map((id) -> id + "=127.0.0.1:" + SampleProcesses.freePort())
-			.collect(Collectors.joining(","));
+		String all = IDS.stream().map((id) -> id + "=127.0.0.1:" + FreePorts.find()).collect(Collectors.joining(","));
 		for (String id : IDS) {
-			this.webPorts.put(id, SampleProcesses.freePort());
+			this.webPorts.put(id, FreePorts.find());
 			this.members.put(id, this.processes.start(id, this.root, SampleProcess.sampleWith(BusyShop.class),
 					List.of("--atomix.node.id=" + id, "--atomix.cluster.members=" + all, "--atomix.cluster.name=shop",
 							"--spring.application.name=orders", "--atomix.storage.directory=" + id,

@@ -31,13 +31,13 @@ import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.sample.Limits;
-import io.github.atomixspring.sample.SampleProcesses;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobHandler;
 import io.github.atomixspring.spring.schedule.JobRun;
 import io.github.atomixspring.spring.schedule.JobSchedule;
+import io.github.atomixspring.testing.FreePorts;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -98,7 +98,7 @@ class ConsoleIntegrationTests {
 
 	@DynamicPropertySource
 	static void member(DynamicPropertyRegistry registry) {
-		String address = "127.0.0.1:" + SampleProcesses.freePort();
+		String address = "127.0.0.1:" + FreePorts.find();
 		registry.add("atomix.storage.directory", directory::toString);
 		registry.add("atomix.node.address", () -> address);
 	}

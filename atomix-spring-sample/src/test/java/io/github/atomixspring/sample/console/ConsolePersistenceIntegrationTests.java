@@ -24,6 +24,7 @@ import java.util.List;
 import io.github.atomixspring.sample.Limits;
 import io.github.atomixspring.sample.SampleProcess;
 import io.github.atomixspring.sample.SampleProcesses;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ class ConsolePersistenceIntegrationTests {
 
 	private final List<SampleProcess> instances = new ArrayList<>();
 
-	private final int webPort = SampleProcesses.freePort();
+	private final int webPort = FreePorts.find();
 
 	@TempDir
 	private Path root;

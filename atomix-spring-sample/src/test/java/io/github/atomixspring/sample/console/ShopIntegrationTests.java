@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.sample.Limits;
 import io.github.atomixspring.sample.SampleProcess;
 import io.github.atomixspring.sample.SampleProcesses;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ class ShopIntegrationTests {
 
 	private static final Pattern ORDER = Pattern.compile("order-(\\d+)");
 
-	private final int port = SampleProcesses.freePort();
+	private final int port = FreePorts.find();
 
 	@TempDir
 	private Path root;

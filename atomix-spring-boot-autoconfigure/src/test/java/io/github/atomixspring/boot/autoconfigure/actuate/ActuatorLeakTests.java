@@ -27,8 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.boot.autoconfigure.TestKeyStores;
+import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,7 +84,7 @@ class ActuatorLeakTests {
 		SpringApplication application = new SpringApplication(Application.class);
 		application.setRegisterShutdownHook(false);
 		List<String> all = new ArrayList<>(List.of("--server.port=0", "--server.address=127.0.0.1",
-				"--spring.main.banner-mode=off", "--atomix.node.address=127.0.0.1:" + FreePort.find(),
+				"--spring.main.banner-mode=off", "--atomix.node.address=127.0.0.1:" + FreePorts.find(),
 				"--atomix.storage.directory=" + this.directory, "--atomix.ssl.bundle=cluster",
 				"--atomix.raft.properties.raft.custom.secret=" + TestKeyStores.PASSWORD,
 				"--spring.ssl.bundle.jks.cluster.keystore.location=" + keys.resolve("n1.p12").toUri(),

@@ -32,12 +32,12 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.SessionInfo;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.testing.Cable;
 import io.github.atomixspring.spring.testing.OneMember;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -253,7 +253,7 @@ class ConfigImportTests {
 
 	@Test
 	void importWithoutAnswerFailsAndSaysWhatToDo() {
-		int nobody = FreePort.find();
+		int nobody = FreePorts.find();
 		assertFails("--spring.config.import=atomix:" + this.map, "--atomix.cluster.members=n1=127.0.0.1:" + nobody,
 				"--atomix.cluster.name=shops", "--atomix.config.timeout=300ms");
 		assertThat(this.output.getAll()).contains("APPLICATION FAILED TO START")
@@ -276,7 +276,7 @@ class ConfigImportTests {
 			.contains("before the import");
 		try (ConfigurableApplicationContext context = start("--spring.config.import=optional:atomix:",
 				"--atomix.cluster.members=", "--atomix.cluster.single=true", "--atomix.mode=replica",
-				"--atomix.storage.directory=" + directory, "--atomix.node.address=127.0.0.1:" + FreePort.find())) {
+				"--atomix.storage.directory=" + directory, "--atomix.node.address=127.0.0.1:" + FreePorts.find())) {
 			assertThat(context.getBean(Shop.class).getName()).isEqualTo("none");
 		}
 	}
@@ -317,7 +317,7 @@ class ConfigImportTests {
 	@Test
 	void replicaImportsFromTheOtherMembers(@TempDir Path directory) {
 		List<Member> members = IntStream.rangeClosed(1, 3)
-			.mapToObj((i) -> new Member("n" + i, "127.0.0.1", FreePort.find()))
+			.mapToObj((i) -> new Member("n" + i, "127.0.0.1", FreePorts.find()))
 			.toList();
 		List<AtomixReplica> replicas = members.stream().map((member) -> replica(member, members, directory)).toList();
 		try {

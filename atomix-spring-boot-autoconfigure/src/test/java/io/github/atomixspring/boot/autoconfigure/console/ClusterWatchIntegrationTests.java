@@ -31,12 +31,12 @@ import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.Inventory;
 import io.github.atomixspring.SessionInfo;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.primitive.PrimitiveSummary;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,7 +70,7 @@ class ClusterWatchIntegrationTests {
 	@Tag("slow")
 	void fromFormationToTheLossOfTheMajority() {
 		List<Member> members = Stream.of("a", "b", "c")
-			.map((id) -> new Member(id, "127.0.0.1", FreePort.find()))
+			.map((id) -> new Member(id, "127.0.0.1", FreePorts.find()))
 			.toList();
 		Function<String, AtomixReplica> member = (id) -> start(AtomixReplica.builder()
 			.nodeId(id)
@@ -152,7 +152,7 @@ class ClusterWatchIntegrationTests {
 	@Test
 	void partitionsAreMerged() {
 		Atomix node = start(AtomixReplica.builder()
-			.members(List.of(new Member("a", "127.0.0.1", FreePort.find())))
+			.members(List.of(new Member("a", "127.0.0.1", FreePorts.find())))
 			.partitions(2)
 			.storageDirectory(this.directory)
 			.build());

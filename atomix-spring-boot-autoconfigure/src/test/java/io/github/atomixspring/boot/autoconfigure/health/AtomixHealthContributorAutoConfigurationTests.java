@@ -19,8 +19,8 @@ package io.github.atomixspring.boot.autoconfigure.health;
 import java.nio.file.Path;
 
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,8 +72,8 @@ class AtomixHealthContributorAutoConfigurationTests {
 					"management.endpoint.health.group.ready.include=atomix",
 					"management.endpoint.health.group.claims.include=atomix/session",
 					"atomix.storage.directory=" + this.directory, "atomix.node.id=n1",
-					"atomix.cluster.members=n1=127.0.0.1:" + FreePort.find() + ",n2=127.0.0.1:" + FreePort.find()
-							+ ",n3=127.0.0.1:" + FreePort.find())
+					"atomix.cluster.members=n1=127.0.0.1:" + FreePorts.find() + ",n2=127.0.0.1:" + FreePorts.find()
+							+ ",n3=127.0.0.1:" + FreePorts.find())
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
 				HealthEndpoint endpoint = context.getBean(HealthEndpoint.class);

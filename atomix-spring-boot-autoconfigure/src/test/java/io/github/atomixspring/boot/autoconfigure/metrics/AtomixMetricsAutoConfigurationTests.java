@@ -21,10 +21,10 @@ import java.time.Duration;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.spring.metrics.AtomixMetrics;
 import io.github.atomixspring.spring.metrics.ElectionMetrics;
+import io.github.atomixspring.testing.FreePorts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class AtomixMetricsAutoConfigurationTests {
 	void memberHasMetersFromItsStartOn() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
 			.withConfiguration(METRICS)
-			.withPropertyValues("atomix.node.address=127.0.0.1:" + FreePort.find(),
+			.withPropertyValues("atomix.node.address=127.0.0.1:" + FreePorts.find(),
 					"atomix.storage.directory=" + this.directory)
 			.run((context) -> {
 				context.getBean(Atomix.class).atomicLong("n").incrementAndGet();

@@ -22,7 +22,7 @@ import java.util.UUID;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
+import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,7 +57,7 @@ class TestDefaultsTests {
 
 	@Test
 	void configuredAddressApplies() {
-		int port = FreePort.find();
+		int port = FreePorts.find();
 		this.runner.withPropertyValues("atomix.node.address=127.0.0.1:" + port)
 			.run((context) -> assertThat(context.getBean(AtomixReplica.class).status().members().get(0).port())
 				.isEqualTo(port));
@@ -67,7 +67,7 @@ class TestDefaultsTests {
 	@Test
 	void configuredDirectoryKeepsItsDataWhenThePortChanges(@TempDir Path directory) {
 		ApplicationContextRunner configured = this.runner.withPropertyValues("atomix.storage.directory=" + directory);
-		configured.withPropertyValues("atomix.node.address=127.0.0.1:" + FreePort.find())
+		configured.withPropertyValues("atomix.node.address=127.0.0.1:" + FreePorts.find())
 			.run((context) -> context.getBean(Atomix.class).atomicLong("orders").set(7));
 		assertThat(directory).isNotEmptyDirectory();
 		configured.run((context) -> assertThat(context.getBean(Atomix.class).atomicLong("orders").get()).isEqualTo(7));

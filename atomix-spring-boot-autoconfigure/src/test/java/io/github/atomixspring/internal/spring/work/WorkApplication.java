@@ -25,13 +25,13 @@ import java.util.UUID;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.internal.spring.jpa.Bank;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.NoSuchJobException;
+import io.github.atomixspring.testing.FreePorts;
 import jakarta.persistence.Cacheable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
@@ -90,7 +90,7 @@ final class WorkApplication implements AutoCloseable {
 	}
 
 	WorkApplication start(List<Class<?>> beans, String... properties) {
-		TestPropertyValues.of("atomix.node.address=127.0.0.1:" + FreePort.find(),
+		TestPropertyValues.of("atomix.node.address=127.0.0.1:" + FreePorts.find(),
 				"atomix.storage.directory=" + this.directory.resolve("node"), "atomix.fencing.initialize-schema=always",
 				"atomix.listeners.shutdown-timeout=0s", "atomix.jobs.shutdown-timeout=0s")
 			.and(properties)

@@ -20,14 +20,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Finds ports for servers that must know theirs before they start.
+ * Finds ports for servers that must know theirs before they start. The tests of several
+ * modules compile this class, and each of them sets {@code test.first-port} in its POM.
  */
 public final class FreePorts {
 
@@ -35,7 +36,7 @@ public final class FreePorts {
 
 	// Below the ports that the system, a node with a registry and the test starter choose
 	// at random. Each JVM has its own ports, since that of a stopped member looks free.
-	private static final int FIRST_PORT = 12_000 + Integer.getInteger("test.fork", 0) % 4 * PORTS;
+	private static final int FIRST_PORT = Integer.getInteger("test.first-port", 12_000) + Integer.getInteger("test.fork", 0) % 4 * PORTS;
 
 	private static final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
 
@@ -43,19 +44,22 @@ public final class FreePorts {
 	}
 
 	/**
-	 * Finds free ports of the loopback interface.
-	 * @param count how many
-	 * @return the ports
+	 * Finds a free port of the loopback interface. A port looks free until its server has
+	 * started, so the callers take the ports in turn.
+	 */
+	public static int find() {
+		return IntStream.generate(() -> FIRST_PORT + turn.getAndIncrement() % PORTS)
+			.limit(PORTS)
+			.filter(FreePorts::isFree)
+			.findFirst()
+			.orElseThrow(() -> new IllegalStateException("The " + PORTS + " ports from " + FIRST_PORT + " are in use"));
+	}
+
+	/**
+	 * Finds several different ports.
 	 */
 	public static List<Integer> find(int count) {
-		Set<Integer> ports = new HashSet<>();
-		while (ports.size() < count) {
-			int port = FIRST_PORT + turn.getAndIncrement() % PORTS;
-			if (isFree(port)) {
-				ports.add(port);
-			}
-		}
-		return List.copyOf(ports);
+		return Stream.generate(FreePorts::find).distinct().limit(count).toList();
 	}
 
 	/**

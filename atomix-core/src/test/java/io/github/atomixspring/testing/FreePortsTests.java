@@ -14,24 +14,22 @@
  * limitations under the License.
  */
 
-package com.example;
+package io.github.atomixspring.testing;
 
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ShopDatabase}, of which many start at the same time.
+ * Tests for {@link FreePorts}.
  */
-@Tag("slow")
-class ShopDatabaseTests {
+class FreePortsTests {
 
 	@Test
 	void portThatNobodyHasOpenedYetIsNotGivenOutAgain() {
-		assertThat(IntStream.range(0, 500).parallel().map((i) -> ShopDatabase.freePort())).doesNotHaveDuplicates();
+		assertThat(IntStream.range(0, 500).parallel().map((i) -> FreePorts.find())).doesNotHaveDuplicates();
 	}
 
 }
