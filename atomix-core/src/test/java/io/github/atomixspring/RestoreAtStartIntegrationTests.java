@@ -36,13 +36,17 @@ import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.member.TestMembers;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.TestCluster;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
@@ -231,9 +235,152 @@ class RestoreAtStartIntegrationTests {
 		}
 	}
 
+	@Test
+	void onlyMemberRefusesToStartBelowItsSurvivingDirectory(@TempDir Path home) throws IOException {
+		Path data = home.resolve("data");
+		try (Replicas replicas = new Replicas("test", data, 1)) {
+			stock(replicas.start("n1", "n1")).put(1, "tea");
+			replicas.stop("n1");
+			Path misplaced = Files.move(data.resolve("n1"), data.resolve("atomix.restore"));
+			Path right = data.resolve("n1").resolve("atomix.restore");
+			assertThatExceptionOfType(StorageException.class).isThrownBy(() -> replicas.start("n1", "n1"))
+				.withMessageContainingAll(misplaced.toString(), right.toString());
+			Files.move(misplaced, right);
+			assertThat(stock(replicas.start("n1", "n1")).get(1)).isEqualTo("tea");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "n1", "n3" })
+	void noClusterFormsBesideABackupWithTheWrongName(String id) throws IOException {
+		try (TestCluster cluster = TestCluster.of(3)) {
+			Path file = put(cluster, id, "atomix.restore.zip");
+			assertNoneForms(cluster.start(), file);
+			cluster.stop(id);
+			Files.move(file, file.resolveSibling("atomix.restore"));
+			cluster.start(id);
+			assertRestored(cluster);
+		}
+	}
+
+	@Test
+	void fileThatComesAfterTheStartIsRestoredByTheNextOne() throws IOException {
+		try (TestCluster cluster = TestCluster.of(3)) {
+			cluster.start("n2");
+			Path file = put(cluster, "n2");
+			awaitProblem(cluster, "n2", "Restart");
+			List.of("n1", "n3").forEach(cluster::start);
+			assertNoneForms(cluster, file);
+			cluster.stop("n2");
+			cluster.start("n2");
+			assertRestored(cluster);
+		}
+	}
+
+	@Test
+	void clusterFormsOnceTheBackupIsMovedAwayAndThenIgnoresIt() throws IOException {
+		try (TestCluster cluster = TestCluster.of(3)) {
+			Path file = put(cluster, "n3", "atomix.backup");
+			assertNoneForms(cluster.start(), file);
+			Files.delete(file);
+			cluster.awaitState("n3", NodeState.RUNNING);
+			cluster.stop("n3");
+			put(cluster, "n3", "atomix.backup");
+			cluster.start("n3");
+			assertThat(cluster.status("n3").state()).isEqualTo(NodeState.RUNNING);
+		}
+	}
+
+	@Test
+	void memberWithAStrayBackupJoinsTheClusterThatAnotherRestores() throws IOException {
+		try (TestCluster cluster = TestCluster.of(3)) {
+			put(cluster, "n1", "atomix.restored-1");
+			put(cluster, "n2");
+			List.of("n1", "n2").forEach(cluster::start);
+			assertRestored(cluster);
+			cluster.awaitState("n1", NodeState.RUNNING);
+		}
+	}
+
+	@Test
+	void memberThatHasNeverJoinedIsNamedAfterARestartAndOneThatWasRemovedIsNot(@TempDir Path directory)
+			throws IOException {
+		try (Replicas replicas = new Replicas("test", directory, 5)) {
+			String[] all = { "n1", "n2", "n3", "n4", "n5" };
+			Files.copy(backup, Files.createDirectories(directory.resolve("n1")).resolve("atomix.restore"));
+			Stream.of("n1", "n2", "n3").forEach((id) -> replicas.start(id, all));
+			awaitProblem(replicas.replica("n1"), "[n4, n5] have not joined");
+			replicas.start("n4", all);
+			replicas.awaitMember("n4");
+			replicas.replica("n1").removeMember("n4", Replicas.TIMEOUT).join();
+			replicas.stop("n4");
+			replicas.stop("n1");
+			awaitProblem(replicas.start("n1", all), "[n5] have not joined");
+			replicas.stop("n1");
+			replicas.start("n1", "n1", "n2", "n3");
+			await().atMost(Replicas.TIMEOUT).until(() -> Files.notExists(directory.resolve("n1/atomix.missing")));
+			assertThat(replicas.replica("n1").status().problem()).isNull();
+		}
+	}
+
+	@Test
+	void memberThatWaitsAsksForTheDirectoryOfAVoterThatHasCrashed() throws IOException {
+		try (TestCluster cluster = TestCluster.of(5)) {
+			put(cluster, "n1");
+			cluster.start("n1");
+			cluster.start("n3");
+			awaitProblem(cluster, "n1", "Start [n2, n4, n5]");
+			// The third member has chosen the cluster, and cannot ask to be added.
+			cluster.firewall().block("n3", "n1");
+			cluster.start("n2");
+			cluster.awaitState("n2", NodeState.RUNNING);
+			cluster.kill("n2");
+			awaitProblem(cluster, "n1", "[n2] with their directories");
+			assertThat(cluster.status("n1").problem()).doesNotContain("n2, n4, n5] with empty");
+			cluster.heal();
+			cluster.start("n2");
+			assertRestored(cluster.member("n1"));
+		}
+	}
+
+	@Test
+	void clientOfTheLostClusterIsToldToRestart() throws IOException {
+		try (TestCluster cluster = TestCluster.of(1).start();
+				AtomixClient client = AtomixClient.builder()
+					.clusterName("test")
+					.members(cluster.members())
+					.operationTimeout(Duration.ofSeconds(2))
+					.build()) {
+			client.start();
+			await().atMost(TestCluster.TIMEOUT).until(() -> client.session().state() == SessionState.CONNECTED);
+			cluster.stop("n1");
+			cluster.wipe("n1");
+			put(cluster, "n1");
+			cluster.start("n1");
+			await().atMost(TestCluster.TIMEOUT)
+				.untilAsserted(() -> assertThatException().isThrownBy(() -> stock(client).size())
+					.withStackTraceContaining("restart this client"));
+		}
+	}
+
 	private static Path put(TestCluster cluster, String id) throws IOException {
-		return Files.copy(backup, Files.createDirectories(cluster.directory(id)).resolve("atomix.restore"),
+		return put(cluster, id, "atomix.restore");
+	}
+
+	private static Path put(TestCluster cluster, String id, String name) throws IOException {
+		return Files.copy(backup, Files.createDirectories(cluster.directory(id)).resolve(name),
 				StandardCopyOption.REPLACE_EXISTING);
+	}
+
+	private static void assertNoneForms(TestCluster cluster, Path file) {
+		cluster.ids().forEach((id) -> awaitProblem(cluster, id, file.toString()));
+		await().during(Duration.ofSeconds(1))
+			.atMost(TestCluster.TIMEOUT)
+			.until(() -> cluster.ids().stream().allMatch((id) -> cluster.status(id).clusterId() == null));
+	}
+
+	private static void awaitProblem(AtomixReplica replica, String text) {
+		await().atMost(Replicas.TIMEOUT).untilAsserted(() -> assertThat(replica.status().problem()).contains(text));
 	}
 
 	private static void assertRefused(TestCluster cluster, String id, String reason) {

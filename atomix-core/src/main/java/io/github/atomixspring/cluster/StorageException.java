@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <li>It is empty, or belongs to this member. The member refuses a directory, and leaves
  * it unchanged, if it contains other files, belongs to another cluster or member, is in
  * use, or was written by a newer release.</li>
+ * <li>If it has no data yet, nothing in it looks like a backup, and there is no
+ * {@code atomix.restore} beside it. Otherwise the member forms no new cluster.</li>
  * </ul>
  *
  * <h2>The files of a member</h2>
@@ -47,6 +49,8 @@ import org.jspecify.annotations.Nullable;
  * <li>{@code atomix.restore}: A backup file, or the directory of a stopped member, that
  * you have put into an empty directory. The member founds a new cluster with it, and
  * renames it to {@code atomix.restored-<cluster id>}.</li>
+ * <li>{@code atomix.missing}: The members that have not yet joined the cluster that this
+ * one has restored.</li>
  * <li>{@code removed}: What is left of partitions from which this member was
  * removed.</li>
  * <li>{@code raft/<cluster id>/current}: The log, in files of 2 MiB (1 MiB with several

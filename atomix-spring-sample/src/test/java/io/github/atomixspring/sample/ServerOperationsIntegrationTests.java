@@ -98,7 +98,7 @@ class ServerOperationsIntegrationTests {
 				.doesNotContain("\"cluster\":{");
 			await().ignoreExceptions().until(() -> stock(service).containsKey("tea"));
 		}
-		shell(block("atomix.restore").replace("data", "n1"), 0);
+		shell(block("atomix.restore").replace("/data\n", "/n1\n"), 0);
 		try (ConfigurableApplicationContext service = startService()) {
 			assertThat(stock(service).get("tea")).isEqualTo(5);
 			assertThat(this.root.resolve("n1")).isDirectoryContaining("glob:**/atomix.restored-*");

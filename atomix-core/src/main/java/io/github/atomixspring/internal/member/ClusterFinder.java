@@ -23,10 +23,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.NodeState;
+import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.registry.OwnAddress;
+import io.github.atomixspring.internal.storage.OverlookedBackup;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,6 +82,12 @@ final class ClusterFinder {
 		NodeMetadata metadata = this.storage.metadata();
 		Map<String, NodeDescription> answers = this.peers.poll(this.view.request());
 		ClusterFormation.Decision decision = ClusterFormation.decide(this.config, metadata.peer(), answers);
+		if (decision instanceof ClusterFormation.Adopt || decision instanceof ClusterFormation.Join) {
+			warnOfBackup();
+		}
+		else if (isHeldBack()) {
+			return null;
+		}
 		if (decision instanceof ClusterFormation.Wait wait) {
 			String problem = Stream.of(wait.problem(), this.peers.describeRefusals())
 				.filter((part) -> !part.isEmpty())
@@ -105,6 +113,27 @@ final class ClusterFinder {
 			return metadata.with(join.clusterId(), NodeMetadata.Phase.JOINING, List.of());
 		}
 		return null;
+	}
+
+	/**
+	 * Returns whether an {@link OverlookedBackup} forbids a new cluster. The member then
+	 * shows that it has failed, which keeps the others from forming one. It can still
+	 * join a cluster that exists, such as one that another member restores.
+	 */
+	boolean isHeldBack() {
+		StorageException refusal = OverlookedBackup.find(this.storage.path());
+		if (refusal != null) {
+			this.reporter.warn(NodeState.FAILED, refusal.path() + " " + refusal.reason() + ". " + refusal.remedy());
+		}
+		return refusal != null;
+	}
+
+	private void warnOfBackup() {
+		StorageException refusal = OverlookedBackup.find(this.storage.path());
+		if (refusal != null) {
+			logger.warn("Instance '{}' joins an existing cluster, and does not restore {}. Move that away, or "
+					+ "follow 'Restore fixed members' in the manual", this.config.self().id(), refusal.path());
+		}
 	}
 
 	/**

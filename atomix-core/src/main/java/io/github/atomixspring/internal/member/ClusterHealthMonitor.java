@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
@@ -29,6 +31,7 @@ import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
+import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.problem.Problem;
 import io.github.atomixspring.internal.problem.Problems;
 import io.github.atomixspring.internal.runtime.Interval;
@@ -75,7 +78,7 @@ final class ClusterHealthMonitor {
 
 	private final RemovalCheck removalCheck;
 
-	private final RestoredMajority restored;
+	private final MissingVoters missingVoters;
 
 	private final WaitReporter reporter;
 
@@ -102,7 +105,7 @@ final class ClusterHealthMonitor {
 	private boolean ready;
 
 	ClusterHealthMonitor(MemberContext context, PeerMonitor peers, SplitClusterDetector splitDetector,
-			ForeignMembers foreign, RemovalCheck removalCheck, RestoredMajority restored, WaitReporter reporter) {
+			ForeignMembers foreign, RemovalCheck removalCheck, MissingVoters missingVoters, WaitReporter reporter) {
 		this.config = context.config();
 		this.storage = context.storage();
 		this.memberList = context.memberList();
@@ -111,7 +114,7 @@ final class ClusterHealthMonitor {
 		this.splitDetector = splitDetector;
 		this.foreign = foreign;
 		this.removalCheck = removalCheck;
-		this.restored = restored;
+		this.missingVoters = missingVoters;
 		this.reporter = reporter;
 		this.longAbsences = Problem.ofNode(logger, this.config.self().id());
 		this.incompleteList = Problem.ofNode(logger, this.config.self().id());
@@ -132,15 +135,13 @@ final class ClusterHealthMonitor {
 	 */
 	void advance(Consensus server, RaftStatus first) {
 		if (this.rollCallTimer.isDue()) {
-			this.peers.rollCall(first.peers(), first.self());
-			String absent = this.peers.describeAbsences(first.peers(), first.self(), first.leader() != null);
-			reportAbsences(new Problems().add(absent).add(this.restored.warning(first)).text());
+			reportAbsences(new Problems().add(rollCall(server, first)).add(this.missingVoters.warning()).text());
 		}
 		String split = (this.memberList.members().size() == 1) ? this.splitDetector.contradiction() : null;
 		if (split != null && this.splitLogTimer.isDue()) {
 			logger.error("Instance '{}': {}", this.config.self().id(), split);
 		}
-		checkLeaders(server);
+		checkLeaders(server, first);
 		this.incompleteList.replace(describeUnlisted());
 		this.view.setWarning(new Problems().add(split)
 			.add(this.foreign.problem())
@@ -148,6 +149,38 @@ final class ClusterHealthMonitor {
 			// Without a leader, nobody can be removed.
 			.add((first.leader() != null) ? this.incompleteList.text() : null)
 			.text());
+	}
+
+	private @Nullable String rollCall(Consensus server, RaftStatus first) {
+		List<List<PeerInfo>> others = otherVoters(server, first);
+		this.peers.rollCall(
+				Stream.concat(first.peers().stream(), others.stream().flatMap(List::stream)).distinct().toList(),
+				first.self());
+		List<PeerInfo> lacking = withoutMajority(others, (peer) -> this.peers.isAbsent(peer, false));
+		return (lacking != null) ? this.peers.describeAbsences(lacking, first.self(), false)
+				: this.peers.describeAbsences(first.peers(), first.self(), first.leader() != null);
+	}
+
+	/**
+	 * Returns the further sets of voters whose majority an election needs while a change
+	 * of members is unfinished: those from before the change, and those of partitions
+	 * that it has not reached.
+	 */
+	private List<List<PeerInfo>> otherVoters(Consensus server, RaftStatus first) {
+		return IntStream.range(0, this.config.partitions())
+			.mapToObj(server::status)
+			.filter((status) -> status != null && status.leader() == null)
+			.flatMap((status) -> Stream.of(status.peers(), status.formerPeers()))
+			.map((peers) -> peers.stream().filter((peer) -> !peer.listener()).toList())
+			.filter((voters) -> !voters.isEmpty() && !voters.stream().map(PeerInfo::id).toList().equals(first.voters()))
+			.toList();
+	}
+
+	private static @Nullable List<PeerInfo> withoutMajority(List<List<PeerInfo>> sets, Predicate<PeerInfo> absent) {
+		return sets.stream()
+			.filter((voters) -> voters.stream().filter(absent).count() * 2 >= voters.size())
+			.findFirst()
+			.orElse(null);
 	}
 
 	private @Nullable String describeUnlisted() {
@@ -181,7 +214,7 @@ final class ClusterHealthMonitor {
 		}
 	}
 
-	private void checkLeaders(Consensus server) {
+	private void checkLeaders(Consensus server, RaftStatus first) {
 		if (IntStream.range(0, this.config.partitions())
 			.mapToObj(server::status)
 			.allMatch((status) -> status != null && status.leader() != null)) {
@@ -198,11 +231,15 @@ final class ClusterHealthMonitor {
 		else if (this.config.scheduler().nanoTime() - this.leaderSeenAt > NO_LEADER_TIMEOUT) {
 			Map<String, NodeDescription> answers = this.peers.poll(this.view.request());
 			this.removalCheck.check(answers.values());
-			reportQuorum(answers, this.storage.metadata().clusterId());
+			List<PeerInfo> lacking = withoutMajority(otherVoters(server, first),
+					(peer) -> !peer.id().equals(first.self())
+							&& answers.values().stream().noneMatch((answer) -> answer.peer().equals(peer.id())));
+			reportQuorum(answers, this.storage.metadata().clusterId(), lacking);
 		}
 	}
 
-	private void reportQuorum(Map<String, NodeDescription> known, @Nullable String clusterId) {
+	private void reportQuorum(Map<String, NodeDescription> known, @Nullable String clusterId,
+			@Nullable List<PeerInfo> lacking) {
 		List<String> reachable = new ArrayList<>(List.of(this.config.self().id()));
 		List<String> missing = new ArrayList<>();
 		StringBuilder problems = new StringBuilder();
@@ -236,11 +273,16 @@ final class ClusterHealthMonitor {
 		if (!refusals.isEmpty()) {
 			problems.append("; ").append(refusals);
 		}
-		if (problems.isEmpty() && !hasMajority(known)) {
+		if (problems.isEmpty() && (lacking != null || !hasMajority(known))) {
 			problems.append("; ").append(NO_MAJORITY);
 		}
 		else if (problems.isEmpty() && missing.isEmpty()) {
 			problems.append("; one of them has to win an election");
+		}
+		if (lacking != null) {
+			problems.append("; a change of members is unfinished, and needs a majority of ")
+				.append(lacking.stream().map(PeerInfo::node).toList())
+				.append(". If one of them has run out of memory, start it with its directory and more heap");
 		}
 		this.reporter.waits(NodeState.RUNNING, "Waiting for a leader",
 				"reachable " + reachable + ", missing " + missing + problems,

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.member;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NodeState;
+import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.consensus.Consensus;
 import io.github.atomixspring.internal.consensus.PendingRejoin;
 import io.github.atomixspring.internal.consensus.RaftGroups;
@@ -49,6 +51,7 @@ import io.github.atomixspring.internal.ratis.log.GroupDirectory;
 import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.internal.settings.RestoreFile;
 import io.github.atomixspring.internal.storage.Headroom;
+import io.github.atomixspring.internal.storage.OverlookedBackup;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 
@@ -101,6 +104,8 @@ final class FixedMembership implements Membership {
 
 	private final RestoredMajority restored;
 
+	private final MissingVoters missing;
+
 	private final ClusterFinder finder;
 
 	private final ClusterJoiner joiner;
@@ -137,10 +142,11 @@ final class FixedMembership implements Membership {
 		this.changes = new MemberChangeCoordinator(context, this.changer);
 		this.reporter = new WaitReporter(context);
 		this.restored = new RestoredMajority(context);
+		this.missing = new MissingVoters(context);
 		this.finder = new ClusterFinder(context, peers, this.splitDetector, this.reporter);
 		this.joiner = new ClusterJoiner(context, peers, this.reporter);
 		this.health = new ClusterHealthMonitor(context, peers, this.splitDetector, this.foreign, this.removalCheck,
-				this.restored, this.reporter);
+				this.missing, this.reporter);
 		this.maintenance = new ClusterMaintenance(context, peers, this.removalCheck, this.watermarks, this.health,
 				this.changer);
 	}
@@ -155,10 +161,26 @@ final class FixedMembership implements Membership {
 
 	@Override
 	public void start() {
-		if (RestoreFile.isIn(this.context.storage().path())) {
+		Path directory = this.context.storage().path();
+		if (RestoreFile.isIn(directory)) {
 			new RestoreAtStart(this.context, this.headroom)
 				.run(this.peers.askAll(this.context.view().request(), START_TIMEOUT));
 		}
+		else if (isNew()) {
+			StorageException refusal = OverlookedBackup.find(directory);
+			if (refusal != null) {
+				if (this.context.config().members().size() == 1) {
+					throw refusal;
+				}
+				// The others may have a cluster to join. If not, the very first answer
+				// must keep them from forming one.
+				this.context.view().set(NodeState.FAILED, refusal.getMessage());
+			}
+		}
+	}
+
+	private boolean isNew() {
+		return this.context.storage().metadata().phase() == NodeMetadata.Phase.NEW;
 	}
 
 	@Override
@@ -212,6 +234,9 @@ final class FixedMembership implements Membership {
 			awaitMajority(server);
 			return;
 		}
+		if (isNew() && this.finder.isHeldBack()) {
+			return;
+		}
 		if (metadata.clusterId() != null) {
 			serve(server);
 		}
@@ -228,6 +253,7 @@ final class FixedMembership implements Membership {
 					(refusals.isEmpty()) ? reason : reason + "; " + refusals, !refusals.isEmpty());
 		}
 		else {
+			this.missing.expectAll();
 			serve(server);
 			showPhase(this.context.storage().metadata());
 		}
@@ -294,6 +320,7 @@ final class FixedMembership implements Membership {
 			awaitMajority(server);
 		}
 		else {
+			this.missing.update();
 			this.maintenance.advance(server);
 		}
 	}
@@ -346,6 +373,7 @@ final class FixedMembership implements Membership {
 			return CompletableFuture.completedFuture(ChangeReply
 				.refused(PeerRequestHandler.versionMismatch(this.context.config(), sender, request.version())));
 		}
+		this.missing.update();
 		return this.changer.perform(request);
 	}
 
@@ -361,6 +389,7 @@ final class FixedMembership implements Membership {
 
 	@Override
 	public CompletableFuture<Void> changeMembers(MemberChange change, Duration timeout) {
+		this.missing.update();
 		return this.changes.submit(change, timeout);
 	}
 

@@ -252,11 +252,8 @@ final class PeerMonitor {
 	 * @return the warning, or null if no voter is absent
 	 */
 	@Nullable String describeAbsences(List<PeerInfo> peers, String self, boolean hasLeader) {
-		boolean anyAbsent = this.missedCalls.values().stream().anyMatch((missed) -> missed >= ABSENT_AFTER_CALLS);
-		int calls = (hasLeader || !anyAbsent) ? ABSENT_AFTER_CALLS : 1;
 		List<String> missing = peers.stream()
-			.filter((peer) -> !peer.listener() && !peer.id().equals(self)
-					&& this.missedCalls.getOrDefault(peer.id(), 0) >= calls)
+			.filter((peer) -> !peer.listener() && !peer.id().equals(self) && isAbsent(peer, hasLeader))
 			.map(PeerInfo::node)
 			.sorted()
 			.toList();
@@ -271,6 +268,11 @@ final class PeerMonitor {
 						: (spare == 0) ? "no further member may fail" : "only " + spare + " may fail")
 				+ ". No answer from " + missing + ((spare < 0) ? ": start them with their directories"
 						: ": start them, or remove them from the cluster (remove-member) if they are gone permanently");
+	}
+
+	boolean isAbsent(PeerInfo peer, boolean hasLeader) {
+		boolean anyAbsent = this.missedCalls.values().stream().anyMatch((missed) -> missed >= ABSENT_AFTER_CALLS);
+		return this.missedCalls.getOrDefault(peer.id(), 0) >= ((hasLeader || !anyAbsent) ? ABSENT_AFTER_CALLS : 1);
 	}
 
 	/**

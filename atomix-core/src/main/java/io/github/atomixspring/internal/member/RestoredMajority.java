@@ -25,23 +25,23 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.net.calls.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
+import io.github.atomixspring.internal.peer.PeerInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a member that has {@linkplain RestoreAtStart restored a backup} from serving
  * until most of the listed voters have joined it. Each voter joins only one cluster, so
- * two members that both got a backup never both grant locks. Answers of the others would
- * not ensure that, since one member can answer both. Only {@link #admitsMembers} may be
- * called by other threads.
+ * of two members that both got a backup, only one can win most voters. Answers of the
+ * others would not ensure that, since one member can answer both.
+ * <p>
+ * Only this member waits. Of five voters, the first that joins can become the leader and
+ * serve, although the third has only chosen the cluster and does not vote yet.
+ * <p>
+ * Only {@link #admitsMembers} may be called by other threads.
  */
 final class RestoredMajority {
 
 	private final MemberContext context;
-
-	/**
-	 * The listed voters that were never seen in the restored cluster.
-	 */
-	private List<String> missing = List.of();
 
 	/**
 	 * Whether most listed voters were seen to have chosen the restored cluster.
@@ -85,30 +85,30 @@ final class RestoredMajority {
 			.filter((answer) -> Objects.equals(answer.clusterId(), metadata.clusterId()))
 			.forEach((answer) -> absent.remove(answer.node()));
 		this.chosen |= absent.size() * 2 < listed.size();
-		this.missing = withoutVoters(listed, first);
-		if (first != null && !first.isChanging() && this.missing.size() * 2 < listed.size()) {
+		List<PeerInfo> voters = (first != null) ? first.peers().stream().filter((peer) -> !peer.listener()).toList()
+				: List.of();
+		long joined = voters.stream().filter((peer) -> listed.contains(peer.node())).count();
+		if (first != null && first.isSettled() && joined * 2 > listed.size()) {
 			return null;
 		}
-		return "this instance has restored a backup, and serves no calls until most of " + listed + " have joined it. "
-				+ ((this.missing.size() + 1 >= listed.size()) ? "It is the only voter so far. " : "")
-				+ ((absent.isEmpty()) ? "The others are receiving the data"
-						: "Start " + absent + " with empty directories and the secret of this instance");
-	}
-
-	/**
-	 * Returns the warning of a cluster that serves without some voters, or null.
-	 */
-	@Nullable String warning(RaftStatus first) {
-		this.missing = withoutVoters(this.missing, first);
-		return (this.missing.isEmpty()) ? null : "The members " + this.missing + " have not joined the restored "
-				+ "cluster yet, so it tolerates fewer failures. Start them with empty directories";
-	}
-
-	private static List<String> withoutVoters(List<String> members, @Nullable RaftStatus status) {
-		return members.stream()
-			.filter((id) -> status == null
-					|| status.peers().stream().noneMatch((peer) -> !peer.listener() && peer.node().equals(id)))
+		List<String> silent = voters.stream()
+			.filter((peer) -> !peer.id().equals(metadata.peer())
+					&& answers.stream().noneMatch((answer) -> answer.peer().equals(peer.id())))
+			.map(PeerInfo::node)
 			.toList();
+		return "this instance has restored a backup, and serves no calls until most of " + listed + " have joined it. "
+				+ ((joined <= 1) ? "It is the only voter so far. " : "") + advise(silent, absent);
+	}
+
+	// An empty directory in place of a voter's would stop the cluster for good.
+	private static String advise(List<String> silentVoters, List<String> absent) {
+		if (!silentVoters.isEmpty()) {
+			return "Start " + silentVoters + " with their directories, since they already vote, and with more heap "
+					+ "if they have run out of it. If those directories are lost, begin again, as 'Restore fixed "
+					+ "members' in the manual describes";
+		}
+		return (absent.isEmpty()) ? "The others are receiving the data"
+				: "Start " + absent + " with empty directories and the secret of this instance";
 	}
 
 }

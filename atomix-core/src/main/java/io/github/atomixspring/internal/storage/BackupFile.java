@@ -149,6 +149,22 @@ public final class BackupFile {
 		}
 	}
 
+	/**
+	 * Returns whether a file can be read, and has the magic number of a backup.
+	 */
+	static boolean beginsLikeOne(Path file) {
+		if (!Files.isRegularFile(file)) {
+			return false;
+		}
+		try (DataInputStream input = new DataInputStream(Files.newInputStream(file))) {
+			int magic = input.readInt();
+			return magic == MAGIC || magic == SnapshotFile.MAGIC;
+		}
+		catch (IOException ex) {
+			return false;
+		}
+	}
+
 	static IOException otherPartitions(int count, int partitions) {
 		return new IOException("it was taken from a cluster with " + count + " partition(s), but this one has "
 				+ partitions + ", so primitives would be looked up in the wrong partitions. "

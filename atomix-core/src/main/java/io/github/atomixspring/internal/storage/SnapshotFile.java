@@ -61,7 +61,7 @@ public final class SnapshotFile {
 	 */
 	private static final int CHECK_BYTES = 1 << 20;
 
-	private static final int MAGIC = 0x41544d58;
+	static final int MAGIC = 0x41544d58;
 
 	private static final MessageCodec<SnapshotPart> CODEC = MessageCodec.of(SnapshotPart.class);
 
