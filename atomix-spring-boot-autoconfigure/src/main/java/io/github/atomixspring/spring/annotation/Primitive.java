@@ -25,7 +25,8 @@ import java.lang.annotation.Target;
 /**
  * Injects a distributed primitive, such as a map or a lock, by name. The type of the
  * primitive and the types of its elements come from the injection point, such as
- * <code>@Primitive("prices") DistributedMap&lt;String, Price&gt; prices</code>.
+ * <code>@Primitive("prices") DistributedMap&lt;String, Price&gt; prices</code>. A lock
+ * can also be declared as a {@link java.util.concurrent.locks.Lock}.
  * <p>
  * Works wherever Spring injects dependencies: on parameters of constructors (including
  * those of records), {@code @Autowired} methods and {@code @Bean} methods, and on

@@ -22,6 +22,8 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.election.DistributedLeaderElection;
@@ -74,6 +76,18 @@ class PrimitiveInjectionTests {
 			then(this.node.atomix()).should()
 				.map("prices", MapOptions.of(Codecs.forType(String.class), Codecs.forType(Price.class)));
 			then(this.node.atomix()).should().value("setting", ValueOptions.of(Codecs.forType(Price.class)));
+		});
+	}
+
+	@Test
+	void lockCanBeDeclaredWithTheInterfaceOfTheJdk() {
+		Lock own = new ReentrantLock();
+		this.node.contextRunner().withBean("own", Lock.class, () -> own).withBean(JdkLocks.class).run((context) -> {
+			JdkLocks bean = context.getBean(JdkLocks.class);
+			assertThat(((DistributedLock) bean.visits()).name()).isEqualTo("visits");
+			assertThat(((DistributedLock) bean.later().getObject()).name()).isEqualTo("later");
+			assertThat(bean.plain()).isSameAs(own);
+			assertThat(bean.all()).containsExactly(own);
 		});
 	}
 
@@ -407,6 +421,11 @@ class PrimitiveInjectionTests {
 	}
 
 	record LazyText(@Lazy CharSequence text) {
+	}
+
+	record JdkLocks(@Primitive("visits") Lock visits, @Primitive ObjectProvider<Lock> later, Lock plain,
+			List<Lock> all) {
+
 	}
 
 }

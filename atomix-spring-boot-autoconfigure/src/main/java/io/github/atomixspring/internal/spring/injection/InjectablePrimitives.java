@@ -23,8 +23,10 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.Lock;
 import java.util.stream.Collectors;
 
+import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.spring.annotation.InjectablePrimitive;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 
@@ -46,7 +48,8 @@ final class InjectablePrimitives {
 	 * @throws InvalidAnnotationException if there is none
 	 */
 	InjectablePrimitive get(PrimitiveInjectionPoint point) {
-		InjectablePrimitive primitive = this.byType.get(point.type());
+		InjectablePrimitive primitive = this.byType
+			.get((point.type() == Lock.class) ? DistributedLock.class : point.type());
 		if (primitive == null) {
 			throw new InvalidAnnotationException("@Primitive on " + point.describe() + " asks for the type '"
 					+ point.type().getName() + "', which is not an Atomix primitive", describeRemedy(point.type()));

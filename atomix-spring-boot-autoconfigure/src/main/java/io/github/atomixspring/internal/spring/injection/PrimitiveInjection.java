@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.spring.injection;
 
 import java.util.Collection;
+import java.util.concurrent.locks.Lock;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.primitive.DistributedPrimitive;
@@ -65,6 +66,7 @@ public final class PrimitiveInjection implements ObjectFactory<Object> {
 		beanFactory.setAutowireCandidateResolver(new PrimitiveAutowireCandidateResolver(
 				beanFactory.getAutowireCandidateResolver(), primitives, injection));
 		beanFactory.registerResolvableDependency(DistributedPrimitive.class, injection);
+		beanFactory.registerResolvableDependency(Lock.class, injection);
 		beanFactory.addBeanPostProcessor(new PrimitiveFieldCheck(beanFactory, injection));
 		beanFactory.addBeanPostProcessor(new PrimitiveBeanKeeper(beanFactory));
 		beanFactory.addBeanPostProcessor(new StoppingBeans());
