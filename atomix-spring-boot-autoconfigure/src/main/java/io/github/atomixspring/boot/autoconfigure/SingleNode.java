@@ -134,7 +134,7 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 		else if (isAlone()) {
 			logger.info("Instance '" + node + "' runs alone, and shares no locks or data with other instances: "
 					+ ((hasRegistry()) ? "its database is in memory"
-							: "atomix.cluster.registry is not set to jdbc or kubernetes"));
+							: "atomix.cluster.members is not set, and atomix.cluster.registry is not set to jdbc or kubernetes"));
 		}
 	}
 

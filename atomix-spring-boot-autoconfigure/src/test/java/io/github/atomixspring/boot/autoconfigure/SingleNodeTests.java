@@ -116,7 +116,9 @@ class SingleNodeTests {
 	@Test
 	void isALineOfInformationElsewhere(CapturedOutput output) {
 		this.contextRunner.run(SingleNodeTests::assertUpWithoutProblem);
-		assertThat(output).containsOnlyOnce("Instance 'n1' runs alone").doesNotContain(PROBLEM);
+		assertThat(output).containsOnlyOnce("Instance 'n1' runs alone")
+			.contains("atomix.cluster.members", "atomix.cluster.registry")
+			.doesNotContain(PROBLEM);
 	}
 
 	private static void assertUpWithoutProblem(ApplicationContext context) {
