@@ -1101,7 +1101,8 @@ public final class AtomixReplica extends AbstractNode {
 					this.minFreeSpace, this.maxHeapUse, this.single, this.maxFeatureLevel, registryConfig,
 					backupSchedule(), scheduler);
 			return configure(
-					new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()), automaticTls));
+					new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()), automaticTls),
+					this.maxFeatureLevel);
 		}
 
 		private @Nullable BackupSchedule backupSchedule() {

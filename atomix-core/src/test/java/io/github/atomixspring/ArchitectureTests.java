@@ -96,9 +96,9 @@ class ArchitectureTests {
 			.consideringOnlyDependenciesInAnyPackage(BASE + "..")
 			.layer("basics")
 			.definedBy(BASE + ".primitive", BASE + ".cluster", BASE + ".metrics", BASE + ".registry",
-					INTERNAL + ".runtime", INTERNAL + ".task", INTERNAL + ".settings", INTERNAL + ".bridge",
-					INTERNAL + ".digest", INTERNAL + ".jdbc", INTERNAL + ".problem", INTERNAL + ".ratelimit",
-					INTERNAL + ".reflect", INTERNAL + ".storecall", INTERNAL + ".text")
+					INTERNAL + ".runtime", INTERNAL + ".task", INTERNAL + ".hold", INTERNAL + ".settings",
+					INTERNAL + ".bridge", INTERNAL + ".digest", INTERNAL + ".jdbc", INTERNAL + ".problem",
+					INTERNAL + ".ratelimit", INTERNAL + ".reflect", INTERNAL + ".storecall", INTERNAL + ".text")
 			.layer("messages")
 			.definedBy(BASE + ".codec", INTERNAL + ".protocol", INTERNAL + ".net", INTERNAL + ".keyform")
 			.layer("engine")

@@ -222,21 +222,23 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	private CompletableFuture<List<V>> replace(K key, Collection<? extends V> added, long timeToLive) {
 		EncodedKey encoded = encodeKey(key);
 		List<List<EncodedKey>> parts = parts(added);
-		return this.operations
-			.expose(replace(encoded, parts.isEmpty() ? List.of() : parts.get(0), timeToLive, new ArrayList<>())
-				.thenCompose((removed) -> (parts.size() <= 1) ? CompletableFuture.completedFuture(removed)
-						: putAll(encoded, parts.subList(1, parts.size()), timeToLive).thenApply((any) -> removed))
-				.thenApply((removed) -> Encoding.returned(removed,
-						() -> removed.stream().map(this.values::decodeKey).collect(Collectors.toList()))));
+		return this.operations.expose(
+				replace(encoded, parts.isEmpty() ? List.of() : parts.get(0), timeToLive, new ArrayList<>())
+					.thenCompose(this.operations
+						.asCaller((removed) -> (parts.size() <= 1) ? CompletableFuture.completedFuture(removed)
+								: putAll(encoded, parts.subList(1, parts.size()), timeToLive)
+									.thenApply((any) -> removed)))
+					.thenApply((removed) -> Encoding.returned(removed,
+							() -> removed.stream().map(this.values::decodeKey).collect(Collectors.toList()))));
 	}
 
 	private CompletableFuture<List<byte[]>> replace(EncodedKey key, List<EncodedKey> added, long timeToLive,
 			List<byte[]> removed) {
-		return replacePart(key, added, timeToLive).thenCompose((result) -> {
+		return replacePart(key, added, timeToLive).thenCompose(this.operations.asCaller((result) -> {
 			removed.addAll(result.values());
 			return result.more() ? replace(key, added, timeToLive, removed)
 					: CompletableFuture.completedFuture(removed);
-		});
+		}));
 	}
 
 	private CompletableFuture<Result.Values> replacePart(EncodedKey key, List<EncodedKey> added, long timeToLive) {
@@ -250,8 +252,8 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	 * @return completes when it is removed
 	 */
 	CompletableFuture<Void> drop(byte[] key) {
-		return replacePart(this.keys.keyOf(key), List.of(), 0)
-			.thenCompose((result) -> result.more() ? drop(key) : CompletableFuture.completedFuture(null));
+		return replacePart(this.keys.keyOf(key), List.of(), 0).thenCompose(this.operations
+			.asCaller((result) -> result.more() ? drop(key) : CompletableFuture.completedFuture(null)));
 	}
 
 	@Override

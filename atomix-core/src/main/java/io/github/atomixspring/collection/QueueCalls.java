@@ -133,13 +133,14 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 		}
 		byte[] encoded = encode(element);
 		return addOrWait(encoded, true,
-				() -> this.waits.exposePut(this.waits.put(encoded, timeout), Optional::isPresent));
+				() -> this.waits.exposePut(this.waits.put(this.operations, encoded, timeout), Optional::isPresent));
 	}
 
 	@Override
 	public CompletableFuture<Void> put(E element) {
 		byte[] encoded = encode(element);
-		return addOrWait(encoded, null, () -> this.waits.exposePut(this.waits.put(encoded), (put) -> null));
+		return addOrWait(encoded, null,
+				() -> this.waits.exposePut(this.waits.put(this.operations, encoded), (put) -> null));
 	}
 
 	/**
@@ -160,7 +161,8 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 			return this.operations.expose(offer(parts.get(0)));
 		}
 		for (List<byte[]> part : parts) {
-			all = all.thenCompose((added) -> added ? offer(part) : CompletableFuture.completedFuture(false));
+			all = all.thenCompose(this.operations
+				.asCaller((added) -> added ? offer(part) : CompletableFuture.completedFuture(false)));
 		}
 		return this.operations.expose(all);
 	}
@@ -177,12 +179,13 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 		if (!Durations.allowsWaiting(timeout)) {
 			return poll();
 		}
-		return this.waits.exposeTake(this.waits.take(timeout), (taken) -> taken.map(this::decodeTaken).orElse(null));
+		return this.waits.exposeTake(this.waits.take(this.operations, timeout),
+				(taken) -> taken.map(this::decodeTaken).orElse(null));
 	}
 
 	@Override
 	public CompletableFuture<E> take() {
-		return this.waits.exposeTake(this.waits.take(), (taken) -> decodeTaken(taken.orElseThrow()));
+		return this.waits.exposeTake(this.waits.take(this.operations), (taken) -> decodeTaken(taken.orElseThrow()));
 	}
 
 	@Override
@@ -229,21 +232,21 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	public CompletableFuture<Boolean> remove(E element) {
 		byte[] encoded = encode(element);
 		return this.operations.expose(this.operations.flag(new QueueMessages.RemoveFirst(this.operations.id(), encoded))
-			.thenCompose((removed) -> (removed || this.encoding.isExact()) ? CompletableFuture.completedFuture(removed)
-					: removeAlike(encoded, null)));
+			.thenCompose(this.operations.asCaller((removed) -> (removed || this.encoding.isExact())
+					? CompletableFuture.completedFuture(removed) : removeAlike(encoded, null))));
 	}
 
 	private CompletableFuture<Boolean> removeAlike(byte[] element, @Nullable KeyValue after) {
-		return page(after).thenCompose((page) -> {
+		return page(after).thenCompose(this.operations.asCaller((page) -> {
 			for (KeyValue entry : page) {
 				if (this.encoding.isEquivalent(entry.value(), element)) {
-					return removeAt(List.of(entry.version())).thenCompose((removed) -> removed
-							? CompletableFuture.completedFuture(true) : removeAlike(element, entry));
+					return removeAt(List.of(entry.version())).thenCompose(this.operations.asCaller((removed) -> removed
+							? CompletableFuture.completedFuture(true) : removeAlike(element, entry)));
 				}
 			}
 			return page.isEmpty() ? CompletableFuture.completedFuture(false)
 					: removeAlike(element, page.get(page.size() - 1));
-		});
+		}));
 	}
 
 	/**

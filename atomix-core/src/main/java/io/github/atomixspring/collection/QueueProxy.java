@@ -71,7 +71,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 		super(session, PrimitiveType.QUEUE, name, QueueCalls.settings(options), onClose);
 		options.configuredCapacity().ifPresent(this::chooseCapacity);
 		this.encoding = new Encoding<>(options.codec(), "an element of the queue '" + name + "'", session);
-		this.waits = new QueueWaitLists(session, id(), mailbox(), operations(), QueueCalls.settings(options));
+		this.waits = new QueueWaitLists(session, id(), mailbox(), QueueCalls.settings(options));
 		this.calls = new QueueCalls<>(operations().blocking(), this.feed, this.waits, this.encoding, options);
 		this.async = new QueueCalls<>(operations().forUsers(), this.feed, this.waits, this.encoding, options);
 		checkContent((after) -> new QueueMessages.Page(id(), 0, ContentCheck.PAGE_ENTRIES)).values("type",
@@ -101,7 +101,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 		checkInterrupt();
 		// Another node may have configured a capacity.
 		if (this.calls.isBounded() || !await(this.calls.offer(encoded))) {
-			this.waits.awaitPut(this.waits.put(encoded));
+			this.waits.awaitPut(this.waits.put(operations().fencedGate(), encoded));
 		}
 	}
 
@@ -119,13 +119,14 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 			return await(this.calls.offer(encoded));
 		}
 		return (!this.calls.isBounded() && await(this.calls.offer(encoded)))
-				|| this.waits.awaitPut(this.waits.put(encoded, timeout));
+				|| this.waits.awaitPut(this.waits.put(operations().fencedGate(), encoded, timeout));
 	}
 
 	@Override
 	public E take() throws InterruptedException {
 		checkInterrupt();
-		return Objects.requireNonNull(awaitElement(this.waits.take()), "A take that waits was refused");
+		return Objects.requireNonNull(awaitElement(this.waits.take(operations().fencedGate())),
+				"A take that waits was refused");
 	}
 
 	@Override
@@ -137,7 +138,8 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	public @Nullable E poll(Duration timeout) throws InterruptedException {
 		Objects.requireNonNull(timeout, "'timeout' must not be null");
 		checkInterrupt();
-		return Durations.allowsWaiting(timeout) ? awaitElement(this.waits.take(timeout)) : poll();
+		return Durations.allowsWaiting(timeout) ? awaitElement(this.waits.take(operations().fencedGate(), timeout))
+				: poll();
 	}
 
 	private @Nullable E awaitElement(Wait<byte[]> wait) throws InterruptedException {

@@ -52,8 +52,6 @@ final class QueueWaitLists {
 
 	private final Mailbox mailbox;
 
-	private final WaitList.Gate gate;
-
 	private final List<Setting> settings;
 
 	private final WaitList<byte[]> takes;
@@ -71,15 +69,12 @@ final class QueueWaitLists {
 	 * @param session the session of the node
 	 * @param id the queue
 	 * @param mailbox the mailbox of the queue
-	 * @param gate what a request has to pass before it is submitted
 	 * @param settings the configuration of the queue
 	 */
-	QueueWaitLists(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, WaitList.Gate gate,
-			List<Setting> settings) {
+	QueueWaitLists(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, List<Setting> settings) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
-		this.gate = gate;
 		this.settings = settings;
 		this.takes = new WaitList<>(session, id, mailbox,
 				new Protocol<>(true, (reply) -> Optional.ofNullable(reply.element())));
@@ -88,17 +83,18 @@ final class QueueWaitLists {
 
 	/**
 	 * Begins to wait for an element.
+	 * @param gate what each request has to pass before it is submitted
 	 */
-	Wait<byte[]> take() {
-		return this.takes.begin(this.gate, (number) -> new QueueMessages.Take(this.id, number, true));
+	Wait<byte[]> take(WaitList.Gate gate) {
+		return this.takes.begin(gate, (number) -> new QueueMessages.Take(this.id, number, true));
 	}
 
 	/**
 	 * Begins to wait for an element for a limited time.
 	 * @param timeout the time, positive
 	 */
-	Wait<byte[]> take(Duration timeout) {
-		Wait<byte[]> wait = take();
+	Wait<byte[]> take(WaitList.Gate gate, Duration timeout) {
+		Wait<byte[]> wait = take(gate);
 		this.takes.limit(wait, timeout);
 		return wait;
 	}
@@ -107,8 +103,8 @@ final class QueueWaitLists {
 	 * Begins to wait for room.
 	 * @param element the element to put
 	 */
-	Wait<Boolean> put(byte[] element) {
-		return this.puts.begin(this.gate, (number) -> new QueueMessages.Put(this.id, number, element, this.settings));
+	Wait<Boolean> put(WaitList.Gate gate, byte[] element) {
+		return this.puts.begin(gate, (number) -> new QueueMessages.Put(this.id, number, element, this.settings));
 	}
 
 	/**
@@ -116,8 +112,8 @@ final class QueueWaitLists {
 	 * @param element the element to put
 	 * @param timeout the time, positive
 	 */
-	Wait<Boolean> put(byte[] element, Duration timeout) {
-		Wait<Boolean> wait = put(element);
+	Wait<Boolean> put(WaitList.Gate gate, byte[] element, Duration timeout) {
+		Wait<Boolean> wait = put(gate, element);
 		this.puts.limit(wait, timeout);
 		return wait;
 	}

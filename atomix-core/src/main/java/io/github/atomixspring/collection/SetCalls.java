@@ -154,7 +154,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 			.allOf(parts.stream()
 				.map((part) -> this.operations.withLocated(locate(part, ReadConsistency.LINEARIZABLE, null),
 						(located) -> collectStored(forms(located), retained))))
-			.thenCompose((collected) -> retain(retained, null, false)));
+			.thenCompose(this.operations.asCaller((collected) -> retain(retained, null, false))));
 	}
 
 	private CompletableFuture<Void> collectStored(List<KeyForm> forms, Set<ByteBuffer> stored) {
@@ -182,7 +182,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Boolean> retain(Set<ByteBuffer> retained, @Nullable KeyValue after, boolean changed) {
-		return page(after, ReadConsistency.LINEARIZABLE).thenCompose((page) -> {
+		return page(after, ReadConsistency.LINEARIZABLE).thenCompose(this.operations.asCaller((page) -> {
 			if (page.isEmpty()) {
 				return CompletableFuture.completedFuture(changed);
 			}
@@ -190,9 +190,9 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 				.filter((entry) -> !retained.contains(ByteBuffer.wrap(entry.key())))
 				.toList();
 			KeyValue last = page.get(page.size() - 1);
-			return others.isEmpty() ? retain(retained, last, changed)
-					: removeEntries(others).thenCompose((removed) -> retain(retained, last, changed || removed));
-		});
+			return others.isEmpty() ? retain(retained, last, changed) : removeEntries(others)
+				.thenCompose(this.operations.asCaller((removed) -> retain(retained, last, changed || removed)));
+		}));
 	}
 
 	private static <E> List<E> present(Collection<? extends E> elements) {

@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.bridge.TermAwareElection;
+import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Result;
@@ -156,6 +158,11 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 		return (mayLead && leadership != null && candidate.equals(leadership.leader())
 				&& this.candidacies.contains(candidate) && session().isLive()
 				&& leadership.leaderSession() == session().id()) ? leadership.term() : 0;
+	}
+
+	@Override
+	public WriteGuard guard(long term, BooleanSupplier held) {
+		return new WriteGuard(fencing(), PrimitiveType.ELECTION, name(), term, held);
 	}
 
 	@Override

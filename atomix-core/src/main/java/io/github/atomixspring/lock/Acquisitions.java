@@ -34,6 +34,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
@@ -206,7 +207,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 			if (((LockMessages.Released) result).status() != LockMessages.Released.RELEASED) {
 				this.lossHandler.accept(grant);
 				throw new LockLostException("Lock '" + this.id.name() + "', fencing token " + grant.token()
-						+ ": the cluster had already revoked it");
+						+ ": the cluster had already revoked it" + advice());
 			}
 		});
 	}
@@ -226,8 +227,12 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	LockLostException lost(Grant grant) {
 		String reason = grant.reason().isEmpty() ? reasonByTheClock(grant) : grant.reason();
-		return new LockLostException(
-				"Lock '" + this.id.name() + "', fencing token " + grant.token() + ": was lost because " + reason);
+		return new LockLostException("Lock '" + this.id.name() + "', fencing token " + grant.token()
+				+ ": was lost because " + reason + advice());
+	}
+
+	private String advice() {
+		return CallerContext.of(this.session).fencing().adviceAfterLoss();
 	}
 
 	@Override

@@ -18,6 +18,7 @@ package io.github.atomixspring.lock;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The {@link LockHandle} of a grant.
  */
-final class GrantHandle implements LockHandle {
+final class GrantHandle implements LockHandle, WriteGuard.Source {
 
 	private static final Logger logger = LoggerFactory.getLogger(GrantHandle.class);
 
@@ -49,6 +50,11 @@ final class GrantHandle implements LockHandle {
 	@Override
 	public boolean isHeld() {
 		return this.lock.acquisitions().isHeld(this.grant);
+	}
+
+	@Override
+	public WriteGuard guard() {
+		return this.lock.guard(this.grant);
 	}
 
 	@Override

@@ -17,8 +17,8 @@
 package io.github.atomixspring.lock;
 
 /**
- * Thrown when a lock was lost while it was held. Unless the fencing token was checked,
- * the work done under the lock may have overlapped with that of another holder.
+ * Thrown when a lock was lost while it was held. Unless it was fenced, the work done
+ * under the lock may have overlapped with that of another holder.
  *
  * @since 0.1.0
  */

@@ -30,14 +30,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.bridge.ManagedLock;
+import io.github.atomixspring.internal.hold.Hold;
+import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.ListenerSet;
 import io.github.atomixspring.internal.proxy.SharedPrimitive;
 import io.github.atomixspring.internal.proxy.ThreadUse;
 import io.github.atomixspring.internal.proxy.Wait;
-import io.github.atomixspring.internal.task.CallerContext;
-import io.github.atomixspring.internal.task.CallerLocks;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * of its own, so that the threads of a node wait in the same queue as the threads of
  * other nodes.
  */
-final class LockProxy extends SharedPrimitive implements DistributedLock, ManagedLock {
+final class LockProxy extends SharedPrimitive implements DistributedLock, ManagedLock, WriteGuard.Source {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockProxy.class);
 
@@ -60,8 +60,6 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 	private final Acquisitions acquisitions;
 
 	private final ListenerSet<LockLostListener> listeners;
-
-	private final CallerLocks callerLocks;
 
 	private final LockCalls calls;
 
@@ -75,7 +73,6 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 	 */
 	LockProxy(PrimitiveSession session, String name, Runnable onClose, LongSupplier clock) {
 		super(session, PrimitiveType.LOCK, name, null, onClose);
-		this.callerLocks = CallerContext.of(session).locks();
 		this.listeners = new ListenerSet<>(session, "lock '" + name + "'");
 		this.acquisitions = new Acquisitions(session, id(), mailbox(), clock,
 				(grant) -> this.listeners.forEach((listener) -> listener.onLost(name, grant.token())),
@@ -229,20 +226,30 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 	}
 
 	private void track(Grant grant) {
-		if (this.callerLocks.isTracked()) {
-			// The record of a lost lock stays with its thread, and must not keep this
-			// object in memory.
-			WeakReference<Acquisitions> reference = new WeakReference<>(this.acquisitions);
-			this.callerLocks.acquired(name(), new CallerLocks.Hold(name(), grant.token(), () -> {
-				Acquisitions present = reference.get();
-				return present != null && present.isHeld(grant);
-			}, null));
+		if (fencing().isTracked()) {
+			WriteGuard guard = guard(grant);
+			fencing().acquired(name(), Hold.manual(name(), grant.token(), guard.held(), guard, null));
 		}
 	}
 
 	@Override
+	public WriteGuard guard() {
+		return guard(requireHold().grant());
+	}
+
+	WriteGuard guard(Grant grant) {
+		// The record of a lost lock stays with its thread, and must not keep this object
+		// in memory.
+		WeakReference<Acquisitions> reference = new WeakReference<>(this.acquisitions);
+		return new WriteGuard(fencing(), PrimitiveType.LOCK, name(), grant.token(), () -> {
+			Acquisitions present = reference.get();
+			return present != null && present.isHeld(grant);
+		});
+	}
+
+	@Override
 	public void unlock() {
-		this.callerLocks.unlocking(name());
+		fencing().unlocking(name());
 		ThreadHold hold = requireHold();
 		if (this.acquisitions.checkLost(hold.grant())) {
 			this.holds.remove(Thread.currentThread());
@@ -267,7 +274,7 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 			leave(hold, use.hasJustObtained() ? hold.unprotectedEntries() : hold.entriesOfBlock());
 		}
 		else {
-			this.callerLocks.forgetIfLost(name());
+			fencing().forgetIfLost(name());
 		}
 		this.holds.forEach((thread, abandoned) -> {
 			if (!thread.isAlive() && this.holds.remove(thread, abandoned)) {
@@ -283,7 +290,7 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 					+ "now run without it. Call unlock() instead", entries, this);
 		}
 		for (int i = 0; i < entries; i++) {
-			this.callerLocks.unlocking(name());
+			fencing().unlocking(name());
 			if (hold.leave()) {
 				end(hold);
 			}
@@ -328,7 +335,7 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 	public boolean isHeldByCurrentThread() {
 		boolean held = isHeld();
 		if (!held) {
-			this.callerLocks.forgetIfLost(name());
+			fencing().forgetIfLost(name());
 			checkOpen();
 		}
 		return held;

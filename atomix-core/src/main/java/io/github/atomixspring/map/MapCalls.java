@@ -470,7 +470,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		EncodedKey encodedKey = encodeKey(key);
 		ExpectedValue expected = expect(oldValue);
 		byte[] encodedValue = encodeValue(newValue);
-		return exposeUpdated(expected.write((condition) -> update(encodedKey, encodedValue, timeToLive, condition)));
+		return exposeUpdated(expected
+			.write(this.operations.asCaller((condition) -> update(encodedKey, encodedValue, timeToLive, condition))));
 	}
 
 	@Override
@@ -481,7 +482,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 			// get(key)) may find no entry.
 			return CompletableFuture.completedFuture(false);
 		}
-		return exposeUpdated(expect(value).write((condition) -> removeEntry(encodedKey, condition)));
+		return exposeUpdated(
+				expect(value).write(this.operations.asCaller((condition) -> removeEntry(encodedKey, condition))));
 	}
 
 	private CompletableFuture<Updated> update(EncodedKey key, byte @Nullable [] value, long timeToLive,

@@ -187,9 +187,9 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 	private CompletableFuture<Boolean> replace(String path, @Nullable V oldValue, @Nullable V newValue,
 			long timeToLive) {
 		return this.operations.expose(this.values.expect(oldValue)
-			.write((condition) -> update(path, newValue, timeToLive, condition, false)
+			.write(this.operations.asCaller((condition) -> update(path, newValue, timeToLive, condition, false)
 				.thenApply((outcome) -> new Result.Updated(outcome.status() == Outcome.DONE, outcome.old(),
-						outcome.oldVersion(), outcome.version())))
+						outcome.oldVersion(), outcome.version()))))
 			.thenApply(Result.Updated::updated));
 	}
 

@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Expectation;
+import io.github.atomixspring.internal.proxy.FencedCall;
 import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.primitive.LimitExceededException;
 import org.jspecify.annotations.Nullable;
@@ -111,8 +112,8 @@ final class TransactionBuffer {
 		}
 		long total = this.bytes - ((old != null) ? old.size : 0) + size;
 		if (total > MAX_BYTES) {
-			throw new LimitExceededException(
-					"The writes of the transaction have " + total + " bytes; the limit is " + MAX_BYTES);
+			throw new LimitExceededException("With the write to the " + primitive.describe()
+					+ ", the writes of the transaction have " + total + " bytes; the limit is " + MAX_BYTES);
 		}
 		this.bytes = total;
 		this.writes.put(place, new Write(keyed, size));
@@ -124,6 +125,15 @@ final class TransactionBuffer {
 			throw new LimitExceededException(
 					"The transaction has more than " + Commit.MAX_OPERATIONS + " guards, reads and writes");
 		}
+	}
+
+	boolean writesSharedData() {
+		for (Place place : this.writes.keySet()) {
+			if (FencedCall.isSharedData(place.primitive())) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/**

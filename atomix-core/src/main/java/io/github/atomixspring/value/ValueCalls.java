@@ -135,7 +135,7 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 	private CompletableFuture<Boolean> replace(@Nullable V expected, @Nullable V value, long timeToLive) {
 		byte[] encoded = this.encoding.encodeNullable(value);
 		return this.operations.expose(this.encoding.expect(expected)
-			.write((condition) -> write(encoded, timeToLive, condition))
+			.write(this.operations.asCaller((condition) -> write(encoded, timeToLive, condition)))
 			.thenApply(Updated::updated));
 	}
 

@@ -46,4 +46,10 @@ public interface Declarable {
 	 */
 	Registration keepOpen();
 
+	/**
+	 * Lets a thread write to this primitive after it has lost a lock, as an eviction
+	 * must.
+	 */
+	void excludeFromFencing();
+
 }

@@ -51,9 +51,20 @@ public final class MarkedPrimitives {
 		return obtain(Mark.BEST_EFFORT, primitive);
 	}
 
+	/**
+	 * {@linkplain Declarable#excludeFromFencing() Excludes} a primitive with the
+	 * starter's own records from fencing, as all marked ones are.
+	 */
+	public static <P> P unfenced(P primitive) {
+		if (primitive instanceof Declarable declarable) {
+			declarable.excludeFromFencing();
+		}
+		return primitive;
+	}
+
 	private static <P> P obtain(Mark mark, Supplier<P> primitive) {
 		try (Registration marked = ThreadLocals.bind(OBTAINING, mark)) {
-			return primitive.get();
+			return unfenced(primitive.get());
 		}
 	}
 

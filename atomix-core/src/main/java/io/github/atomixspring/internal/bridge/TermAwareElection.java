@@ -16,6 +16,10 @@
 
 package io.github.atomixspring.internal.bridge;
 
+import java.util.function.BooleanSupplier;
+
+import io.github.atomixspring.internal.hold.WriteGuard;
+
 /**
  * An election that can tell the terms of one candidate apart. Its observers hear of a new
  * term only a moment after it has begun.
@@ -27,5 +31,11 @@ public interface TermAwareElection {
 	 * block.
 	 */
 	long termLedBy(String candidate);
+
+	/**
+	 * Returns the guard for the writes of a term.
+	 * @param held tells whether the term still excludes other leaders
+	 */
+	WriteGuard guard(long term, BooleanSupplier held);
 
 }

@@ -44,7 +44,7 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 		TaskMessages.Delete, TaskMessages.CatchUp, TaskMessages.Begin, TaskMessages.Postpone, TaskMessages.Resize,
 		TaskMessages.Leave, TaskMessages.Excuse, TaskMessages.SetAside, TaskControlMessages.Add,
 		TaskControlMessages.ConsumeLimited, TaskControlMessages.Pause, TaskControlMessages.Import,
-		MapMessages.MarkAsCache, Command.MarkAsBestEffort, MapMessages.TakePermits {
+		MapMessages.MarkAsCache, Command.MarkAsBestEffort, MapMessages.TakePermits, TransactionMessages.Fenced {
 
 	/**
 	 * The greatest size of an encoded command: a value of 1 MiB and what is around it.
@@ -61,6 +61,21 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	 */
 	default Stream<PrimitiveId> primitives() {
 		return Stream.of(target());
+	}
+
+	/**
+	 * Returns the command inside a {@link TransactionMessages.Fenced}, or else this one.
+	 * Guards never change whether a command is admitted, or how it is counted.
+	 */
+	default Command withoutGuards() {
+		return this;
+	}
+
+	/**
+	 * Returns how many bytes the guards around this command may add to its size limit.
+	 */
+	default int guardBytes() {
+		return 0;
 	}
 
 	/**

@@ -178,9 +178,14 @@ public final class FeatureLevel {
 	public static final int BOUNDED_EVENTS = 7;
 
 	/**
+	 * Any command can depend on locks and leaderships, and not only a transaction.
+	 */
+	public static final int FENCED_WRITES = 8;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
-	public static final int LATEST = BOUNDED_EVENTS;
+	public static final int LATEST = FENCED_WRITES;
 
 	private FeatureLevel() {
 	}

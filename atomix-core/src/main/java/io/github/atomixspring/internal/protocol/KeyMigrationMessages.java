@@ -57,7 +57,8 @@ public final class KeyMigrationMessages {
 		 */
 		public boolean isSound() {
 			return this.command.target().equals(this.target) && !(this.command instanceof Migrate)
-					&& !(this.command instanceof TransactionMessages.Commit);
+					&& !(this.command instanceof TransactionMessages.Commit)
+					&& !(this.command instanceof TransactionMessages.Fenced);
 		}
 
 		@Override

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.protocol;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 
 import io.github.atomixspring.primitive.PrimitiveType;
 
@@ -69,6 +70,14 @@ public record PrimitiveId(int type, String name) implements Comparable<Primitive
 	public boolean isClaim() {
 		return this.type == PrimitiveType.LOCK.code() || this.type == PrimitiveType.ELECTION.code()
 				|| this.type == PrimitiveType.SEMAPHORE.code();
+	}
+
+	/**
+	 * Returns the type and the name for a message, such as {@code task queue 'mails'}.
+	 */
+	public String describe() {
+		return PrimitiveType.ofCode(this.type).name().toLowerCase(Locale.ROOT).replace('_', ' ') + " '" + this.name
+				+ "'";
 	}
 
 	public int maxEncodedBytes() {

@@ -76,6 +76,71 @@ public final class TransactionMessages {
 	}
 
 	/**
+	 * Applies a command if all guards still hold, and answers as that command does.
+	 * Otherwise it does nothing, and answers an {@link Outcome} with
+	 * {@link Outcome#STALE_GUARD}.
+	 *
+	 * @param guards the locks and leaderships, with their tokens and terms
+	 * @param command any other command
+	 */
+	@Kind(244)
+	public record Fenced(List<Expectation> guards, Command command) implements Command {
+
+		/**
+		 * The most bytes that the guards of a write may add to it, which is enough for
+		 * thousands of locks. Further ones are only checked by the instance.
+		 */
+		public static final int MAX_GUARD_BYTES = 256 << 10;
+
+		/**
+		 * The most bytes that a guard takes beside its primitive, with a share of the
+		 * wrapper that is large enough for a single guard.
+		 */
+		private static final int GUARD_OVERHEAD = 24;
+
+		public Fenced {
+			RequiredFields.check(command);
+			guards = List.copyOf(guards);
+		}
+
+		/**
+		 * Returns the most bytes that the guard for a lock or election adds.
+		 */
+		public static int bytesOf(PrimitiveId guard) {
+			return guard.maxEncodedBytes() + GUARD_OVERHEAD;
+		}
+
+		@Override
+		public PrimitiveId target() {
+			return this.command.target();
+		}
+
+		// The guards are left out, so that a write waits for the archive only if it would
+		// without them.
+		@Override
+		public Stream<PrimitiveId> primitives() {
+			return this.command.primitives();
+		}
+
+		@Override
+		public Command withoutGuards() {
+			return this.command;
+		}
+
+		@Override
+		public int guardBytes() {
+			return Math.min(MAX_GUARD_BYTES,
+					this.guards.stream().mapToInt((guard) -> bytesOf(guard.primitive())).sum());
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.FENCED_WRITES;
+		}
+
+	}
+
+	/**
 	 * What is to be so when a transaction is committed.
 	 *
 	 * @param key the key in it; empty where there is only one thing

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
 import io.github.atomixspring.internal.protocol.Result;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The pending request of one owner for a grant, see {@link WaitList}. It is put to the
@@ -59,6 +60,11 @@ public final class Wait<T> {
 	 * Whether it fails if its time runs out without a word from the cluster.
 	 */
 	boolean strict;
+
+	/**
+	 * Why it is being withdrawn, if that is no decision of its caller.
+	 */
+	@Nullable Throwable refusal;
 
 	/**
 	 * How many commands with the present number are not answered.

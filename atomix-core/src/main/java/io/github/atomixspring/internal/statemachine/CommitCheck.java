@@ -67,13 +67,22 @@ final class CommitCheck {
 				return refusal;
 			}
 		}
-		for (Expectation guard : commit.guards()) {
+		Result stale = checkGuards(commit.guards(), services, context);
+		return (stale != null) ? stale : compare(commit.reads(), Outcome.CONFLICT, services, context);
+	}
+
+	/**
+	 * Checks the guards of a transaction or of a fenced command.
+	 * @return the answer if one does not hold, or null if all do
+	 */
+	static @Nullable Result checkGuards(List<Expectation> guards, Function<PrimitiveId, Service> services,
+			Context context) {
+		for (Expectation guard : guards) {
 			if (guard.number() <= 0) {
 				return ErrorCode.ILLEGAL.failure("The number of a claim must be positive");
 			}
 		}
-		Result stale = compare(commit.guards(), Outcome.STALE_GUARD, services, context);
-		return (stale != null) ? stale : compare(commit.reads(), Outcome.CONFLICT, services, context);
+		return compare(guards, Outcome.STALE_GUARD, services, context);
 	}
 
 	private static @Nullable Result compare(List<Expectation> expectations, int status,

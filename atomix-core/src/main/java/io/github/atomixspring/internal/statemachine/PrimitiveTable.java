@@ -101,10 +101,20 @@ final class PrimitiveTable {
 			ProtocolException unknown = MessageCodec.unknown(Command.class, later.getClass());
 			return unknown.code().failure(String.valueOf(unknown.getMessage()));
 		}
-		if (command instanceof TransactionMessages.Commit commit) {
-			return commit(commit, bytes.length, session);
+		Result refusal = (command instanceof TransactionMessages.Fenced fenced) ? checkGuards(fenced) : null;
+		if (refusal != null) {
+			return refusal;
 		}
-		return perform(command, session);
+		if (command.withoutGuards() instanceof TransactionMessages.Commit commit) {
+			return commit(commit, bytes.length - command.guardBytes(), session);
+		}
+		return perform(command.withoutGuards(), session);
+	}
+
+	private @Nullable Result checkGuards(TransactionMessages.Fenced fenced) {
+		return (fenced.command() instanceof TransactionMessages.Fenced)
+				? ErrorCode.ILLEGAL.failure("A fenced command cannot contain another one")
+				: CommitCheck.checkGuards(fenced.guards(), this::find, this.context);
 	}
 
 	/**
@@ -134,6 +144,9 @@ final class PrimitiveTable {
 		}
 		if (command instanceof TransactionMessages.Commit commit) {
 			return commit.writes().stream().map(this::later).filter(Objects::nonNull).findFirst().orElse(null);
+		}
+		if (command instanceof TransactionMessages.Fenced fenced) {
+			return later(fenced.command());
 		}
 		return (command instanceof KeyMigrationMessages.Migrate migrate) ? later(migrate.command()) : null;
 	}

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,7 @@ public final class CallerContext {
 
 	private final AtomicReference<@Nullable Function<String, Map<String, String>>> headers = new AtomicReference<>();
 
-	private final CallerLocks locks = new CallerLocks();
+	private final NodeFencing fencing = new NodeFencing();
 
 	private volatile @Nullable Thread shutdownThread;
 
@@ -85,8 +86,8 @@ public final class CallerContext {
 		return () -> this.transaction.compareAndSet(given, this.defaultTransaction);
 	}
 
-	public CallerLocks locks() {
-		return this.locks;
+	public NodeFencing fencing() {
+		return this.fencing;
 	}
 
 	/**

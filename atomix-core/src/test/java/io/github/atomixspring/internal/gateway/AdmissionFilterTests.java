@@ -31,6 +31,8 @@ import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.internal.protocol.TransactionMessages.Expectation;
+import io.github.atomixspring.internal.protocol.TransactionMessages.Fenced;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.junit.jupiter.api.Test;
 
@@ -108,6 +110,26 @@ class AdmissionFilterTests {
 		assertThat(
 				AdmissionFilter.filter(batch(1, PUT, REMOVE), FULL, null, false, (sequence, command) -> null).items())
 			.containsExactly(refusal(1, 2));
+	}
+
+	@Test
+	void guardsDoNotChangeWhatIsAdmitted() {
+		LogEntry.Batch batch = batch(1, fenced(PUT), fenced(REMOVE), fenced(DESTROY));
+		assertBatch(AdmissionFilter.filter(batch, FULL, null, false, (sequence, command) -> null).items().get(1), 3L);
+		Admission removals = new Admission(Admission.Level.REMOVALS, "much");
+		assertBatch(AdmissionFilter.filter(batch, removals, null, false, (sequence, command) -> null).items().get(1),
+				2L, 3L);
+		List<Command> seenByArchive = new ArrayList<>();
+		AdmissionFilter.filter(batch(1, fenced(ADD)), Admission.ALL, null, false, (sequence, command) -> {
+			seenByArchive.add(command);
+			return null;
+		});
+		assertThat(seenByArchive).containsExactly(MessageCodec.COMMAND.decode(ADD));
+	}
+
+	private static byte[] fenced(byte[] command) {
+		Expectation guard = new Expectation(PrimitiveId.of(PrimitiveType.LOCK, "l"), new byte[0], 1);
+		return MessageCodec.COMMAND.encode(new Fenced(List.of(guard), MessageCodec.COMMAND.decode(command)));
 	}
 
 	@Test

@@ -54,6 +54,7 @@ import io.github.atomixspring.internal.protocol.TaskControlMessages.WholeTask;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
+import io.github.atomixspring.internal.protocol.TransactionMessages.Fenced;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
@@ -184,6 +185,16 @@ class HeapAdmissionTests {
 		assertThat(fill((i) -> new LongMessages.Add(counter("user-" + i), 1))).isBetween(200, 999);
 		assertAccepted(ids, new LongMessages.Add(visits, 1), new LongMessages.Set(visits, 5, 1000),
 				new LongMessages.CompareAndSet(visits, 5, 6), new Command.Create(queue("a-new-queue"), List.of()));
+	}
+
+	@Test
+	void fencedWriteDrawsOnTheReserveLikeAnyOther() {
+		IntStream.rangeClosed(FeatureLevel.RATE_PERMITS, FeatureLevel.FENCED_WRITES).forEach(this::raise);
+		shortage();
+		PrimitiveId map = PrimitiveId.of(PrimitiveType.MAP, "prices");
+		assertAccepted(new Fenced(List.of(), new LongMessages.Add(counter("visits"), 1)));
+		assertRefused(new Fenced(List.of(),
+				new MapMessages.Update(map, new byte[1], new byte[1], 0, Condition.always(), false)));
 	}
 
 	@Test

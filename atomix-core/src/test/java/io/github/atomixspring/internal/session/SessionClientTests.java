@@ -873,7 +873,8 @@ class SessionClientTests {
 	void tooLargeCommandsAreRefusedBeforeTheyAreSent() {
 		connect();
 		CompletableFuture<Result> large = this.session.submit(new ElectionMessages.Campaign(X, "x".repeat(10_000)));
-		assertThat(failure(large)).isInstanceOf(LimitExceededException.class).hasMessageContaining("10000");
+		assertThat(failure(large)).isInstanceOf(LimitExceededException.class)
+			.hasMessageContainingAll("10000", X.describe());
 		this.session.submit(new ElectionMessages.Campaign(X, "x".repeat(9_900)));
 		this.session.submit(new ElectionMessages.Campaign(X, "x".repeat(9_900)));
 		assertThat(failure(this.session.submit(new ElectionMessages.Campaign(X, "x".repeat(500)))))

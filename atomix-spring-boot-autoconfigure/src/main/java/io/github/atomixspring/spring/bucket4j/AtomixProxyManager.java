@@ -251,7 +251,8 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 
 	private DistributedMap<String, byte[]> buckets() {
 		Supplier<DistributedMap<String, byte[]>> buckets = () -> this.atomix.map(this.map, String.class, byte[].class);
-		return (OWN_MAP.equals(this.map)) ? MarkedPrimitives.bestEffort(buckets) : buckets.get();
+		return (OWN_MAP.equals(this.map)) ? MarkedPrimitives.bestEffort(buckets)
+				: MarkedPrimitives.unfenced(buckets.get());
 	}
 
 }

@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.election.LeadershipEvent;
 import io.github.atomixspring.internal.bridge.TermAwareElection;
+import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.DelayedTasks;
@@ -138,6 +140,10 @@ class Candidacy {
 	 */
 	boolean excludesOthers(long term) {
 		return this.state.term() <= term && isElected(term);
+	}
+
+	@Nullable WriteGuard guard(long term, BooleanSupplier held) {
+		return (this.election instanceof TermAwareElection terms) ? terms.guard(term, held) : null;
 	}
 
 	private boolean isElected(long term) {

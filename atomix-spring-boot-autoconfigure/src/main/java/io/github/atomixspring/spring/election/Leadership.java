@@ -17,6 +17,7 @@
 package io.github.atomixspring.spring.election;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.runtime.ThreadLocals;
 import io.github.atomixspring.internal.spring.work.Grant;
@@ -144,12 +145,14 @@ public final class Leadership {
 	 * for example of a worker thread to which the work was handed. It also becomes the
 	 * {@link Fence} of the transactions that the thread begins afterwards, and those
 	 * bypass the second-level cache of JPA for mutable entities.
+	 * {@code atomix.fencing.shared-data} applies to the thread's writes.
 	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	public Registration bind() {
 		Registration bound = ThreadLocals.bind(current, this);
-		Registration scope = new WorkScope(new Grant("election", election(), this.term,
-				() -> this.candidacy.excludesOthers(this.term), true, true))
+		BooleanSupplier held = () -> this.candidacy.excludesOthers(this.term);
+		Registration scope = new WorkScope(
+				new Grant("election", election(), this.term, held, true, true, this.candidacy.guard(this.term, held)))
 			.bind();
 		return () -> {
 			scope.close();

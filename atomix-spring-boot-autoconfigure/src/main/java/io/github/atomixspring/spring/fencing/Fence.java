@@ -20,10 +20,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.ReleasableHold;
 import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.WorkScope;
-import io.github.atomixspring.internal.task.CallerLocks;
 import io.github.atomixspring.primitive.Registration;
 
 import org.springframework.util.Assert;
@@ -34,7 +35,7 @@ import org.springframework.util.Assert;
  * token in a table, and is rolled back if the table already has a greater one. Annotated
  * methods bind their fences automatically. A {@code DistributedLock} or a lock of the
  * {@code LockRegistry} only fences transactions with {@code atomix.fencing.manual-locks},
- * or if you bind it.
+ * or if you bind it. A fence that you create does not apply to shared data.
  * <p>
  * When a transaction begins and when it commits, Atomix also checks whether this instance
  * still has the lock. If it does not, Atomix throws a {@link StaleTokenException}.
@@ -69,7 +70,7 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	/**
 	 * The kind for locks. Their rows are deleted when they are no longer used.
 	 */
-	public static final String LOCK = "lock";
+	public static final String LOCK = Hold.LOCK;
 
 	/**
 	 * The kind for tasks and their ordering keys. Their rows are deleted when they have
@@ -98,10 +99,8 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 
 	static List<Fence> current() {
 		List<Fence> fences = new ArrayList<>();
-		for (Grant grant : WorkScope.currentGrants()) {
-			if (grant.fenced()) {
-				fences.add(new Fence(grant.kind(), grant.name(), grant.token(), grant.held()));
-			}
+		for (Hold hold : CallerHolds.bound()) {
+			fences.add(new Fence(hold.kind(), hold.name(), hold.token(), hold.held()));
 		}
 		return fences;
 	}
@@ -109,9 +108,9 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	/**
 	 * Returns the bound fences, and those of the given locks that are not among them.
 	 */
-	static List<Fence> currentWith(List<CallerLocks.Hold> locks) {
+	static List<Fence> currentWith(List<Hold> locks) {
 		List<Fence> fences = current();
-		for (CallerLocks.Hold lock : locks) {
+		for (Hold lock : locks) {
 			if (fences.stream()
 				.noneMatch((bound) -> bound.token == lock.token() && bound.name.equals(lock.name())
 						&& LOCK.equals(bound.kind))) {
@@ -144,7 +143,7 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 		return this.kind + " '" + this.name + "' with the token " + this.token;
 	}
 
-	private record ManualHold(CallerLocks.Hold lock) implements BooleanSupplier {
+	private record ManualHold(Hold lock) implements BooleanSupplier {
 
 		@Override
 		public boolean getAsBoolean() {

@@ -18,11 +18,11 @@ package io.github.atomixspring.spring.fencing;
 
 import java.util.List;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.spring.jpa.TenantConnections;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
-import io.github.atomixspring.internal.task.CallerLocks;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -56,13 +56,13 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		if (status.isReadOnly()) {
 			return;
 		}
-		List<CallerLocks.Hold> manualLocks = this.transactions.manualLocks();
+		List<Hold> manualLocks = this.transactions.manualLocks();
 		FencedTransaction transaction = new FencedTransaction(Fence.currentWith(manualLocks),
 				new JdbcRows(this.table, this.routing, this.foreignTokens, status,
 						TransactionSynchronizationManager.getResource(this.table.dataSource())));
 		TransactionSynchronizationManager.registerSynchronization(new Completion(transaction));
 		transaction.begin();
-		boolean refreshed = LockedEntities.refreshAfterFencing(() -> manualLocks.forEach(CallerLocks.Hold::fenced));
+		boolean refreshed = LockedEntities.refreshAfterFencing(() -> manualLocks.forEach(Hold::fenced));
 		// A manager of plain JDBC may share the connection of an outer JPA transaction.
 		if (refreshed && this.mayUseJpa) {
 			transaction.forgetReads();

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
+import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.RegistrationSlot;
@@ -112,6 +113,10 @@ final class LockHold {
 
 	long fencingToken() {
 		return this.handle.fencingToken();
+	}
+
+	@Nullable WriteGuard guard() {
+		return WriteGuard.of(this.handle);
 	}
 
 	/**
@@ -229,8 +234,11 @@ final class LockHold {
 
 	synchronized LockLostException reportLoss() {
 		this.lossReported = true;
-		return new LockLostException(this.handle + ((this.expired) ? ": its time to live has expired"
-				: ": this instance can no longer be sure that it holds it"));
+		return new LockLostException(
+				this.handle
+						+ ((this.expired) ? ": its time to live has expired"
+								: ": this instance can no longer be sure that it holds it")
+						+ WriteGuard.adviceFor(guard()));
 	}
 
 	private void count(Duration chosen) {

@@ -19,7 +19,10 @@ package io.github.atomixspring.spring.lock;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.runtime.ThreadLocals;
+import io.github.atomixspring.internal.spring.work.Grant;
+import io.github.atomixspring.internal.spring.work.WorkScope;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
@@ -52,10 +55,13 @@ public final class HeldLock {
 
 	private final BooleanSupplier hold;
 
-	private HeldLock(String name, long fencingToken, BooleanSupplier hold) {
+	private final @Nullable WriteGuard guard;
+
+	private HeldLock(String name, long fencingToken, BooleanSupplier hold, @Nullable WriteGuard guard) {
 		this.name = name;
 		this.fencingToken = fencingToken;
 		this.hold = hold;
+		this.guard = guard;
 	}
 
 	/**
@@ -65,7 +71,7 @@ public final class HeldLock {
 	 * @throws LockLostException if it was lost in the meantime
 	 */
 	public static HeldLock of(DistributedLock lock) {
-		return new HeldLock(lock.name(), lock.fencingToken(), Locks.hold(lock));
+		return new HeldLock(lock.name(), lock.fencingToken(), Locks.hold(lock), WriteGuard.of(lock));
 	}
 
 	/**
@@ -75,7 +81,7 @@ public final class HeldLock {
 	 * @throws LockLostException if it was lost in the meantime
 	 */
 	public static HeldLock of(String name, LockHandle handle) {
-		HeldLock held = new HeldLock(name, handle.fencingToken(), handle::isHeld);
+		HeldLock held = new HeldLock(name, handle.fencingToken(), handle::isHeld, WriteGuard.of(handle));
 		held.ensureHeld();
 		return held;
 	}
@@ -122,7 +128,7 @@ public final class HeldLock {
 	public void ensureHeld() {
 		if (!isHeld()) {
 			throw new LockLostException("Lock '" + this.name + "', fencing token " + this.fencingToken
-					+ ": is no longer held; stop the work that depends on it");
+					+ ": is no longer held; stop the work that depends on it" + WriteGuard.adviceFor(this.guard));
 		}
 	}
 
@@ -130,12 +136,15 @@ public final class HeldLock {
 	 * Makes this the {@linkplain #current() current} lock of the calling thread, for
 	 * example of a worker thread to which the work was handed. This does not extend how
 	 * long the lock is held. It also becomes the {@link Fence} of the transactions that
-	 * the thread begins afterwards.
+	 * the thread begins afterwards, and {@code atomix.fencing.shared-data} applies to the
+	 * thread's writes.
 	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	public Registration bind() {
 		Registration bound = ThreadLocals.bind(current, this);
-		Registration fence = new Fence(Fence.LOCK, this.name, this.fencingToken, this.hold).bind();
+		Registration fence = new WorkScope(
+				new Grant(Fence.LOCK, this.name, this.fencingToken, this.hold, true, false, this.guard))
+			.bind();
 		return () -> {
 			fence.close();
 			bound.close();

@@ -19,11 +19,14 @@ package io.github.atomixspring.spring.metrics;
 import java.util.EnumMap;
 import java.util.Map;
 
+import io.github.atomixspring.internal.hold.NodeFencing;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionListener;
 import io.github.atomixspring.session.SessionState;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -54,6 +57,13 @@ final class SessionMeters implements SessionListener {
 					(current) -> (current.state() == SessionState.CONNECTED) ? 1 : 0)
 			.description("Whether the session is connected, so that this node can rely on its locks")
 			.register(registry);
+		NodeFencing fencing = CallerContext.of(session).fencing();
+		if (fencing.fencesSharedData()) {
+			FunctionCounter.builder("atomix.fencing.refusals", fencing, NodeFencing::refusals)
+				.description(
+						"Writes to shared data that were refused, because their thread had lost a lock or a leadership")
+				.register(registry);
+		}
 		return session.addListener(new SessionMeters(registry));
 	}
 

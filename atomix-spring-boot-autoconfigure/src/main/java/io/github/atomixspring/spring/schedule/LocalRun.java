@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.SafeLog;
@@ -87,7 +88,10 @@ final class LocalRun implements JobRun {
 		this.lock = lock;
 		this.scheduler = scheduler;
 		this.finish = finish;
-		this.scope = new WorkScope(new Grant("job", job.name(), execution.fencingToken(), this::isHeld, true, true),
+		// The guard only depends on the lock, so that a run which is interrupted can
+		// still save its progress.
+		this.scope = new WorkScope(
+				new Grant("job", job.name(), execution.fencingToken(), this::isHeld, true, true, WriteGuard.of(lock)),
 				() -> CurrentRun.bind(this), record);
 	}
 

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.bridge.MarkedPrimitives;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Declarations;
@@ -115,7 +116,7 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 		this.atomix = atomix;
 		this.scheduler = Schedulers.of(atomix);
 		this.releaseWarnings = LogThrottle.perMinute(this.scheduler::nanoTime);
-		this.locks = Declarations.keepOpen(atomix.map(map, String.class, String.class));
+		this.locks = Declarations.keepOpen(MarkedPrimitives.unfenced(atomix.map(map, String.class, String.class)));
 	}
 
 	@Override

@@ -29,7 +29,10 @@ import javax.sql.DataSource;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
 import io.github.atomixspring.docs.SingleMember;
+import io.github.atomixspring.internal.hold.NodeFencing;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.lock.LockLostException;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.lock.HeldLock;
 import io.github.atomixspring.spring.lock.LockNotAcquiredException;
 import org.h2.jdbcx.JdbcDataSource;
@@ -257,7 +260,8 @@ class LockedTransactionTests {
 			Stock stock = context.getBean(Stock.class);
 			TransactionSynchronizationManager.initSynchronization();
 			TransactionSynchronizationManager.setActualTransactionActive(true);
-			try {
+			NodeFencing fencing = CallerContext.of(this.atomix.session()).fencing();
+			try (Registration tracking = fencing.track()) {
 				HeldLock held = stock.nested(() -> HeldLock.current().orElseThrow());
 				List<TransactionSynchronization> ended = TransactionSynchronizationManager.getSynchronizations();
 				CompletableFuture
@@ -266,8 +270,10 @@ class LockedTransactionTests {
 					.join();
 				await().until(() -> !held.isHeld());
 				await().untilAsserted(() -> assertThat(isLocked("stock")).isFalse());
+				assertThat(fencing.manualLocks()).as("what fences the later work of this thread").isEmpty();
 				stock.nested(() -> HeldLock.current().orElseThrow());
 				assertThat(isLocked("stock")).isFalse();
+				assertThat(fencing.manualLocks()).isEmpty();
 			}
 			finally {
 				TransactionSynchronizationManager.clear();

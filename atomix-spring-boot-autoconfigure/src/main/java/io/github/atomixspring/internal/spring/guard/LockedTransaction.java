@@ -23,8 +23,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.spring.guard.LockQueue.Waiter;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
@@ -178,9 +180,9 @@ public final class LockedTransaction implements TransactionSynchronization {
 		}
 	}
 
-	private static ThreadLock hold(LockedMethod method, DistributedLock lock, Waiter waiter) {
+	private ThreadLock hold(LockedMethod method, DistributedLock lock, Waiter waiter) {
 		try {
-			return new ThreadLock(method, lock, HeldLock.of(lock), waiter);
+			return new ThreadLock(method, lock, HeldLock.of(lock), waiter, fencing().abandonment(lock.name()));
 		}
 		catch (RuntimeException ex) {
 			method.releaseAfter(ex, lock);
@@ -237,6 +239,7 @@ public final class LockedTransaction implements TransactionSynchronization {
 			}
 			else {
 				// A transaction manager that has given up on the thread, as with JTA.
+				held.abandonment().run();
 				takeAway(lock, held.held().fencingToken());
 			}
 		}
@@ -254,9 +257,13 @@ public final class LockedTransaction implements TransactionSynchronization {
 		});
 	}
 
-	private static LockLostException lost(HeldLock held) {
+	private NodeFencing fencing() {
+		return CallerContext.of(this.atomix.get().session()).fencing();
+	}
+
+	private LockLostException lost(HeldLock held) {
 		return new LockLostException("Lock '" + held.name() + "', fencing token " + held.fencingToken()
-				+ ": was lost before the end of the transaction that needs it");
+				+ ": was lost before the end of the transaction that needs it" + fencing().adviceAfterLoss());
 	}
 
 	/**
@@ -265,8 +272,11 @@ public final class LockedTransaction implements TransactionSynchronization {
 	 * @param method the method for which it was acquired
 	 * @param held the grant
 	 * @param waiter the transaction among the calls for the lock
+	 * @param abandonment keeps the thread's later work from being fenced by a lock that
+	 * it will never unlock
 	 */
-	private record ThreadLock(LockedMethod method, DistributedLock lock, HeldLock held, Waiter waiter) {
+	private record ThreadLock(LockedMethod method, DistributedLock lock, HeldLock held, Waiter waiter,
+			Runnable abandonment) {
 
 	}
 

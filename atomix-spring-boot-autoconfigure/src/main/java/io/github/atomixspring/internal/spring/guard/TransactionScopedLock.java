@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.lock.DistributedLock;
@@ -157,13 +158,14 @@ final class TransactionScopedLock {
 
 	private LockLostException lost(LockHandle handle) {
 		return new LockLostException("Lock '" + this.name + "', fencing token " + handle.fencingToken()
-				+ ": was lost before the end of the transaction that needs it");
+				+ ": was lost before the end of the transaction that needs it"
+				+ WriteGuard.adviceFor(WriteGuard.of(handle)));
 	}
 
 	/**
 	 * The turn of one call.
 	 */
-	private final class Turn implements LockHandle {
+	private final class Turn implements LockHandle, WriteGuard.Source {
 
 		private final LockHandle handle;
 
@@ -182,6 +184,11 @@ final class TransactionScopedLock {
 		@Override
 		public boolean isHeld() {
 			return this.handle.isHeld();
+		}
+
+		@Override
+		public @Nullable WriteGuard guard() {
+			return WriteGuard.of(this.handle);
 		}
 
 		@Override

@@ -18,6 +18,9 @@ package io.github.atomixspring.internal.spring.work;
 
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.hold.WriteGuard;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What the cluster has granted to this node for some work.
  *
@@ -27,13 +30,19 @@ import java.util.function.BooleanSupplier;
  * @param fenced whether fencing, if it is on, applies to the transactions of the work
  * @param currentRows whether those transactions bypass the second-level cache. For a
  * lock, {@code LockedEntities} decides that instead
+ * @param guard fences the writes of the work to shared data, or null if nothing does
  */
-public record Grant(String kind, String name, long token, BooleanSupplier held, boolean fenced, boolean currentRows) {
+public record Grant(String kind, String name, long token, BooleanSupplier held, boolean fenced, boolean currentRows,
+		@Nullable WriteGuard guard) {
 
 	/**
 	 * The kind for tasks.
 	 */
 	public static final String TASK = "task";
+
+	public Grant(String kind, String name, long token, BooleanSupplier held, boolean fenced, boolean currentRows) {
+		this(kind, name, token, held, fenced, currentRows, null);
+	}
 
 	@Override
 	public String toString() {

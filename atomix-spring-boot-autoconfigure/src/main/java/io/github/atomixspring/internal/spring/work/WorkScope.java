@@ -26,6 +26,8 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Mutex;
@@ -61,6 +63,9 @@ public final class WorkScope {
 	private static final Duration GRACE_AFTER_COMMIT = Duration.ofSeconds(1);
 
 	private final Grant grant;
+
+	/** What fences the threads of the work, or null if nothing does. */
+	private final @Nullable Hold hold;
 
 	private final Supplier<? extends @Nullable Registration> context;
 
@@ -109,6 +114,8 @@ public final class WorkScope {
 	public WorkScope(Grant grant, Supplier<? extends @Nullable Registration> context,
 			@Nullable CompletionRecord record) {
 		this.grant = grant;
+		this.hold = (grant.fenced())
+				? Hold.bound(grant.kind(), grant.name(), grant.token(), grant.held(), grant.guard()) : null;
 		this.context = context;
 		this.record = record;
 	}
@@ -116,7 +123,7 @@ public final class WorkScope {
 	/**
 	 * Returns the grants under which the calling thread works, the outermost first.
 	 */
-	public static List<Grant> currentGrants() {
+	static List<Grant> currentGrants() {
 		List<Grant> grants = new ArrayList<>();
 		for (WorkScope scope : WorkThread.scopes()) {
 			grants.add(scope.grant);
@@ -147,8 +154,9 @@ public final class WorkScope {
 		}
 		this.lock.run(() -> this.bindings.add(binding));
 		Registration bound = this.context.get();
+		Registration held = (this.hold != null) ? CallerHolds.bind(this.hold) : null;
 		return () -> {
-			try (bound) {
+			try (bound; held) {
 				this.bindings.remove(binding);
 				binding.close();
 			}

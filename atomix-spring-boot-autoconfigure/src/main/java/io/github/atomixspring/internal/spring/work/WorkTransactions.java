@@ -23,10 +23,10 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jpa.CurrentRows;
 import io.github.atomixspring.internal.spring.jpa.UnflushedChanges;
-import io.github.atomixspring.internal.task.CallerLocks;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -53,7 +53,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 
 	private final List<Fencing> fencing = new CopyOnWriteArrayList<>();
 
-	private volatile Supplier<List<CallerLocks.Hold>> manualLocks = List::of;
+	private volatile Supplier<List<Hold>> manualLocks = List::of;
 
 	private WorkTransactions(AbstractPlatformTransactionManager manager) {
 		this.manager = manager;
@@ -97,14 +97,14 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		this.fencing.add(step);
 	}
 
-	public void fenceManualLocks(Supplier<List<CallerLocks.Hold>> locks) {
+	public void fenceManualLocks(Supplier<List<Hold>> locks) {
 		this.manualLocks = locks;
 	}
 
 	/**
 	 * Returns the locks that fence the calling thread's transactions without being bound.
 	 */
-	public List<CallerLocks.Hold> manualLocks() {
+	public List<Hold> manualLocks() {
 		return this.manualLocks.get();
 	}
 

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.docs.SingleMember;
+import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.spring.jpa.Bank.Account;
 import io.github.atomixspring.internal.spring.jpa.Bank.Address;
 import io.github.atomixspring.internal.spring.jpa.Bank.Booking;
@@ -47,7 +48,6 @@ import io.github.atomixspring.internal.spring.jpa.Bank.Sale;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.internal.spring.work.WorkTransactionsRegistrar;
 import io.github.atomixspring.internal.task.CallerContext;
-import io.github.atomixspring.internal.task.CallerLocks;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
@@ -748,8 +748,8 @@ class LockedEntitiesTests {
 	void lockRegistrySeesTheCommitOfAFormerHolderBeforeTheFence() throws InterruptedException {
 		JpaTransactionManager manager = this.context.getBean(JpaTransactionManager.class);
 		new FenceTable(this.pool, "ATOMIX_FENCE", "test", () -> true).fence(manager);
-		CallerLocks locks = CallerContext.of(SingleMember.atomix().session()).locks();
-		WorkTransactions.of(manager).fenceManualLocks(locks::current);
+		NodeFencing locks = CallerContext.of(SingleMember.atomix().session()).fencing();
+		WorkTransactions.of(manager).fenceManualLocks(locks::manualLocks);
 		Account account = account(1);
 		try (Registration tracking = locks.track()) {
 			new AtomixLockRegistry(SingleMember.atomix()).executeLocked("jpa", () -> {

@@ -33,9 +33,9 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.docs.SingleMember;
+import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.internal.task.CallerContext;
-import io.github.atomixspring.internal.task.CallerLocks;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.LockedBeanPostProcessor;
@@ -113,7 +113,7 @@ class MariaDbFencedRefreshTests {
 
 	private JdbcTransactionManager jdbcManager;
 
-	private CallerLocks locks;
+	private NodeFencing locks;
 
 	private Work work;
 
@@ -131,8 +131,8 @@ class MariaDbFencedRefreshTests {
 		this.jdbcManager = new JdbcTransactionManager(observed);
 		table.fence(this.jdbcManager);
 		table.prepare();
-		this.locks = CallerContext.of(SingleMember.atomix().session()).locks();
-		WorkTransactions.of(this.manager).fenceManualLocks(this.locks::current);
+		this.locks = CallerContext.of(SingleMember.atomix().session()).fencing();
+		WorkTransactions.of(this.manager).fenceManualLocks(this.locks::manualLocks);
 		this.context.registerBean(LockedBeanPostProcessor.class,
 				() -> new LockedBeanPostProcessor(SingleMember::atomix, () -> Duration.ofMinutes(1)));
 		this.context.register(Work.class);
