@@ -359,7 +359,8 @@ final class TaskSettler<T> {
 			task.deadLetter(reason, failure);
 		}
 		else {
-			moveOrDrop(task, reason, failure);
+			// The reason already says why a task cannot be read.
+			moveOrDrop(task, reason, (task.isReadable()) ? failure : null);
 		}
 	}
 
@@ -367,7 +368,7 @@ final class TaskSettler<T> {
 	 * Does what the deprecated options {@code maxDeliveries} and {@code deadLetters} ask
 	 * for.
 	 */
-	private void moveOrDrop(ListenerTask<T> task, String reason, Throwable cause) {
+	private void moveOrDrop(ListenerTask<T> task, String reason, @Nullable Throwable cause) {
 		DistributedTaskQueue<T> deadLetters = this.options.deadLetters();
 		if (deadLetters == null) {
 			SafeLog.log(logger::error, this.listener + " drops " + TaskNames.of(task) + ", which " + reason
