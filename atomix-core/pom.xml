@@ -322,6 +322,28 @@
 									</targetTests>
 								</configuration>
 							</execution>
+							<execution>
+								<id>fenced-writes</id>
+								<goals>
+									<goal>mutationCoverage</goal>
+								</goals>
+								<phase>test</phase>
+								<configuration>
+									<maxSurviving>0</maxSurviving>
+									<reportsDirectory>${project.build.directory}/pit-reports/fenced-writes</reportsDirectory>
+									<targetClasses combine.self="override">
+										<param>io.github.atomixspring.internal.hold.CallerHolds</param>
+										<param>io.github.atomixspring.internal.hold.Hold</param>
+										<param>io.github.atomixspring.internal.hold.NodeFencing</param>
+										<param>io.github.atomixspring.internal.protocol.TransactionMessages$Fenced</param>
+										<param>io.github.atomixspring.internal.proxy.FencedCall</param>
+									</targetClasses>
+									<targetTests combine.self="override">
+										<param>io.github.atomixspring.internal.hold.CallerHoldsTests</param>
+										<param>io.github.atomixspring.internal.proxy.FencedCallTests</param>
+									</targetTests>
+								</configuration>
+							</execution>
 						</executions>
 					</plugin>
 				</plugins>

@@ -525,6 +525,12 @@ class FencedCallTests {
 	}
 
 	@Test
+	void wrapperNeedsACommandAndConcernsOnlyItsPrimitives() {
+		assertThat(new Fenced(List.of(guard(1)), add()).primitives()).containsExactly(add().target());
+		assertThatExceptionOfType(RuntimeException.class).isThrownBy(() -> new Fenced(List.of(), null));
+	}
+
+	@Test
 	void wrapperIsUnknownBelowItsLevel() {
 		assertThat(catchThrowable(this.session.submit(new Fenced(List.of(), add()))::join)).cause()
 			.isInstanceOfSatisfying(CommandRejectedException.class,
