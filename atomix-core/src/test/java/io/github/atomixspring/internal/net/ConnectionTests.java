@@ -149,6 +149,17 @@ class ConnectionTests {
 		assertThat(this.near.end()).isNull();
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 100, 1_000_000 })
+	void isReceivingUntilAFrameIsComplete(int length) throws Exception {
+		Connection connection = connectToRawSocket();
+		write(ByteBuffer.allocate(Integer.BYTES + length - 1).putInt(length).array());
+		await().until(connection::isReceiving);
+		write(ByteBuffer.allocate(1 + Integer.BYTES).put((byte) 7).putInt(FrameReader.PING).array());
+		assertThat(this.near.next()).hasSize(length);
+		await().until(() -> !connection.isReceiving());
+	}
+
 	@Test
 	void firstFrameOfASessionMustBeSmall() throws Exception {
 		connect("plain").send(new byte[FrameLimits.SESSION.first() + 1]);
