@@ -36,7 +36,8 @@ public final class FreePorts {
 
 	// Below the ports that the system, a node with a registry and the test starter choose
 	// at random. Each JVM has its own ports, since that of a stopped member looks free.
-	private static final int FIRST_PORT = Integer.getInteger("test.first-port", 12_000) + Integer.getInteger("test.fork", 0) % 4 * PORTS;
+	private static final int FIRST_PORT = Integer.getInteger("test.first-port", 12_000)
+			+ Integer.getInteger("test.fork", 0) % 4 * PORTS;
 
 	private static final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
 
