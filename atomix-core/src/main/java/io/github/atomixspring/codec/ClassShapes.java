@@ -75,8 +75,11 @@ final class ClassShapes {
 		StringBuilder text = new StringBuilder(type.getName());
 		properties.forEach((name, field) -> text.append(List.of(name, field.field().getGenericType().getTypeName(),
 				field.leftOut(), new TreeSet<>(field.ignoredWithin()))));
+		boolean ignoring = StateFields.of(type)
+			.stream()
+			.anyMatch((field) -> field.saved() && (field.leftOut() || !field.ignoredWithin().isEmpty()));
 		return new Shape(properties,
-				ByteBuffer.wrap(Sha256.of(text.toString().getBytes(StandardCharsets.UTF_8))).getLong());
+				ByteBuffer.wrap(Sha256.of(text.toString().getBytes(StandardCharsets.UTF_8))).getLong(), ignoring);
 	}
 
 	private Map<String, String> jsonNames(Class<?> type) {
@@ -100,8 +103,9 @@ final class ClassShapes {
 	 *
 	 * @param properties its fields, by their names in JSON
 	 * @param digest is the same in each process that has this version of the class
+	 * @param ignoring whether it is an entity whose JSON may lack what JPA saves
 	 */
-	record Shape(Map<String, StateField> properties, long digest) {
+	record Shape(Map<String, StateField> properties, long digest, boolean ignoring) {
 	}
 
 }

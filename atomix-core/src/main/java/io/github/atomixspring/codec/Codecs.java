@@ -156,8 +156,8 @@ public final class Codecs {
 	/**
 	 * Returns the variant of a codec for the values of a cache. It keeps the order of all
 	 * sets and maps, so equal values may have different bytes. It rejects a value that
-	 * would lose more than its transient and ignored fields, because a cache can simply
-	 * skip it.
+	 * would lose more than its transient and ignored fields, or a field that JPA saves,
+	 * because a cache can simply skip it.
 	 * @param <T> the type of the values
 	 * @return the variant, which is the codec itself unless it writes JSON
 	 */

@@ -19,6 +19,7 @@ package io.github.atomixspring.codec;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -44,10 +45,17 @@ import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import tools.jackson.databind.JavaType;
 
 /**
- * Tells the types whose values come back equal whatever they are, so that nobody has to
- * look at each one. What is missing here is no mistake: it is looked at.
+ * Tells the types whose values need no other form than the first. They come back equal,
+ * unless the constructor or a getter of a record changes them. What is missing here is no
+ * mistake: it is looked at more closely.
  */
 final class ExactTypes {
+
+	/**
+	 * How many values of such a type a codec reads back, unless it serves a cache. The
+	 * check can only lead to a warning there, which is not worth the time of each write.
+	 */
+	static final int SAMPLES = 100;
 
 	private static final Set<Class<?>> KEYS = Set.of(String.class, Integer.class, Long.class, UUID.class);
 
@@ -64,15 +72,25 @@ final class ExactTypes {
 
 	private final Set<JavaType> outer = new HashSet<>();
 
+	private boolean ownEquals;
+
 	private ExactTypes() {
 	}
 
 	/**
-	 * Returns whether all values of a declared type come back equal.
+	 * Returns whether Jackson keeps all values of a declared type.
 	 * @return whether that is certain
 	 */
 	static boolean contains(JavaType type) {
 		return new ExactTypes().isExact(type);
+	}
+
+	/**
+	 * Returns whether {@code equals} compares all parts of such a type.
+	 */
+	static boolean isComparedByEquals(JavaType type) {
+		ExactTypes types = new ExactTypes();
+		return types.isExact(type) && !types.ownEquals;
 	}
 
 	static boolean isPlain(Class<?> type) {
@@ -116,6 +134,9 @@ final class ExactTypes {
 				return false;
 			}
 		}
+		// The method that the compiler generates is final.
+		this.ownEquals |= Stream.of(raw.getDeclaredMethods())
+			.anyMatch((method) -> method.getName().equals("equals") && !Modifier.isFinal(method.getModifiers()));
 		this.outer.remove(type);
 		return true;
 	}

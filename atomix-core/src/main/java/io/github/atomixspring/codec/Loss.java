@@ -153,7 +153,7 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 				+ ((cause != null) ? " caused by " + cause.getClass().getSimpleName() : "");
 	}
 
-	private static String path(List<JacksonException.Reference> steps) {
+	static String path(List<JacksonException.Reference> steps) {
 		StringBuilder path = new StringBuilder();
 		for (JacksonException.Reference step : steps.subList(0, Math.min(steps.size(), MAX_STEPS))) {
 			if (step.getPropertyName() == null) {

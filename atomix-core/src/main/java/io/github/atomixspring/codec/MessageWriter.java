@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.keyform.KeyForm;
@@ -59,6 +60,8 @@ final class MessageWriter {
 
 	private final Set<Field> leftOut = ConcurrentHashMap.newKeySet();
 
+	private final AtomicInteger samples = new AtomicInteger(ExactTypes.SAMPLES);
+
 	private final LossLog log;
 
 	MessageWriter(JsonMappers mappers, JavaType type, JsonReader reader) {
@@ -83,7 +86,7 @@ final class MessageWriter {
 	 */
 	byte @Nullable [] write(Object message) {
 		byte[] told = write(message, this.type, StateModule.Scope.TOLD);
-		if (told != null && this.exact) {
+		if (told != null && this.exact && (this.samples.get() <= 0 || this.samples.decrementAndGet() < 0)) {
 			return told;
 		}
 		StateComparison comparison = comparison();

@@ -47,6 +47,8 @@ import tools.jackson.databind.JsonNode;
  * <li>Without a digest, it needs those that would be written today, or all if it has an
  * unknown one.
  * </ul>
+ * Earlier releases have cached entities without their ignored fields. So a value with
+ * such a class is a miss, unless a space after the digest says that it is complete.
  *
  * @param <T> the type of the values
  */
@@ -59,6 +61,8 @@ final class ShapeCheckingCodec<T> implements Codec<T> {
 
 	private static final int DIGEST_LENGTH = 24;
 
+	private static final byte COMPLETE = ' ';
+
 	private static final int MAX_ACCEPTED = 20_000;
 
 	private final JsonCodec<T> codec;
@@ -67,14 +71,18 @@ final class ShapeCheckingCodec<T> implements Codec<T> {
 
 	private final JavaType type;
 
+	private final JsonCodec.Use use;
+
 	private final ClassShapes shapes;
 
 	/**
-	 * The hashes of the digests, or else of the values, that hits need not check again.
+	 * The hashes of the digests with their marks, or else of the values, that hits need
+	 * not check again.
 	 */
 	private final Set<Long> accepted = ConcurrentHashMap.newKeySet();
 
-	ShapeCheckingCodec(JsonCodec<T> codec, JsonMappers mappers, JavaType type) {
+	ShapeCheckingCodec(JsonCodec<T> codec, JsonMappers mappers, JavaType type, JsonCodec.Use use) {
+		this.use = use;
 		this.codec = codec;
 		this.mappers = mappers;
 		this.type = type;
@@ -83,17 +91,24 @@ final class ShapeCheckingCodec<T> implements Codec<T> {
 
 	@Override
 	public byte[] encode(T value) {
-		byte[] json = this.codec.encode(value);
+		JsonWriter.Written written = (this.use.isCached()) ? this.codec.write(value) : null;
+		byte[] json = (written != null) ? written.bytes() : this.codec.encode(value);
+		Object copy = (written != null) ? written.copy() : null;
 		// Readers only have the copy, whose classes may differ, as for a proxy.
-		byte[] digest = digest(this.shapes.of(this.codec.decode(json)));
-		return ByteBuffer.allocate(DIGEST_LENGTH + json.length).put(digest).put(json).array();
+		Collection<Shape> found = this.shapes.of((copy != null) ? copy : this.codec.decode(json));
+		byte[] mark = needsCompleteEntities(found) ? new byte[] { COMPLETE } : new byte[0];
+		return ByteBuffer.allocate(DIGEST_LENGTH + mark.length + json.length)
+			.put(digest(found))
+			.put(mark)
+			.put(json)
+			.array();
 	}
 
 	@Override
 	public T decode(byte[] bytes) {
 		boolean hasDigest = bytes.length > DIGEST_LENGTH && bytes[0] == '\r';
 		T value = this.codec.decode((hasDigest) ? Arrays.copyOfRange(bytes, DIGEST_LENGTH, bytes.length) : bytes);
-		if (!(hasDigest && this.accepted.contains(hash(bytes, DIGEST_LENGTH)))
+		if (!(hasDigest && this.accepted.contains(hash(bytes, DIGEST_LENGTH + 1)))
 				&& !this.accepted.contains(hash(bytes, bytes.length))) {
 			check(bytes, hasDigest, value);
 		}
@@ -101,8 +116,11 @@ final class ShapeCheckingCodec<T> implements Codec<T> {
 	}
 
 	private void check(byte[] bytes, boolean hasDigest, T value) {
-		boolean same = hasDigest
-				&& Arrays.equals(bytes, 0, DIGEST_LENGTH, digest(this.shapes.of(value)), 0, DIGEST_LENGTH);
+		Collection<Shape> found = this.shapes.of(value);
+		boolean same = hasDigest && Arrays.equals(bytes, 0, DIGEST_LENGTH, digest(found), 0, DIGEST_LENGTH);
+		if (needsCompleteEntities(found) && !(hasDigest && bytes[DIGEST_LENGTH] == COMPLETE)) {
+			throw new CodecException("it has an entity that may have been stored without fields that JPA saves", null);
+		}
 		if (!same && !isComplete(paths(bytes), hasDigest, value)) {
 			throw new CodecException(
 					"it was stored by another version of its classes, and lacks a property of this version", null);
@@ -113,7 +131,7 @@ final class ShapeCheckingCodec<T> implements Codec<T> {
 			this.accepted.clear();
 		}
 		if (same || this.accepted.size() < MAX_ACCEPTED) {
-			this.accepted.add(hash(bytes, (same) ? DIGEST_LENGTH : bytes.length));
+			this.accepted.add(hash(bytes, (same) ? DIGEST_LENGTH + 1 : bytes.length));
 		}
 	}
 
@@ -173,6 +191,10 @@ final class ShapeCheckingCodec<T> implements Codec<T> {
 				count(node.get(name), new Path(path, name), paths);
 			}
 		}
+	}
+
+	private boolean needsCompleteEntities(Collection<Shape> found) {
+		return this.use == JsonCodec.Use.CACHED && found.stream().anyMatch(Shape::ignoring);
 	}
 
 	private static byte[] digest(Collection<Shape> shapes) {

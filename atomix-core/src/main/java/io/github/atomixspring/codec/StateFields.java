@@ -46,6 +46,8 @@ import tools.jackson.databind.util.ClassUtil;
  */
 final class StateFields {
 
+	private static final Set<String> SERIALIZERS = Set.of("writeObject", "writeExternal", "writeReplace");
+
 	private static final ClassValue<Layout> LAYOUTS = new ClassValue<>() {
 
 		@Override
@@ -79,6 +81,14 @@ final class StateFields {
 	 */
 	static boolean isStored(Class<?> type, String property) {
 		return of(type).stream().anyMatch((field) -> field.stored() && field.names().contains(normalize(property)));
+	}
+
+	/**
+	 * Returns whether a class has its own code for Java serialization, with which it may
+	 * keep its content in transient fields.
+	 */
+	static boolean serializesItself(Class<?> type) {
+		return LAYOUTS.get(type).serializing();
 	}
 
 	static boolean hasEquals(Class<?> type) {
@@ -138,20 +148,22 @@ final class StateFields {
 			.findFirst()
 			.orElse(Object.class);
 		if (ClassUtil.isJDKClass(type) || Enum.class.isAssignableFrom(type) || type.isHidden()) {
-			return new Layout(false, equality, List.of());
+			return new Layout(false, false, equality, List.of());
 		}
 		List<StateField> fields = new ArrayList<>();
+		boolean serializing = false;
 		for (Class<?> owner = type; owner != null && !ClassUtil.isJDKClass(owner); owner = owner.getSuperclass()) {
+			serializing |= Stream.of(owner.getDeclaredMethods()).map(Method::getName).anyMatch(SERIALIZERS::contains);
 			for (Field field : owner.getDeclaredFields()) {
 				if (!Modifier.isStatic(field.getModifiers()) && !field.isSynthetic()) {
 					if (!field.trySetAccessible()) {
-						return new Layout(false, equality, List.of());
+						return new Layout(false, false, equality, List.of());
 					}
 					fields.add(describe(type, field));
 				}
 			}
 		}
-		return new Layout(true, equality, List.copyOf(fields));
+		return new Layout(true, serializing, equality, List.copyOf(fields));
 	}
 
 	private static StateField describe(Class<?> type, Field field) {
@@ -198,8 +210,8 @@ final class StateFields {
 		ignored |= hierarchy.stream().anyMatch((owner) -> !Collections.disjoint(ignoredBy(owner), names));
 		boolean stored = field.isAnnotationPresent(Stored.class);
 		leftOut |= Modifier.isTransient(field.getModifiers()) || (ignored && !stored);
-		return new StateField(field, Set.copyOf(names), shown, leftOut, stored, Set.copyOf(ignoredWithin),
-				listedWithin);
+		return new StateField(field, Set.copyOf(names), shown, leftOut, stored, MappedFields.isSaved(field, members),
+				Set.copyOf(ignoredWithin), listedWithin);
 	}
 
 	private static boolean isIgnoredType(Class<?> type) {
@@ -230,7 +242,7 @@ final class StateFields {
 		return name.replaceFirst("^is(?=\\p{Lu})", "").replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
 	}
 
-	private record Layout(boolean readable, Class<?> equality, List<StateField> fields) {
+	private record Layout(boolean readable, boolean serializing, Class<?> equality, List<StateField> fields) {
 	}
 
 	/**
@@ -241,12 +253,13 @@ final class StateFields {
 	 * @param shown whether it is public or has a getter
 	 * @param leftOut whether the class says that it is not to be stored
 	 * @param stored whether it is {@link Stored}
+	 * @param saved whether JPA saves it
 	 * @param ignoredWithin the normalized names of the fields of its content that are not
 	 * to be stored
 	 * @param listedWithin those of the only fields of its content that are stored, or
 	 * null
 	 */
-	record StateField(Field field, Set<String> names, boolean shown, boolean leftOut, boolean stored,
+	record StateField(Field field, Set<String> names, boolean shown, boolean leftOut, boolean stored, boolean saved,
 			Set<String> ignoredWithin, @Nullable Set<String> listedWithin) {
 
 		String name() {

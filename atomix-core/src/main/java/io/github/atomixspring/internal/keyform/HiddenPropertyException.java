@@ -18,7 +18,7 @@ package io.github.atomixspring.internal.keyform;
 
 /**
  * The cause with which the codec of a cache refuses a value that would lack what its
- * class hides.
+ * class hides, or that an earlier release has accepted. No call fails because of it.
  */
 @SuppressWarnings("serial")
 public final class HiddenPropertyException extends RuntimeException {

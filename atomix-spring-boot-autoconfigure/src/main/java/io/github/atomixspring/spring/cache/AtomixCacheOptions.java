@@ -180,9 +180,10 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 				this.readConsistency, this.nearCacheEntries, timeout);
 	}
 
-	SharedOptions forStore(String cache, boolean keepOnClassChange) {
+	SharedOptions forStore(String cache, boolean keepOnClassChange, boolean incompleteEntities) {
 		return new SharedOptions(mapOptions(), this.keyCodec, this.valueCodec, this.timeToLive, this.allowNullValues,
-				keepOnClassChange, this.loadTimeout, () -> CacheLoads.timedOut(cache, this.loadTimeout));
+				keepOnClassChange, incompleteEntities, this.loadTimeout,
+				() -> CacheLoads.timedOut(cache, this.loadTimeout));
 	}
 
 	/**

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.spring.cache.encoding.CacheValues;
 import io.github.atomixspring.internal.spring.cache.encoding.ReturnTypesCodec;
@@ -32,6 +33,7 @@ import io.github.atomixspring.spring.testing.OneMember;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Version;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -178,10 +180,26 @@ class CachedEntitiesTests {
 	@ValueSource(booleans = { false, true })
 	void keepOnClassChangeAlsoDecidesForACacheWithSeveralReturnTypes(boolean keep) {
 		Codec<Object> codec = new ReturnTypesCodec(List.of(Article.class, Shelf.class), CacheCodecs.DEFAULTS::forType);
-		byte[] stored = new CacheValues(cluster.node(), "articles", codec, true).encodeIfStorable(new Shelf(Map.of()));
+		byte[] stored = new CacheValues(cluster.node(), "articles", codec, true, false)
+			.encodeIfStorable(new Shelf(Map.of()));
 		byte[] older = new String(stored, StandardCharsets.ISO_8859_1).replace("rows", "lines")
 			.getBytes(StandardCharsets.ISO_8859_1);
-		assertThat(new CacheValues(cluster.node(), "articles", codec, keep).decode(older) != null).isEqualTo(keep);
+		assertThat(new CacheValues(cluster.node(), "articles", codec, keep, false).decode(older) != null)
+			.isEqualTo(keep);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void entityThatWouldLoseAColumnIsOnlyCachedIfThatIsAllowed(boolean allow) {
+		try (CachingInstance one = start(Kind.SHARED, "allow-incomplete-entities=" + allow)) {
+			Article article = new Article();
+			article.supplier = "Acme";
+			Cache cache = one.manager().getCache("articles");
+			one.context().getBean(Articles.class).one(article);
+			assertThat(cache.get(0) != null).isEqualTo(allow);
+			assertThat(cache.putIfAbsent(1, article)).isNull();
+			assertThat(cache.get(1) != null).isEqualTo(allow);
+		}
 	}
 
 	private CachingInstance start(Kind kind, String... settings) {
@@ -196,6 +214,9 @@ class CachedEntitiesTests {
 		long id;
 
 		int price;
+
+		@JsonIgnore
+		@Nullable String supplier;
 
 		@Version
 		long version;

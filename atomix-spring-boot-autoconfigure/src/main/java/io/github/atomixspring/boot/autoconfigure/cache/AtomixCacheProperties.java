@@ -101,6 +101,12 @@ public class AtomixCacheProperties {
 	private boolean blockingFutures = true;
 
 	/**
+	 * Whether to cache JPA entities without the fields that Jackson ignores. Saving such
+	 * a hit erases those fields in the database.
+	 */
+	private boolean allowIncompleteEntities = false;
+
+	/**
 	 * Settings of individual caches, by cache name.
 	 */
 	private final Map<String, Cache> caches = new LinkedHashMap<>();
@@ -113,6 +119,14 @@ public class AtomixCacheProperties {
 
 	public void setEnabled(boolean enabled) {
 		this.enabled = enabled;
+	}
+
+	public boolean isAllowIncompleteEntities() {
+		return this.allowIncompleteEntities;
+	}
+
+	public void setAllowIncompleteEntities(boolean allowIncompleteEntities) {
+		this.allowIncompleteEntities = allowIncompleteEntities;
 	}
 
 	public String getPrefix() {

@@ -47,6 +47,7 @@ record CacheSettings(AtomixCacheProperties properties, @Nullable ClassLoader cla
 		builder.immediatePuts(this.properties.cachesWith(AtomixCacheProperties.Cache::isImmediatePuts));
 		builder.keepOnRollback(this.properties.cachesWith(AtomixCacheProperties.Cache::isKeepOnRollback));
 		builder.keepOnClassChange(this.properties.cachesWith(AtomixCacheProperties.Cache::isKeepOnClassChange));
+		builder.allowIncompleteEntities(this.properties.isAllowIncompleteEntities());
 		DataSize maxSize = this.properties.getMaxSize();
 		if (maxSize != null) {
 			if (maxSize.toKilobytes() < 1) {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.Atomix;
@@ -94,26 +95,33 @@ public final class CacheValues {
 	 * @param cache the name of the cache, for messages
 	 * @param codec the codec of a declared type, or null
 	 * @param keepOnClassChange whether to read values that lack a property
+	 * @param incompleteEntities whether entities may lose ignored fields that JPA saves
 	 */
 	@SuppressWarnings("unchecked")
-	public CacheValues(Atomix atomix, String cache, @Nullable Codec<?> codec, boolean keepOnClassChange) {
+	public CacheValues(Atomix atomix, String cache, @Nullable Codec<?> codec, boolean keepOnClassChange,
+			boolean incompleteEntities) {
 		this.uncached = new NodeProblem(atomix, logger, PROBLEM_LIFETIME);
 		this.cache = cache;
 		Codec<Object> plain = (codec != null)
 				? Codecs.forCaches(KeptProperties.of(atomix.session()).adapt((Codec<Object>) codec))
 				: new SimpleTypeCodec();
-		this.codec = (keepOnClassChange) ? plain : checkingShapes(plain);
+		Codec<Object> writer = (incompleteEntities) ? adapt(plain, KeyFormCodec::allowingIncompleteEntities) : plain;
+		this.codec = (keepOnClassChange) ? writer : adapt(writer, KeyFormCodec::checkingShapes);
 		this.format = formatOf(plain);
 		if (plain instanceof KeyFormCodec<?> json) {
 			json.warnOfHiddenFields();
 		}
 	}
 
-	static Codec<Object> checkingShapes(Codec<Object> codec) {
+	/**
+	 * Replaces a JSON codec, or those of several return types, with a variant.
+	 */
+	@SuppressWarnings("unchecked")
+	private static Codec<Object> adapt(Codec<Object> codec, Function<KeyFormCodec<?>, Object> variant) {
 		if (codec instanceof ReturnTypesCodec returnTypes) {
-			return returnTypes.checkingShapes();
+			return returnTypes.adapt((each) -> adapt(each, variant));
 		}
-		return (codec instanceof KeyFormCodec<?> json) ? json.checkingShapes() : codec;
+		return (codec instanceof KeyFormCodec<?> json) ? (Codec<Object>) variant.apply(json) : codec;
 	}
 
 	private static byte formatOf(Codec<?> codec) {

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
@@ -68,8 +69,8 @@ public final class ReturnTypesCodec implements Codec<Object> {
 		this.declared.forEach((type) -> this.known.put(id(type), this.codecs.apply(type)));
 	}
 
-	ReturnTypesCodec checkingShapes() {
-		return new ReturnTypesCodec(List.copyOf(this.declared), this.codecs.andThen(CacheValues::checkingShapes));
+	ReturnTypesCodec adapt(UnaryOperator<Codec<Object>> variant) {
+		return new ReturnTypesCodec(List.copyOf(this.declared), this.codecs.andThen(variant));
 	}
 
 	@Override

@@ -30,5 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record SharedOptions(MapOptions<byte[], byte[]> mapOptions, @Nullable Codec<?> keyCodec,
 		@Nullable Codec<?> valueCodec, @Nullable Duration timeToLive, boolean allowNullValues,
-		boolean keepOnClassChange, Duration loadTimeout, Supplier<RuntimeException> timedOut) {
+		boolean keepOnClassChange, boolean incompleteEntities, Duration loadTimeout,
+		Supplier<RuntimeException> timedOut) {
 }

@@ -106,7 +106,8 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		this.outage = (outage != null) ? outage : new CacheOutage(Schedulers.of(atomix), () -> false);
 		this.timeToLive = options.timeToLive();
 		this.keys = new CacheKeys(atomix, name, options.keyCodec());
-		this.values = new CacheValues(atomix, name, options.valueCodec(), options.keepOnClassChange());
+		this.values = new CacheValues(atomix, name, options.valueCodec(), options.keepOnClassChange(),
+				options.incompleteEntities());
 		this.usage = budget.add(name, this.map);
 		this.failedEvictions = new FailedEvictions(Schedulers.of(atomix), this.map, this.usage::cleared);
 		this.claims = new CacheClaims(atomix, name, this.map, this.values, this.usage, this.counters, options);
