@@ -49,6 +49,9 @@ class StockService {
 	// tag::transaction[]
 	boolean reserve(String orderId, String sku) {
 		return this.transactions.execute(10, (tx) -> {
+			if (sku.equals(tx.map(this.reservations).get(orderId))) {
+				return true; // an earlier call has taken effect
+			}
 			Integer available = tx.map(this.stock).get(sku);
 			if (available == null || available == 0) {
 				return false;

@@ -207,6 +207,10 @@ class WebshopTests {
 			stock.correct("tea", 1, atomix.lock("stocktaking"));
 			assertThat(stock.reserve("order-1", "tea")).isTrue();
 			assertThat(stock.reserve("order-2", "tea")).isFalse();
+			// A repeated call must not take a second item.
+			stock.correct("tea", 1, atomix.lock("stocktaking"));
+			assertThat(stock.reserve("order-1", "tea")).isTrue();
+			assertThat(stock.reserve("order-2", "tea")).isTrue();
 		}
 	}
 

@@ -113,19 +113,25 @@ class MapsSnippetsTests {
 		};
 		DistributedMap<String, String> currencies = this.atomix.map("reload", MapOptions.of(Codecs.strings(), codec));
 		AtomicReference<Map<String, String>> copy = new AtomicReference<>(new ConcurrentHashMap<>());
+		currencies.put("Peru", "PEN");
 		// tag::reload[]
 		Registration registration = currencies.addListener((event) -> {
-			switch (event.type()) {
-				case ADDED, UPDATED -> copy.get().put(event.key(), event.newValue());
-				case REMOVED, EXPIRED -> copy.get().remove(event.key());
-				case RESYNC -> copy.set(new ConcurrentHashMap<>(currencies));
+			synchronized (copy) {
+				switch (event.type()) {
+					case ADDED, UPDATED -> copy.get().put(event.key(), event.newValue());
+					case REMOVED, EXPIRED -> copy.get().remove(event.key());
+					case RESYNC -> copy.set(new ConcurrentHashMap<>(currencies));
+				}
 			}
 		});
+		synchronized (copy) {
+			copy.set(new ConcurrentHashMap<>(currencies));
+		}
 		// end::reload[]
 		currencies.put("France", "EUR");
 		currencies.put("Atlantis", "unknown");
 		currencies.put("Japan", "JPY");
-		await().untilAsserted(() -> assertThat(copy.get()).containsOnlyKeys("France", "Japan"));
+		await().untilAsserted(() -> assertThat(copy.get()).containsOnlyKeys("Peru", "France", "Japan"));
 		registration.close();
 	}
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
@@ -71,7 +72,7 @@ class SpringCacheSnippetsTests {
 	void customizer() {
 		this.contextRunner.withUserConfiguration(Caching.class, Customizing.class).run((context) -> {
 			CacheManager caches = context.getBean(CacheManager.class);
-			assertThat(caches.getCache("recipes")).isNotNull();
+			assertExpires(caches.getCache("recipes"));
 		});
 	}
 
@@ -85,13 +86,19 @@ class SpringCacheSnippetsTests {
 	void manager() {
 		Atomix atomix = SingleMember.atomix();
 		// tag::manager[]
+		AtomixCacheOptions options = AtomixCacheOptions.defaults().withTimeToLive(Duration.ofMinutes(10));
 		CacheManager caches = AtomixCacheManager.builder(atomix)
 			.prefix("shop:")
-			.defaults(AtomixCacheOptions.defaults().withTimeToLive(Duration.ofMinutes(10)))
-			.cache("prices", AtomixCacheOptions.defaults().withValueType(Price.class).withNearCache(5_000))
+			.defaults(options)
+			.cache("prices", options.withValueType(Price.class).withNearCache(5_000))
 			.build();
 		// end::manager[]
 		assertThat(caches.getCacheNames()).containsExactly("prices");
+		assertExpires(caches.getCache("prices"));
+	}
+
+	private static void assertExpires(Cache cache) {
+		assertThat(cache).extracting("store.timeToLive").isNotNull();
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -107,7 +114,9 @@ class SpringCacheSnippetsTests {
 		@Bean
 		AtomixCacheManagerBuilderCustomizer recipes() {
 			return (builder) -> builder.cache("recipes",
-					AtomixCacheOptions.defaults().withValueCodec(new RecipeCodec()));
+					AtomixCacheOptions.defaults()
+						.withTimeToLive(Duration.ofHours(1))
+						.withValueCodec(new RecipeCodec()));
 		}
 		// end::customizer[]
 
