@@ -24,6 +24,8 @@ import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
+import io.github.atomixspring.spring.messaging.ListenerContainer;
+import io.github.atomixspring.spring.messaging.MessageListeners;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobOutcome;
@@ -101,6 +103,10 @@ class BrokenExceptionsTests {
 	@ExtendWith(OutputCaptureExtension.class)
 	void topicListenerReportsEachFailure(String topic, CapturedOutput output) {
 		this.runner.run((context) -> {
+			await().until(() -> context.getBean(MessageListeners.class)
+				.containers()
+				.stream()
+				.allMatch(ListenerContainer::isRegistered));
 			METHODS.forEach(cluster.node().topic(topic, String.class)::publish);
 			await().untilAsserted(() -> assertThat(StringUtils.countOccurrencesOf(output.getAll(),
 					"of topic '" + topic + "' failed to process a message"))

@@ -30,6 +30,7 @@ import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import io.github.atomixspring.spring.lock.HeldLock;
+import io.github.atomixspring.spring.messaging.ListenerContainer;
 import io.github.atomixspring.spring.messaging.MessageListeners;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
@@ -199,6 +200,10 @@ class CircularReferencesTests {
 	void objectsThatShareABeanNameAllListen(String way) {
 		application().withBean(Tenants.class, way).run((context) -> {
 			assertThat(context.getBean(MessageListeners.class).containers()).hasSize(6);
+			await().until(() -> context.getBean(MessageListeners.class)
+				.containers()
+				.stream()
+				.allMatch(ListenerContainer::isRegistered));
 			context.getBean(Atomix.class).topic("tenants", String.class).publish("news");
 			await().untilAsserted(() -> assertThat(calls).containsExactlyInAnyOrder("news 1", "news 2", "news 3"));
 		});
