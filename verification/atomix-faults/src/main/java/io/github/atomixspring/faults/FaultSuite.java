@@ -96,7 +96,8 @@ public final class FaultSuite implements Callable<Integer> {
 			description = "What happens to them, one after the other, each to a new cluster; several joined by '+' "
 					+ "happen to the same; 'fixed', 'registry', 'persistent', 'outage' and 'planned' stand for all rows of their kind; default: all.")
 	private List<String> faults = List.of("fixed", "registry", "persistent", OutboxRound.NAME, OutboxRound.POOLED_NAME,
-			OrderingRound.NAME, ExactlyOnceRound.NAME, BacklogRound.NAME, StoreRound.GROUP, PlannedRound.GROUP);
+			OrderingRound.NAME, ExactlyOnceRound.NAME, LockedCounterRound.NAME, BacklogRound.NAME, StoreRound.GROUP,
+			PlannedRound.GROUP);
 
 	@Option(names = "--repeats", defaultValue = "100", paramLabel = "N",
 			description = "How often a row with a registry repeats its fault at most; default: ${DEFAULT-VALUE}.")
@@ -384,11 +385,10 @@ public final class FaultSuite implements Callable<Integer> {
 			return new OrderingRound(this.seed);
 		}
 		if (name.equals(ExactlyOnceRound.NAME)) {
-			if (this.bug != null && !this.bug.equals(ExactlyOnceRound.BUG)) {
-				throw new CommandLine.ParameterException(this.spec.commandLine(),
-						"The only bug for the row " + name + " is " + ExactlyOnceRound.BUG);
-			}
-			return new ExactlyOnceRound(this.bug != null, this.seed);
+			return new ExactlyOnceRound(hasOnlyBug(name, ExactlyOnceRound.BUG), this.seed);
+		}
+		if (name.equals(LockedCounterRound.NAME)) {
+			return new LockedCounterRound(hasOnlyBug(name, LockedCounterRound.BUG), this.seed);
 		}
 		if (Scenario.isNamedLikeOne(name)) {
 			Scenario scenario = Scenario.of(name);
@@ -398,6 +398,14 @@ public final class FaultSuite implements Callable<Integer> {
 		int size = joined.stream().mapToInt((fault) -> fault.members(this.members)).max().orElse(this.members);
 		return new Round(name, chosen, joined, size, Duration.ofSeconds((this.shortCut) ? SHORT_SECONDS : this.seconds),
 				this.seed, this.bug, slack);
+	}
+
+	private boolean hasOnlyBug(String row, String only) {
+		if (this.bug != null && !this.bug.equals(only)) {
+			throw new CommandLine.ParameterException(this.spec.commandLine(),
+					"The only bug for the row " + row + " is " + only);
+		}
+		return this.bug != null;
 	}
 
 	private ArchiveUse archiveUse(Scenario scenario) {

@@ -164,14 +164,26 @@ final class Play implements AutoCloseable {
 	 * @throws IOException if the thread is interrupted
 	 */
 	RoundResult end(String workload, Judgment judgment) throws IOException {
+		return end(Map.of(workload, judgment));
+	}
+
+	/**
+	 * Like {@link #end(String, Judgment)}, for several cells.
+	 * @throws IOException if the thread is interrupted
+	 */
+	RoundResult end(Map<String, Judgment> judgments) throws IOException {
 		long end = System.nanoTime();
 		Digests digests = Digests.compare(this.cluster, end, this.slack);
-		List<String> failures = failures(digests);
-		if (!judgment.verdict().isValid()) {
-			failures.add(judgment.verdict().toString());
-		}
-		Liveness liveness = Liveness.measure(judgment.completions(), this.bands, this.begin, end);
-		return result(end, digests, List.of(new Cell(workload, judgment, liveness, failures)));
+		List<Cell> cells = new ArrayList<>();
+		judgments.forEach((workload, judgment) -> {
+			List<String> failures = failures(digests);
+			if (!judgment.verdict().isValid()) {
+				failures.add(judgment.verdict().toString());
+			}
+			Liveness liveness = Liveness.measure(judgment.completions(), this.bands, this.begin, end);
+			cells.add(new Cell(workload, judgment, liveness, failures));
+		});
+		return result(end, digests, cells);
 	}
 
 	private RoundResult result(long end, Digests digests, List<Cell> cells) {

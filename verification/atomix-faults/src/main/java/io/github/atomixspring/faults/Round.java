@@ -55,7 +55,7 @@ record Round(String name, List<Workload> workloads, List<Fault> faults, int memb
 	/**
 	 * Shorter than the longest pauses of processes, so that sessions end in them.
 	 */
-	private static final Duration SESSION = Duration.ofSeconds(6);
+	static final Duration SESSION = Duration.ofSeconds(6);
 
 	static final Duration USUAL_SESSION = Duration.ofSeconds(10);
 

@@ -195,7 +195,12 @@ public final class Host implements AutoCloseable {
 		return await(ask(command, argument), timeout, command);
 	}
 
-	private <T> T await(CompletableFuture<T> future, Duration timeout, String what) throws IOException {
+	/**
+	 * Waits for an answer of the process.
+	 * @param what what it was asked to do
+	 * @throws IOException if there is none
+	 */
+	public <T> T await(CompletableFuture<T> future, Duration timeout, String what) throws IOException {
 		try {
 			return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
 		}

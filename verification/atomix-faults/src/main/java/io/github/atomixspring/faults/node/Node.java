@@ -124,6 +124,7 @@ final class Node implements AutoCloseable {
 			.clusterName(CLUSTER)
 			.nodeId(id)
 			.secret(SharedCertificate.secret())
+			.fenceSharedData(Boolean.getBoolean(LockedCounter.FENCED))
 			.sessionTimeout(sessionTimeout)
 			.operationTimeout(operationTimeout);
 		SharedCertificate.tls().ifPresent(builder::tls);
@@ -137,6 +138,7 @@ final class Node implements AutoCloseable {
 			.nodeId(config.id())
 			.secret(SharedCertificate.secret())
 			.storageDirectory(Path.of(data))
+			.fenceSharedData(Boolean.getBoolean(LockedCounter.FENCED))
 			.sessionTimeout(session(config))
 			.operationTimeout(OPERATION);
 		RegistryConfig found = config.registry();

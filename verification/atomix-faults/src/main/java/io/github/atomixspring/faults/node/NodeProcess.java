@@ -46,12 +46,15 @@ public final class NodeProcess implements Conversation.Program {
 
 	private final CrowdCommands crowd;
 
+	private final LockedCounter counter;
+
 	NodeProcess(NodeConfig config) {
 		this.node = Node.start(config);
 		this.loads = new Loads(this.node.atomix(), this.node.reader(), config);
 		this.tasks = new DelayedTaskLoad(this.node.atomix(), config);
 		this.lock = new OwnLock(this.node.atomix(), config.id() + "-" + config.incarnation());
 		this.crowd = new CrowdCommands(this.node);
+		this.counter = new LockedCounter(this.node);
 	}
 
 	/**
@@ -67,6 +70,9 @@ public final class NodeProcess implements Conversation.Program {
 	public CompletableFuture<?> perform(Lines.Request request) throws Exception {
 		if (request.command().startsWith(CrowdCommands.PREFIX)) {
 			return this.crowd.perform(request);
+		}
+		if (request.command().startsWith(LockedCounter.PREFIX)) {
+			return this.counter.perform(request);
 		}
 		return switch (request.command()) {
 			case "run" -> done(this.loads.start(this.lines.value(request.argument(), RunOrder.class)));
