@@ -44,6 +44,8 @@ final class Ledger {
 
 	private final Set<String> failures = new TreeSet<>();
 
+	private final CounterLedger counter = new CounterLedger();
+
 	private int unknown;
 
 	private int failed;
@@ -62,6 +64,9 @@ final class Ledger {
 			case "taken" -> take(node, text);
 			case "submitted" -> this.submitted.add(text);
 			case "ran" -> this.ran.add(text);
+			case "visited" -> this.counter.noteAcknowledged(node, Long.parseLong(text));
+			case "visit-unknown" -> this.counter.noteUnknown();
+			case "visit-failed" -> this.counter.noteFailure(node, text);
 			case "unknown" -> this.unknown++;
 			case "failed" -> {
 				this.failed++;
@@ -98,6 +103,10 @@ final class Ledger {
 	 */
 	synchronized int size() {
 		return this.counted.size();
+	}
+
+	CounterLedger counter() {
+		return this.counter;
 	}
 
 	synchronized boolean haveAllTasksRun() {
@@ -155,7 +164,7 @@ final class Ledger {
 	public synchronized String toString() {
 		return this.counted.size() + " increments, " + this.kept.size() + " entries of the map, " + this.claimed.size()
 				+ " claims, " + this.taken.size() + " elements of the queue, " + this.submitted.size() + " tasks, "
-				+ this.unknown + " unknown, " + this.failed + " failed " + this.failures;
+				+ this.unknown + " unknown, " + this.failed + " failed " + this.failures + "; " + this.counter;
 	}
 
 }

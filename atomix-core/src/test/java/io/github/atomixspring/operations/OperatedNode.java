@@ -54,6 +54,11 @@ public final class OperatedNode {
 	 */
 	static final String CLIENT = "operated.client";
 
+	/**
+	 * The system property that turns on the fencing of shared data.
+	 */
+	static final String FENCED = "operated.fenced";
+
 	private static final String CLUSTER = "upgrade";
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -66,10 +71,19 @@ public final class OperatedNode {
 
 	private final Workload workload;
 
+	private final LockedCounter counter;
+
+	private final Loop load;
+
+	private final Loop counting;
+
 	private OperatedNode(PrintStream out, Atomix node) {
 		this.out = out;
 		this.node = node;
 		this.workload = new Workload(node, this::say);
+		this.counter = new LockedCounter(node, this::say);
+		this.load = Loop.start("load", this.workload::step);
+		this.counting = Loop.start("counting", this.counter::increment);
 	}
 
 	/**
@@ -99,6 +113,9 @@ public final class OperatedNode {
 	private static Atomix replica(String id, Path directory, String cluster) {
 		AtomixReplica.Builder builder = (cluster.startsWith("jdbc:")) ? RegistryNodes.replica(cluster)
 				: AtomixReplica.builder().members(members(cluster));
+		if (Boolean.getBoolean(FENCED)) {
+			builder.fenceSharedData(true);
+		}
 		return builder.clusterName(CLUSTER)
 			.nodeId(id)
 			.storageDirectory(directory)
@@ -110,6 +127,9 @@ public final class OperatedNode {
 	private static Atomix client(String id, String cluster) {
 		AtomixClient.Builder builder = (cluster.startsWith("jdbc:")) ? RegistryNodes.client(cluster)
 				: AtomixClient.builder().members(members(cluster));
+		if (Boolean.getBoolean(FENCED)) {
+			builder.fenceSharedData(true);
+		}
 		// Its lock must outlast the pauses that a loaded machine adds.
 		return builder.clusterName(CLUSTER).nodeId(id).sessionTimeout(TIMEOUT).build();
 	}
@@ -125,16 +145,17 @@ public final class OperatedNode {
 	private void serve() throws IOException {
 		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 		timer.scheduleWithFixedDelay(this::tellView, 0, VIEW_MILLIS, TimeUnit.MILLISECONDS);
-		Thread load = new Thread(this.workload, "load");
-		load.setDaemon(true);
-		load.start();
 		BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
 		for (String line = in.readLine(); line != null; line = in.readLine()) {
 			String[] words = line.split(" ", 2);
 			if (words[0].equals("stop")) {
-				this.workload.setEnabled(false);
+				// No call of the counter may fail, so it ends first, as a request does
+				// in a graceful shutdown.
+				this.counting.setEnabled(false);
+				this.counting.awaitStep();
+				this.load.setEnabled(false);
 				this.node.close();
-				this.workload.awaitStep();
+				this.load.awaitStep();
 				return;
 			}
 			try {
@@ -149,11 +170,16 @@ public final class OperatedNode {
 	private String perform(String command, String argument) throws Exception {
 		return switch (command) {
 			case "load" -> {
-				this.workload.setEnabled(argument.equals("on"));
-				this.workload.awaitStep();
+				for (Loop loop : List.of(this.load, this.counting)) {
+					loop.setEnabled(argument.equals("on"));
+					loop.awaitStep();
+				}
 				yield "done";
 			}
 			case "count" -> this.workload.totals();
+			case "visits" -> Long.toString(this.counter.read());
+			case "await-fencing" -> FencingNodes.awaitLevel(this.node);
+			case "write-stale" -> FencingNodes.writeStale(this.node);
 			case "claim" -> Boolean.toString(this.workload.claim(argument));
 			case "read" -> Long.toString(this.node.atomicLong("n").get());
 			case "lock" -> {

@@ -103,13 +103,14 @@ final class ProcessCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Kills some processes at once. Each may have had one call under way.
+	 * Kills some processes at once. Each may have had one call of each load under way.
 	 */
 	void kill(Collection<String> nodes) throws IOException {
 		nodes.forEach((node) -> process(node).kill());
 		for (String node : nodes) {
 			this.processes.remove(node).awaitExit();
 			this.ledger.note(node, "unknown", "killed");
+			this.ledger.counter().noteUnknown();
 		}
 	}
 
@@ -141,7 +142,9 @@ final class ProcessCluster implements AutoCloseable {
 		int before = this.ledger.size();
 		for (String node : this.processes.keySet()) {
 			int steps = this.ledger.steps(node);
-			await("the load of '" + node + "' goes on", () -> this.ledger.steps(node) >= steps + STEPS_OF_EACH);
+			int increments = this.ledger.counter().increments(node);
+			await("the load of '" + node + "' goes on", () -> this.ledger.steps(node) >= steps + STEPS_OF_EACH
+					&& this.ledger.counter().increments(node) > increments);
 		}
 		await("the loads go on", () -> this.ledger.size() >= before + STEPS);
 		assertThat(this.ledger.problem()).isEmpty();
@@ -177,8 +180,25 @@ final class ProcessCluster implements AutoCloseable {
 					this.ledger.judge(Long.parseLong(totals[0]), Long.parseLong(totals[1]), Long.parseLong(totals[2])))
 				.as("what node '%s' reads", process.id())
 				.isEmpty();
+			this.ledger.counter().checkNothingIsLost(Long.parseLong(process.ask("visits")));
 		}
 		say("Nothing is lost or done twice: " + this.ledger);
+	}
+
+	void checkNoLockedCallFailed() {
+		this.ledger.counter().checkNoCallFailed();
+	}
+
+	/**
+	 * Checks that the cluster refuses the stale writes that some nodes let through.
+	 * @throws IOException if a process does not answer
+	 */
+	void checkStaleWritesAreRefused(Collection<String> nodes) throws IOException {
+		for (String node : nodes) {
+			assertThat(process(node).ask("await-fencing")).isEqualTo("done");
+			assertThat(process(node).ask("write-stale")).as("applied stale writes of '%s'", node).isEqualTo("0");
+		}
+		say("The cluster refuses all stale writes of " + nodes);
 	}
 
 	void checkSameStates() throws IOException {

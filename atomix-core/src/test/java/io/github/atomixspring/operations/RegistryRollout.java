@@ -100,6 +100,7 @@ final class RegistryRollout {
 		this.cluster.underLoad("A client of the old release that starts afterward works",
 				() -> this.cluster.startClient("late-client", this.oldClasspath).ask("load on"));
 		awaitNewLevel();
+		this.cluster.checkStaleWritesAreRefused(this.instances);
 		this.cluster.checkResult();
 		client.checkStillHoldsItsLock();
 		assertThat(this.cluster.leader().ask("history")).as("the history, which a loss would end").isEqualTo(history);
@@ -144,6 +145,7 @@ final class RegistryRollout {
 	private void killAll() throws IOException {
 		String history = this.cluster.leader().ask("history");
 		this.cluster.awaitProgress();
+		this.cluster.checkNoLockedCallFailed();
 		this.cluster.kill(this.instances);
 		// They have directories of their own, and leave the option out.
 		List<String> successors = this.instances.stream().map((node) -> "after-" + node).toList();
@@ -156,6 +158,7 @@ final class RegistryRollout {
 		this.cluster.awaitProgress();
 		assertThat(this.cluster.leader().ask("history")).as("the history, which a restore ends").isNotEqualTo(history);
 		ProcessCluster.say("Persistence was turned on, all instances were killed, and new ones work: " + successors);
+		this.cluster.checkStaleWritesAreRefused(successors);
 		this.cluster.checkResult();
 	}
 

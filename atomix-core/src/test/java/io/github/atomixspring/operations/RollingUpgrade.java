@@ -113,8 +113,10 @@ final class RollingUpgrade {
 			awaitNewLevel();
 			TaskControls.checkWorking(this.cluster.process("a"));
 			TaskControls.checkPlainTasks(this.cluster.process("a"), this.cluster.process(OldClient.NAME));
+			this.cluster.awaitProgress();
 		}
 		this.cluster.checkResult();
+		this.cluster.checkNoLockedCallFailed();
 		client.checkStillHoldsItsLock();
 		this.cluster.stop(OldClient.NAME);
 		say("The old client has held its lock all along, and has stopped");
@@ -154,6 +156,9 @@ final class RollingUpgrade {
 			this.cluster.checkSameStates();
 			say("Under the leader '" + next + "' all states are the same");
 		}
+		if (this.oldLevel < FeatureLevel.FENCED_WRITES) {
+			checkStaleWritesPassTheInstance(upgraded);
+		}
 		checkTransports(upgraded);
 		MemberProcess leader = this.cluster.process(upgraded);
 		Path backup = this.directory.resolve("backup-" + upgraded);
@@ -162,6 +167,13 @@ final class RollingUpgrade {
 		assertThat(restored).as("a restoration over existing primitives").startsWith("failed");
 		assertThat(level()).as("the feature level").isLessThanOrEqualTo(this.oldLevel);
 		say("What old members do not know is not used: the feature level is " + level() + "; " + restored);
+	}
+
+	// This shows that it is the cluster that refuses the same writes later.
+	private void checkStaleWritesPassTheInstance(String upgraded) throws IOException {
+		String applied = this.cluster.process(upgraded).ask("write-stale");
+		assertThat(applied).as("applied stale writes in a mixed cluster").containsOnlyDigits().isNotEqualTo("0");
+		say("While only the instance checks them, " + applied + " stale writes of '" + upgraded + "' are applied");
 	}
 
 	private void checkTransports(String leader) throws IOException {
@@ -208,6 +220,7 @@ final class RollingUpgrade {
 		// This entry follows that of the raise in the log.
 		this.cluster.checkSameStates();
 		assertThat(level()).as("the feature level").isEqualTo(this.newLevel);
+		this.cluster.checkStaleWritesAreRefused(NODES);
 	}
 
 	/**

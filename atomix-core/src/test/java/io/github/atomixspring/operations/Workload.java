@@ -17,9 +17,6 @@
 package io.github.atomixspring.operations;
 
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
@@ -33,9 +30,7 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
  * What each process does while its cluster is operated on. It reports the outcomes as
  * lines for the {@link Ledger}, and uses only what all releases have.
  */
-public final class Workload implements Runnable {
-
-	private static final long PAUSE_MILLIS = 5;
+public final class Workload {
 
 	/**
 	 * So many counts in a row, which are mostly of different nodes, claim the same item.
@@ -46,27 +41,11 @@ public final class Workload implements Runnable {
 
 	private final Consumer<String> out;
 
-	private final Lock stepLock = new ReentrantLock(true);
-
-	private volatile boolean enabled;
-
 	private boolean consuming;
 
 	Workload(Atomix node, Consumer<String> out) {
 		this.node = node;
 		this.out = out;
-	}
-
-	void setEnabled(boolean enabled) {
-		this.enabled = enabled;
-	}
-
-	/**
-	 * Waits until the step that is under way has reported its outcome.
-	 */
-	void awaitStep() {
-		this.stepLock.lock();
-		this.stepLock.unlock();
 	}
 
 	/**
@@ -86,28 +65,7 @@ public final class Workload implements Runnable {
 		return claims().putIfAbsent(new Item(sku, 42), State.OPEN) == null;
 	}
 
-	@Override
-	public void run() {
-		try {
-			while (true) {
-				TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-				this.stepLock.lock();
-				try {
-					if (this.enabled) {
-						step();
-					}
-				}
-				finally {
-					this.stepLock.unlock();
-				}
-			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-	}
-
-	private void step() {
+	void step() {
 		try {
 			long value = this.node.atomicLong("n").incrementAndGet();
 			this.out.accept("counted " + value);
