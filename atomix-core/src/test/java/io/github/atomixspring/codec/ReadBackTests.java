@@ -16,14 +16,24 @@
 
 package io.github.atomixspring.codec;
 
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -179,6 +189,58 @@ class ReadBackTests {
 	}
 
 	@Test
+	void helpersAreLeftToTheirClassWhileValuesBesideThemAreStored() {
+		Cart cart = new Cart();
+		cart.setLines(List.of(new Content()));
+		byte[] bytes = codec(Cart.class).encode(cart);
+		EverydayClasses.now++;
+		Cart read = codec(Cart.class).decode(bytes);
+		assertThat(read.createdAt).isEqualTo(cart.createdAt);
+		assertThat(read.changes).isEqualTo(cart.changes);
+		assertThat(read.index.get(0)).isSameAs(read.lines.get(0));
+		assertThat(read.memo).isInstanceOf(ConcurrentHashMap.class);
+		assertThat(read.random.nextLong()).isEqualTo(cart.random.nextLong());
+		assertThat(read.counter).isSameAs(Cart.COUNTER);
+		read.lines.clear();
+		assertThat(read.view).isEmpty();
+		assertThat(bytes).asString().contains("annotated").hasSizeLessThan(200);
+		assertThat(this.log.messages()).isEmpty();
+	}
+
+	@Test
+	void initializedFieldsDoNotMakeAValueTooLarge() {
+		Token token = new Token();
+		token.text = "x".repeat((1 << 20) - 20);
+		assertThat(codec(Token.class).encode(token).length).isLessThan(1 << 20);
+	}
+
+	@Test
+	void transientFieldThatJavaSerializationAlsoLeavesOutDoesNotPreventCaching() {
+		Label label = new Label();
+		label.upper = "A";
+		Codec<Label> cache = codec(Label.class).forCaches();
+		assertThat(cache.decode(cache.encode(label)).text).isEqualTo("a");
+		assertThat(this.log.messages()).isEmpty();
+	}
+
+	@Test
+	void entityWhoseGetterReplacesNullIsStillCached() {
+		Codec<Note> cache = codec(Note.class).forCaches();
+		assertThat(cache.decode(cache.encode(new Note())).getText()).isEmpty();
+		assertThat(this.log.messages()).isEmpty();
+	}
+
+	@Test
+	void recordWhoseEqualsThrowsIsStillWritten() {
+		assertThat(codec(Draft.class).encode(new Draft(null))).asString().isEqualTo("{\"id\":null}");
+	}
+
+	@Test
+	void hashCodeOfAnIdentityIsNotStored() {
+		assertThat(codec(Row.class).encode(new Row())).asString().doesNotContain("hash");
+	}
+
+	@Test
 	void equalsStillExcusesDefaultsAndWhatAClassComputesOnDemand() {
 		Profile profile = new Profile();
 		profile.compiled = Pattern.compile("a");
@@ -265,6 +327,99 @@ class ReadBackTests {
 		private final Map<String, Integer> rates = RATES;
 
 		public int amount;
+
+	}
+
+	public static class Cart {
+
+		static final AtomicReference<String> COUNTER = new AtomicReference<>("a");
+
+		private final long createdAt = EverydayClasses.now;
+
+		private final List<Long> changes = new ArrayList<>(List.of(EverydayClasses.now));
+
+		private final List<Content> lines = new ArrayList<>();
+
+		private final List<Content> view = Collections.unmodifiableList(this.lines);
+
+		private final Map<Integer, Content> index = new HashMap<>();
+
+		private final Map<String, String> memo = new ConcurrentHashMap<>();
+
+		private final Random random = new Random(42);
+
+		private final AtomicReference<String> counter = COUNTER;
+
+		private final byte[] buffer = new byte[1000];
+
+		@JsonProperty
+		private final Set<String> annotated = new LinkedHashSet<>();
+
+		public List<Content> getLines() {
+			return this.lines;
+		}
+
+		public void setLines(List<Content> lines) {
+			this.lines.addAll(lines);
+			lines.forEach((line) -> this.index.put(this.index.size(), line));
+		}
+
+	}
+
+	public static class Label implements Serializable {
+
+		private static final long serialVersionUID = 1L;
+
+		public String text = "a";
+
+		private transient @Nullable String upper;
+
+		private void writeObject(ObjectOutputStream out) throws IOException {
+			out.defaultWriteObject();
+		}
+
+	}
+
+	@Entity
+	public static class Note extends Identified {
+
+		private @Nullable String text;
+
+		public String getText() {
+			return (this.text != null) ? this.text : "";
+		}
+
+	}
+
+	record Draft(@Nullable Long id) {
+
+		@Override
+		public final boolean equals(Object other) {
+			return other instanceof Draft draft && Objects.requireNonNull(this.id).equals(draft.id);
+		}
+
+		@Override
+		public int hashCode() {
+			return 1;
+		}
+
+	}
+
+	public static class Row {
+
+		public String[] cells = { "a" };
+
+		private int hash = System.identityHashCode(this.cells);
+
+		@Override
+		public boolean equals(Object other) {
+			return other instanceof Row row && Arrays.equals(this.cells, row.cells);
+		}
+
+		@Override
+		public int hashCode() {
+			return this.hash;
+		}
 
 	}
 
