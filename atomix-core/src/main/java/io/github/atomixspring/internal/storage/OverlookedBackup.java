@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OverlookedBackup {
 
-	private static final Pattern FILE_NAME = Pattern.compile("(?i)restore|\\.(backup|zip|tar|tgz)\\b");
+	private static final Pattern FILE_NAME = Pattern.compile("(?i)atomix.*restore|\\.(backup|zip|tar|tgz)\\b");
 
 	private static final Pattern DIRECTORY_NAME = Pattern.compile("(?i)restore");
 

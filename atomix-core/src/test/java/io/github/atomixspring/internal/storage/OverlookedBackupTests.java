@@ -79,7 +79,7 @@ class OverlookedBackupTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "lost+found/1", ".keep", ".snapshot/daily/raft/group", "atomix.json", "atomix.json.tmp",
-			"atomix.log", "atomix.log.1.gz", "atomix.yml", "probe1.tmp" })
+			"atomix.log", "atomix.log.1.gz", "atomix.yml", "probe1.tmp", ".restore-complete" })
 	void otherFilesAreIgnored(String name) throws IOException {
 		create(name, new byte[] { 1, 2, 3, 4, 5 });
 		assertThat(OverlookedBackup.find(this.directory)).isNull();
