@@ -82,7 +82,7 @@ class PrimitiveInjectionTests {
 	@Test
 	void lockCanBeDeclaredWithTheInterfaceOfTheJdk() {
 		Lock own = new ReentrantLock();
-		this.node.contextRunner().withBean("own", Lock.class, () -> own).withBean(JdkLocks.class).run((context) -> {
+		this.node.contextRunner().withBean("visits", Lock.class, () -> own).withBean(JdkLocks.class).run((context) -> {
 			JdkLocks bean = context.getBean(JdkLocks.class);
 			assertThat(((DistributedLock) bean.visits()).name()).isEqualTo("visits");
 			assertThat(((DistributedLock) bean.later().getObject()).name()).isEqualTo("later");

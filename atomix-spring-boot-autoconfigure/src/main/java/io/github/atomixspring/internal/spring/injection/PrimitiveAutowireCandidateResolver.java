@@ -21,7 +21,10 @@ import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.locks.Lock;
 
+import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.spring.annotation.Primitive;
 import org.jspecify.annotations.Nullable;
 
@@ -77,10 +80,11 @@ class PrimitiveAutowireCandidateResolver extends ContextAnnotationAutowireCandid
 			return false;
 		}
 		PrimitiveInjectionPoint point = PrimitiveInjectionPoint.find(descriptor);
-		return point == null || standsFor(holder, this.injection.name(point));
+		return point == null || standsFor(holder, point);
 	}
 
-	private boolean standsFor(BeanDefinitionHolder holder, String name) {
+	private boolean standsFor(BeanDefinitionHolder holder, PrimitiveInjectionPoint point) {
+		String name = this.injection.name(point);
 		RootBeanDefinition definition = (RootBeanDefinition) holder.getBeanDefinition();
 		if (definition.getQualifiedElement() instanceof Field field && isNamed(field, name)) {
 			return true;
@@ -88,6 +92,11 @@ class PrimitiveAutowireCandidateResolver extends ContextAnnotationAutowireCandid
 		AutowireCandidateQualifier declared = definition.getQualifier(Primitive.class.getName());
 		if (declared != null) {
 			return name.equals(declared.getAttribute(AutowireCandidateQualifier.VALUE_KEY));
+		}
+		// A local lock that happens to have this name would exclude no other instance.
+		if (point.type() == Lock.class
+				&& !Objects.requireNonNull(getBeanFactory()).isTypeMatch(holder.getBeanName(), DistributedLock.class)) {
+			return false;
 		}
 		Qualifier qualifier = MergedAnnotation.of(Qualifier.class, Map.of(MergedAnnotation.VALUE, name)).synthesize();
 		return checkQualifier(holder, qualifier, new SimpleTypeConverter());
