@@ -81,7 +81,9 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 		boolean redis = value(REDIS_EXPIRY).matches("[^-]*[1-9].*");
 		boolean caffeine = value(CAFFEINE_SPEC).contains("expireAfter");
 		if (hasBean.test("atomixCacheManager")) {
-			return ((redis || caffeine) && value("atomix.cache.time-to-live").isEmpty())
+			boolean own = !value("atomix.cache.time-to-live").isEmpty()
+					|| this.set.stream().anyMatch((name) -> name.matches("atomix\\.cache\\.caches.*\\.time-?to-?live"));
+			return ((redis || caffeine) && !own)
 					? ofExpiry((redis) ? REDIS_EXPIRY : CAFFEINE_SPEC, "shared", "atomix.cache.time-to-live")
 					: Stream.empty();
 		}
@@ -91,7 +93,7 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 
 	private static Stream<String> ofExpiry(String property, String kind, String remedy) {
 		return Stream.of("Property '" + property + "' does not apply to " + kind
-				+ " caches, whose entries never expire " + "by default. Set '" + remedy + "', or remove the property");
+				+ " caches, whose entries never expire by default. Set '" + remedy + "', or remove the property");
 	}
 
 	private boolean mayUseRedis() {

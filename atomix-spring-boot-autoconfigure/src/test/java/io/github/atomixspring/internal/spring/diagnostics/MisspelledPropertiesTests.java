@@ -91,6 +91,7 @@ class MisspelledPropertiesTests {
 					atomixCacheManager;         spring.cache.caffeine.spec=maximumSize=9;
 					atomixCacheManager;         spring.cache.redis.time-to-live=0;
 					atomixCacheManager;         spring.cache.redis.time-to-live=5m atomix.cache.time-to-live=1h;
+					atomixCacheManager;         spring.cache.redis.time-to-live=5m atomix.cache.caches.a.time-to-live=1h;
 					atomixCoherentCacheManager; spring.cache.redis.time-to-live=5m spring.cache.type=caffeine;      spring.cache.caffeine.spec
 					atomixCoherentCacheManager; spring.cache.redis.time-to-live=5m spring.cache.type=redis;
 					atomixCoherentCacheManager; spring.cache.redis.time-to-live=5m spring.cache.caffeine.spec=expireAfterWrite=5m;
