@@ -19,7 +19,6 @@ package io.github.atomixspring.spring.messaging;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,7 +77,7 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 	private final Mutex lock = new Mutex();
 
 	/** What was found before all singletons were there, null since then. */
-	private @Nullable Map<Object, List<AnnotatedListener>> waiting = new LinkedHashMap<>();
+	private @Nullable List<Found> waiting = new ArrayList<>();
 
 	private @Nullable ConfigurableBeanFactory beanFactory;
 
@@ -129,7 +128,7 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 		}
 		else {
 			requireSingleton(beanName, type);
-			if (!defer(identify(beanName, type), found)) {
+			if (!defer(bean, new NamedBean(beanName, type), found)) {
 				found.forEach(this::register);
 			}
 		}
@@ -137,19 +136,18 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 	}
 
 	/**
-	 * Returns a key that only repeats if Spring creates a singleton again, as it does
-	 * with a bean of a cycle that gets a late proxy. Only the last object is then used.
-	 * Objects that the application has Spring initialize can share a name, and all count.
+	 * Keeps listeners for later. They replace those of the same object, and those of a
+	 * singleton that Spring creates again, as it does with a bean of a cycle that gets a
+	 * late proxy. Other objects that share a name all count.
 	 */
-	private Object identify(String beanName, Class<?> type) {
-		boolean singleton = this.beanFactory != null && this.beanFactory.isCurrentlyInCreation(beanName);
-		return (singleton) ? new NamedBean(beanName, type) : new Object();
-	}
-
-	private boolean defer(Object bean, List<AnnotatedListener> found) {
+	private boolean defer(Object bean, NamedBean name, List<AnnotatedListener> found) {
+		boolean singleton = this.beanFactory != null && this.beanFactory.isCurrentlyInCreation(name.name());
+		Found now = new Found(name, Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean), singleton,
+				found);
 		return this.lock.get(() -> {
 			if (this.waiting != null) {
-				this.waiting.put(bean, found);
+				this.waiting.removeIf(now::replaces);
+				this.waiting.add(now);
 			}
 			return this.waiting != null;
 		});
@@ -160,12 +158,12 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 	 */
 	@Override
 	public void afterSingletonsInstantiated() {
-		Map<Object, List<AnnotatedListener>> found = this.lock.get(() -> {
-			Map<Object, List<AnnotatedListener>> soFar = Objects.requireNonNullElse(this.waiting, Map.of());
+		List<Found> found = this.lock.get(() -> {
+			List<Found> soFar = Objects.requireNonNullElse(this.waiting, List.of());
 			this.waiting = null;
 			return soFar;
 		});
-		found.values().forEach((ofBean) -> ofBean.forEach(this::register));
+		found.forEach((ofBean) -> ofBean.listeners().forEach(this::register));
 		this.typesWithout.clear();
 	}
 
@@ -220,6 +218,15 @@ public class MessageListenerBeanPostProcessor implements MergedBeanDefinitionPos
 	}
 
 	private record NamedBean(String name, Class<?> type) {
+
+	}
+
+	private record Found(NamedBean name, Object target, boolean singleton, List<AnnotatedListener> listeners) {
+
+		boolean replaces(Found earlier) {
+			return this.name.equals(earlier.name)
+					&& (this.target == earlier.target || (this.singleton && earlier.singleton));
+		}
 
 	}
 

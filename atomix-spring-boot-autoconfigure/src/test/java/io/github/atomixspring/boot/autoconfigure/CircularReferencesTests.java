@@ -210,6 +210,12 @@ class CircularReferencesTests {
 	}
 
 	@Test
+	void objectThatIsInitializedTwiceListensOnce() {
+		application().withBean(Tenants.class, "twice")
+			.run((context) -> assertThat(context.getBean(MessageListeners.class).containers()).hasSize(6));
+	}
+
+	@Test
 	void beansOfOtherScopesAndOfFactoriesKeepTheirGuards() {
 		application(Orders.class, OtherScopes.class).run((context) -> {
 			for (String name : List.of("prototype", "scoped", "product")) {
@@ -399,6 +405,9 @@ class CircularReferencesTests {
 			for (int i = 0; i < 3; i++) {
 				if (this.way.equals("createBean")) {
 					beans.createBean(Tenant.class);
+				}
+				else if (this.way.equals("twice")) {
+					beans.initializeBean(beans.initializeBean(new Tenant(), "tenant"), "tenant");
 				}
 				else {
 					beans.initializeBean(new Tenant(), "tenant");
