@@ -116,6 +116,21 @@ class MariaDbLockWaitTests {
 	}
 
 	@Test
+	void routedConnectionWithoutASnapshotIsNotCommitted() throws SQLException {
+		this.pool.setAutoCommit(false);
+		Connection connection = this.pool.getConnection();
+		connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+		try (EntityManagerFactory factory = unit(routed());
+				Registration view = LockedEntitiesTests.openInView(factory)) {
+			find(factory);
+			new JdbcTemplate(this.pool).update("UPDATE stock SET sold = 5");
+			this.locked.beforeWait().close();
+			connection.rollback();
+		}
+		assertThat(sold(this.shared)).isZero();
+	}
+
+	@Test
 	void tenantThatWasChosenWithUseIsKept() {
 		String own = this.shared + "_a";
 		try (EntityManagerFactory factory = unit(new ChoosingDatabase(this.pool));
