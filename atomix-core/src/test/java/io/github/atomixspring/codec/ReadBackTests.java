@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,6 +46,7 @@ import io.github.atomixspring.codec.EverydayClasses.Content;
 import io.github.atomixspring.codec.EverydayClasses.Customer;
 import io.github.atomixspring.codec.EverydayClasses.Grant;
 import io.github.atomixspring.codec.EverydayClasses.Identified;
+import io.github.atomixspring.codec.EverydayClasses.Item;
 import io.github.atomixspring.codec.EverydayClasses.Price;
 import io.github.atomixspring.codec.EverydayClasses.Token;
 import io.github.atomixspring.codec.EverydayClasses.User;
@@ -231,6 +233,15 @@ class ReadBackTests {
 	}
 
 	@Test
+	void entityWhoseGetterSortsAListIsStillCached() {
+		Calendar calendar = new Calendar();
+		calendar.visits = List.of(new Item("b", 1), new Item("a", 2));
+		Codec<Calendar> cache = codec(Calendar.class).forCaches();
+		assertThat(cache.decode(cache.encode(calendar)).getVisits()).isEqualTo(calendar.getVisits());
+		assertThat(this.log.messages()).isEmpty();
+	}
+
+	@Test
 	void recordWhoseEqualsThrowsIsStillWritten() {
 		assertThat(codec(Draft.class).encode(new Draft(null))).asString().isEqualTo("{\"id\":null}");
 	}
@@ -387,6 +398,17 @@ class ReadBackTests {
 
 		public String getText() {
 			return (this.text != null) ? this.text : "";
+		}
+
+	}
+
+	@Entity
+	public static class Calendar extends Identified {
+
+		private List<Item> visits = List.of();
+
+		public List<Item> getVisits() {
+			return this.visits.stream().sorted(Comparator.comparing(Item::name)).toList();
 		}
 
 	}
