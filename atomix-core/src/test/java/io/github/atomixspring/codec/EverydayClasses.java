@@ -126,6 +126,13 @@ public final class EverydayClasses {
 
 	}
 
+	public static class Stamped {
+
+		@JsonUnwrapped(prefix = "token_")
+		public Token token = new Token();
+
+	}
+
 	public static class Content {
 
 		int contentHash;

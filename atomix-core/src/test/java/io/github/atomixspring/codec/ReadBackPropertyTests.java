@@ -45,6 +45,7 @@ import io.github.atomixspring.codec.EverydayClasses.Person;
 import io.github.atomixspring.codec.EverydayClasses.Price;
 import io.github.atomixspring.codec.EverydayClasses.Resident;
 import io.github.atomixspring.codec.EverydayClasses.Rounded;
+import io.github.atomixspring.codec.EverydayClasses.Stamped;
 import io.github.atomixspring.codec.EverydayClasses.Token;
 import io.github.atomixspring.codec.EverydayClasses.User;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
@@ -93,7 +94,7 @@ class ReadBackPropertyTests {
 			kept(Content.class, () -> with(new Content(), (content) -> content.contentHash = number())),
 			kept(Person.class, () -> with(new Person(), (person) -> person.home.zip = Optional.of(text()))),
 			kept(Resident.class, () -> with(new Resident(), (resident) -> resident.home.doorHash = number())),
-			kept(User.class, User::new));
+			kept(Stamped.class, Stamped::new), kept(User.class, User::new));
 
 	/**
 	 * The classes that JSON changes.
