@@ -73,10 +73,10 @@ final class UnshownFieldWriter extends BeanPropertyWriter {
 	public void serializeAsProperty(Object bean, JsonGenerator generator, SerializationContext context)
 			throws Exception {
 		Object content = get(bean);
-		// A null reference would come back as an empty one.
-		boolean written = (content == null) ? !getType().isReferenceType()
-				: !(context.getAttribute(SHARED) instanceof Set<?> shared) || canBeCopied(content, shared);
-		if (written) {
+		if (content == null && getType().isReferenceType()) {
+			return; // it would come back as an empty reference
+		}
+		if (!(context.getAttribute(SHARED) instanceof Set<?> shared) || canBeCopied(content, shared)) {
 			super.serializeAsProperty(bean, generator, context);
 		}
 	}
