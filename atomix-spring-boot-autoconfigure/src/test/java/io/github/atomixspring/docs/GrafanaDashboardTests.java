@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.spring.metrics.AtomixMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -124,7 +125,10 @@ class GrafanaDashboardTests {
 		CompletableFuture<LockHandle> next = replica.lock("l").async().lock();
 		held.unlock();
 		next.join().unlock();
-		replica.takeSnapshot().join();
+		// The others answer these calls even if this member has yet to join a partition.
+		await().atMost(TIMEOUT)
+			.ignoreExceptionsMatching((ex) -> ex.getCause() instanceof UnavailableException)
+			.untilAsserted(() -> replica.takeSnapshot().join());
 	}
 
 	@AfterAll
