@@ -35,12 +35,10 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
-import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
@@ -61,12 +59,6 @@ class ListenerConfiguration {
 					"it must not be negative", "Use a duration with a unit, such as 20s");
 		}
 		return new MessageListeners(timeout, listeners.isAutoStartup());
-	}
-
-	@Bean
-	ApplicationListener<ContextRefreshedEvent> atomixListenersShutdownPhase(Environment environment) {
-		return (event) -> new ShutdownTimeouts(environment).extendPhase(event.getApplicationContext(),
-				MessageListeners.PHASE);
 	}
 
 	@Bean

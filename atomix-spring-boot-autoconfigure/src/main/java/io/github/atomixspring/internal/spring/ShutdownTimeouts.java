@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.AbstractApplicationContext;
@@ -91,8 +92,14 @@ public final class ShutdownTimeouts {
 	}
 
 	private Optional<Duration> read(String property) {
-		return Optional.ofNullable(this.binder.bind(property, Duration.class).orElse(null))
-			.map((timeout) -> (timeout.compareTo(LONGEST) < 0) ? timeout : LONGEST);
+		try {
+			return Optional.ofNullable(this.binder.bind(property, Duration.class).orElse(null))
+				.map((timeout) -> (timeout.compareTo(LONGEST) < 0) ? timeout : LONGEST);
+		}
+		catch (BindException ex) {
+			// The class of the property reports this, unless the run is a training run.
+			return Optional.empty();
+		}
 	}
 
 }

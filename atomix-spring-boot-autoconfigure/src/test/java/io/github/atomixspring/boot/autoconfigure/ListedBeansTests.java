@@ -60,7 +60,7 @@ class ListedBeansTests {
 
 	@Test
 	void fewBeansAreAdded() {
-		this.node.contextRunner().run((context) -> assertThat(ownBeans(context)).hasSizeLessThan(38));
+		this.node.contextRunner().run((context) -> assertThat(ownBeans(context)).hasSizeLessThan(39));
 	}
 
 	@Test

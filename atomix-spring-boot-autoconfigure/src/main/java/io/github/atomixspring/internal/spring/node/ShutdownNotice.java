@@ -19,31 +19,48 @@ package io.github.atomixspring.internal.spring.node;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.spring.ShutdownTimeouts;
 import io.github.atomixspring.internal.task.CallerContext;
 
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.Ordered;
 
 /**
  * Tells the nodes of a context that it is being closed, before jobs, listeners and
  * requests are awaited. Those would otherwise wait for a database that has stopped first.
  * From then on, closing a primitive causes no warning.
+ * <p>
+ * It also gives Spring enough time to wait for the jobs and listeners.
  */
-public final class ShutdownNotice implements ApplicationListener<ContextClosedEvent>, Ordered {
+public final class ShutdownNotice implements ApplicationListener<ApplicationContextEvent>, Ordered {
 
 	private final ConfigurableApplicationContext context;
 
-	public ShutdownNotice(ConfigurableApplicationContext context) {
+	private final int workPhase;
+
+	public ShutdownNotice(ConfigurableApplicationContext context, int workPhase) {
 		this.context = context;
+		this.workPhase = workPhase;
 	}
 
 	@Override
-	public void onApplicationEvent(ContextClosedEvent event) {
+	public void onApplicationEvent(ApplicationContextEvent event) {
 		if (event.getApplicationContext() != this.context) {
 			return;
 		}
+		if (event instanceof ContextRefreshedEvent) {
+			new ShutdownTimeouts(this.context.getEnvironment()).extendPhase(this.context, this.workPhase);
+		}
+		else if (event instanceof ContextClosedEvent) {
+			tellNodes();
+		}
+	}
+
+	private void tellNodes() {
 		for (String name : this.context.getBeanNamesForType(Atomix.class, false, false)) {
 			Object node = this.context.getBeanFactory().getSingleton(name);
 			if (node instanceof AtomixReplica || node instanceof AtomixClient) {
