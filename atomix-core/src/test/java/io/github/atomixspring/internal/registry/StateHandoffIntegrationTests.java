@@ -74,6 +74,10 @@ class StateHandoffIntegrationTests {
 				assertThat(voter.takeSnapshot()).succeedsWithin(TestCluster.TIMEOUT);
 			}
 		}
+		// Ratis keeps only two closed segments in memory, so a voter that lags behind by
+		// more of these small ones does need its files.
+		long last = writer.status().commitIndex();
+		Fleet.eventually(() -> assertThat(voter.status().appliedIndex()).isGreaterThanOrEqualTo(last));
 	}
 
 	private static DistributedMap<Integer, String> map(Atomix node) {
@@ -112,8 +116,6 @@ class StateHandoffIntegrationTests {
 		AtomixReplica survivor = nodes.get(1);
 		LockHandle lock = survivor.lock("lock").async().lock().get();
 		fill(nodes.get(0), survivor);
-		long last = nodes.get(0).status().commitIndex();
-		Fleet.eventually(() -> assertThat(survivor.status().appliedIndex()).isGreaterThanOrEqualTo(last));
 		for (Path file : files(directoryOf("b"), "snapshot\\.\\d+_\\d+|log_\\d+-\\d+")) {
 			Files.writeString(file, "not readable");
 		}
