@@ -49,7 +49,8 @@ class HealthyLogTests {
 
 	private static final int MAX_LINES = 5;
 
-	private static final String JARGON = "(?i).*\\b(node|member|voter|epoch|session|fingerprint|raft)s?\\b.*";
+	// The name of a property may have such a word.
+	private static final String JARGON = "(?i).*(?<!\\.)\\b(node|member|voter|epoch|session|fingerprint|raft)s?\\b.*";
 
 	private final Instances instances = new Instances();
 
