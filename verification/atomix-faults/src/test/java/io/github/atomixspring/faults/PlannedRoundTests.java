@@ -53,7 +53,7 @@ class PlannedRoundTests {
 			.contains(MemberChanges.MEMBER.formatted("n4=10.0.0.4:5679"), MemberChanges.MEMBER.formatted("n4"),
 					PlannedChanges.BACKUP.formatted("shop"));
 		assertThat(Path.of("../../docs/production/backups.md")).content()
-			.contains("data/atomix.restore", PlannedChanges.BACKUP.formatted("shop"),
+			.contains("$dir/atomix.restore", PlannedChanges.BACKUP.formatted("shop"),
 					PlannedChanges.RESTORE.formatted("shop"));
 	}
 
