@@ -87,7 +87,8 @@ class AcquisitionsTests {
 		Grant grant = this.node.lock(0);
 		this.node.session.dropEvents();
 		revoke();
-		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(LockLostException.class);
+		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(LockLostException.class)
+			.hasMessageContaining("atomix.fencing.shared-data");
 		assertThat(this.node.losses).containsExactly(grant);
 	}
 
@@ -99,7 +100,7 @@ class AcquisitionsTests {
 		this.operator.submit(new Command.Destroy(LOCK));
 		this.node.assertLost(grant);
 		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(LockLostException.class)
-			.hasMessageContainingAll("'stock'", "destroyed");
+			.hasMessageContainingAll("'stock'", "destroyed", "atomix.fencing.shared-data");
 		assertThat(this.node.endedGrants).hasValue(1);
 		assertThat(this.other.holds(grantOf(wait))).isTrue();
 	}
