@@ -131,12 +131,14 @@ final class LossChecker {
 		}
 	}
 
-	// "An instance that shuts down takes over [...] only if it reaches an instance that
-	// stays."
+	// "A node that is shutting down takes over only if it can reach a node that stays. A
+	// node on a copy of the database counts until it has recognized the copy."
 	private void checkLeavingWriter(ServerInstance writer, long sentAt) {
 		long since = knowledgeSince(writer, sentAt);
 		boolean leaving = writer.leavingSince < sentAt;
-		this.world.check(!leaving || writer.contacts.values().stream().anyMatch((contact) -> contact.last() >= since),
+		boolean reaches = writer.contacts.values().stream().anyMatch((contact) -> contact.last() >= since)
+				|| (writer.heardCopyAt != null && writer.heardCopyAt >= since);
+		this.world.check(!leaving || reaches,
 				() -> writer + " takes over while it shuts down, and reaches no instance that stays");
 	}
 

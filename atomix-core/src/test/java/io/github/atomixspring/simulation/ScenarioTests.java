@@ -87,6 +87,25 @@ class ScenarioTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void aLeavingVoterThatTakesOverForAnInstanceOnACopyOfTheRegistryLosesNoWrite() {
+		List<ServerInstance> nodes = form(2);
+		ServerInstance leaving = nodes.get(0);
+		long value = this.world.time.join(leaving.workload.counter.get(), TIMEOUT);
+		nodes.get(1).freeze(Duration.ofSeconds(90));
+		leaving.stop();
+		this.world.time.runFor(Duration.ofSeconds(9));
+		Cluster staging = new Cluster(this.world, "staging", Settings.DEFAULTS);
+		staging.registry.copy(this.cluster.registry);
+		staging.startServer();
+		await(() -> !leaving.isAlive());
+		assertThat(this.cluster.losses.takeovers()).isOne();
+		assertThat(this.cluster.backups).hasSize(1);
+		this.cluster.awaitRecovery(TIMEOUT);
+		assertThat(this.world.time.join(nodes.get(1).workload.counter.get(), TIMEOUT)).isGreaterThanOrEqualTo(value);
+		assertThat(staging.record.history()).isNotEqualTo(this.cluster.record.history());
+	}
+
+	@Test
 	void votersWaitForMoreThanTwentySecondsWhileANodeThatStaysNeedsTheData() {
 		List<ServerInstance> old = form(3);
 		ServerInstance spare = this.cluster.startServer();

@@ -44,6 +44,7 @@ import io.github.atomixspring.internal.net.calls.GossipClient;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.MessageCodec;
+import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.registry.RegistryNode;
 import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.registry.RegistryNodeStatus;
@@ -90,6 +91,12 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 	 * The gossip in which each other instance has said that it is not shutting down.
 	 */
 	final Map<ServerInstance, Contact> contacts = new LinkedHashMap<>();
+
+	/**
+	 * When an instance on a copy of the registry last looked like a newcomer, because it
+	 * did not know of the copy yet. Null if none ever did.
+	 */
+	@Nullable Long heardCopyAt;
 
 	@Nullable RegistryNodeStatus status;
 
@@ -287,7 +294,15 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 					(before, next) -> (now - before.last() < LossChecker.DISSOLVE_DELAY)
 							? new Contact(before.first(), now) : next);
 		}
+		else if (!gossip.leaving() && other.cluster != this.cluster && claimsThisHistory(gossip.claim())) {
+			this.heardCopyAt = this.world.now();
+		}
 		return gossip;
+	}
+
+	private boolean claimsThisHistory(@Nullable RegistryClaim claim) {
+		RegistryRecord record = this.cluster.record;
+		return claim != null && record != null && !claim.copy() && claim.history() == record.history();
 	}
 
 	@Override
