@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * ignores an interrupt, it is <em>left behind</em>: another thread records its end while
  * the method goes on.
  */
-final class LocalRun implements JobRun {
+final class LocalRun implements JobRun, WriteGuard.Source {
 
 	private static final Log logger = LogFactory.getLog(LocalRun.class);
 
@@ -88,10 +88,8 @@ final class LocalRun implements JobRun {
 		this.lock = lock;
 		this.scheduler = scheduler;
 		this.finish = finish;
-		// The guard only depends on the lock, so that a run which is interrupted can
-		// still save its progress.
 		this.scope = new WorkScope(
-				new Grant("job", job.name(), execution.fencingToken(), this::isHeld, true, true, WriteGuard.of(lock)),
+				new Grant("job", job.name(), execution.fencingToken(), this::isHeld, true, true, guard()),
 				() -> CurrentRun.bind(this), record);
 	}
 
@@ -220,6 +218,15 @@ final class LocalRun implements JobRun {
 	@Override
 	public boolean isHeld() {
 		return !this.finished.isDone() && this.scope.reason() == null && this.lock.isHeld();
+	}
+
+	/**
+	 * The guard only depends on the lock, so that a run which is interrupted can still
+	 * save its progress.
+	 */
+	@Override
+	public @Nullable WriteGuard guard() {
+		return WriteGuard.of(this.lock);
 	}
 
 	@Override

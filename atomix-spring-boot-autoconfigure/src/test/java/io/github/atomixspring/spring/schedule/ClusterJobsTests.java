@@ -244,7 +244,8 @@ class ClusterJobsTests {
 			await().until(() -> problems(jobs).isEmpty());
 			cable.cut();
 			awaitOutcomes(jobs, JobOutcome.SUCCEEDED, JobOutcome.ABANDONED);
-			assertThatExceptionOfType(LockLostException.class).isThrownBy(this.runs.get(0)::ensureHeld);
+			assertThatExceptionOfType(LockLostException.class).isThrownBy(this.runs.get(0)::ensureHeld)
+				.withMessageContaining("atomix.fencing.shared-data=true");
 			this.proceed.complete(null);
 			cable.mend();
 			awaitOutcomes(jobs, JobOutcome.SUCCEEDED, JobOutcome.SUCCEEDED);
