@@ -1101,8 +1101,7 @@ public final class AtomixReplica extends AbstractNode {
 					this.minFreeSpace, this.maxHeapUse, this.single, this.maxFeatureLevel, registryConfig,
 					backupSchedule(), scheduler);
 			return configure(
-					new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()), automaticTls),
-					this.maxFeatureLevel);
+					new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()), automaticTls));
 		}
 
 		private @Nullable BackupSchedule backupSchedule() {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.primitive.Registration;
@@ -89,6 +90,32 @@ public final class CallerHolds {
 	public static List<Hold> bound() {
 		CallerHolds own = current.get();
 		return (own != null) ? List.copyOf(own.bound) : List.of();
+	}
+
+	/**
+	 * Returns the hold that was bound to the calling thread last, or null.
+	 */
+	public static @Nullable Hold innermost() {
+		CallerHolds own = current.get();
+		return (own != null && !own.bound.isEmpty()) ? own.bound.get(own.bound.size() - 1) : null;
+	}
+
+	/**
+	 * Begins a piece of work on a thread that will do other work later, such as a
+	 * request. The locks that it takes by hand and never unlocks do not fence that later
+	 * work.
+	 * @return what the same thread closes at the end of the work
+	 */
+	public static Registration scope() {
+		CallerHolds before = current.get();
+		Set<Key> earlier = (before != null) ? Set.copyOf(before.locks.keySet()) : Set.of();
+		return () -> {
+			CallerHolds own = current.get();
+			if (own != null) {
+				own.locks.keySet().retainAll(earlier);
+				own.closeIfEmpty();
+			}
+		};
 	}
 
 	static void acquired(NodeFencing node, Object lock, Hold hold) {

@@ -31,6 +31,13 @@ public final class Hold {
 	 */
 	public static final String LOCK = "lock";
 
+	/**
+	 * Tells why a lock that was taken by hand still rejects writes.
+	 */
+	public static final String UNLOCK_ADVICE = "The lock was taken by hand, so it rejects all writes of this thread "
+			+ "until the thread calls unlock(), or its request, job or task ends. Call unlock() in a finally block, "
+			+ "even if the lock is lost or its lease has run out";
+
 	private final String kind;
 
 	private final String name;

@@ -21,10 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
-import io.github.atomixspring.primitive.Registration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,26 +39,21 @@ public final class NodeFencing {
 
 	private static final Logger logger = LoggerFactory.getLogger(NodeFencing.class);
 
-	private final AtomicInteger trackers = new AtomicInteger();
-
-	private final AtomicInteger sharedDataUsers = new AtomicInteger();
-
 	private final LongAdder refusals = new LongAdder();
 
 	private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
 	private volatile int partitions = 1;
 
-	private volatile List<String> limitations = List.of();
+	private volatile boolean sharedData = true;
+
+	private volatile boolean transactions;
 
 	/**
 	 * Describes the node, before it is handed out.
-	 * @param newLimitations why the cluster cannot check all writes, as far as the
-	 * settings tell
 	 */
-	public void configure(int newPartitions, List<String> newLimitations) {
-		this.partitions = newPartitions;
-		this.limitations = List.copyOf(newLimitations);
+	public void setPartitions(int partitions) {
+		this.partitions = partitions;
 	}
 
 	public int partitions() {
@@ -68,28 +61,26 @@ public final class NodeFencing {
 	}
 
 	/**
-	 * Records manual locks until the result is closed.
+	 * Lets manual locks fence database transactions.
 	 */
-	public Registration track() {
-		this.trackers.incrementAndGet();
-		return this.trackers::decrementAndGet;
+	public void fenceTransactions() {
+		this.transactions = true;
+	}
+
+	public boolean fencesTransactions() {
+		return this.transactions;
 	}
 
 	public boolean isTracked() {
-		return this.trackers.get() > 0 || fencesSharedData();
+		return true;
 	}
 
-	/**
-	 * Fences the writes to shared data until the result is closed.
-	 */
-	public Registration fenceSharedData() {
-		this.sharedDataUsers.incrementAndGet();
-		this.limitations.forEach(this::warnOnce);
-		return this.sharedDataUsers::decrementAndGet;
+	public void fenceSharedData(boolean enabled) {
+		this.sharedData = enabled;
 	}
 
 	public boolean fencesSharedData() {
-		return this.sharedDataUsers.get() > 0;
+		return this.sharedData;
 	}
 
 	/**

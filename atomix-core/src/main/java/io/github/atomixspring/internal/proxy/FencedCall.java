@@ -99,20 +99,6 @@ public final class FencedCall {
 	}
 
 	/**
-	 * Returns why the cluster of a node with these settings cannot check all writes.
-	 */
-	public static List<String> limitations(int partitions, int maxFeatureLevel) {
-		List<String> limitations = new ArrayList<>();
-		if (partitions > 1) {
-			limitations.add(PARTITIONS);
-		}
-		if (maxFeatureLevel < FeatureLevel.FENCED_WRITES) {
-			limitations.add(LOW_LEVEL);
-		}
-		return limitations;
-	}
-
-	/**
 	 * Returns whether a primitive has data of the application.
 	 */
 	public static boolean isSharedData(PrimitiveId primitive) {

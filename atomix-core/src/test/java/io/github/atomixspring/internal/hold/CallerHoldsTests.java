@@ -24,7 +24,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.testing.LogWatch;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,31 +36,6 @@ class CallerHoldsTests {
 	private final NodeFencing node = new NodeFencing();
 
 	private final AtomicBoolean held = new AtomicBoolean(true);
-
-	@Test
-	void locksAreTrackedWhileEitherKindOfFencingIsOn() {
-		assertThat(this.node.isTracked()).isFalse();
-		try (Registration tracking = this.node.track()) {
-			assertThat(this.node.isTracked()).isTrue();
-			assertThat(this.node.fencesSharedData()).isFalse();
-		}
-		try (Registration fencing = this.node.fenceSharedData()) {
-			assertThat(this.node.isTracked()).isTrue();
-		}
-		assertThat(this.node.isTracked()).isFalse();
-	}
-
-	@Test
-	void limitationsAreLoggedOnceWhenFencingIsTurnedOn() {
-		try (LogWatch log = new LogWatch()) {
-			this.node.configure(1, List.of("A limitation"));
-			assertThat(log.warnings()).isEmpty();
-			for (int i = 0; i < 2; i++) {
-				this.node.fenceSharedData();
-				assertThat(log.warnings()).singleElement().asString().contains("A limitation");
-			}
-		}
-	}
 
 	@Test
 	void holdIsBoundUntilItsOutermostBindingEnds() {

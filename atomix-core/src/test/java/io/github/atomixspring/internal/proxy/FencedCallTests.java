@@ -94,8 +94,6 @@ class FencedCallTests {
 
 	private final NodeFencing fencing = this.session.callerContext().fencing();
 
-	private final Registration enabled = this.fencing.fenceSharedData();
-
 	private final SharedData data = new SharedData(this.session);
 
 	private final SharedData other = new SharedData(this.otherSession);
@@ -161,7 +159,7 @@ class FencedCallTests {
 	@MethodSource("writes")
 	void withoutTheSwitchAWriteAfterALossIsAppliedWithoutGuards(SharedData.Write write) throws InterruptedException {
 		raise();
-		this.enabled.close();
+		this.fencing.fenceSharedData(false);
 		this.lock.lock();
 		force();
 		write.to(this.data);
@@ -283,7 +281,7 @@ class FencedCallTests {
 
 	@Test
 	void withoutTheSwitchALossNamesTheProperty() {
-		this.enabled.close();
+		this.fencing.fenceSharedData(false);
 		this.lock.lock();
 		force();
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(this.lock::unlock)
@@ -402,7 +400,6 @@ class FencedCallTests {
 	void lockOfAnotherClusterDoesNotCount() {
 		raise();
 		FakeSession foreign = new FakeCluster().connect("own");
-		foreign.callerContext().fencing().fenceSharedData();
 		DistributedLock foreignLock = Locks.create(foreign, "visits", NOTHING);
 		foreignLock.lock();
 		WriteGuard guard = WriteGuard.of(foreignLock);
@@ -418,7 +415,7 @@ class FencedCallTests {
 	@Test
 	void lockInAnotherPartitionIsOnlyCheckedByTheInstance() {
 		raise();
-		this.fencing.configure(32, List.of());
+		this.fencing.setPartitions(32);
 		assertThat(Placement.partitionOf("visits", 32)).isNotEqualTo(Placement.partitionOf("number", 32));
 		this.lock.lock();
 		this.data.number.set(1);
@@ -465,17 +462,6 @@ class FencedCallTests {
 			this.data.number.set(1);
 			assertThat(log.warnings()).singleElement().asString().contains(NodeFencing.PROPERTY, "feature level 8");
 		}
-	}
-
-	@Test
-	void limitationsFollowFromTheSettings() {
-		assertThat(FencedCall.limitations(1, FeatureLevel.FENCED_WRITES)).isEmpty();
-		assertThat(FencedCall.limitations(2, FeatureLevel.FENCED_WRITES)).singleElement()
-			.asString()
-			.contains("atomix.partitions");
-		assertThat(FencedCall.limitations(1, FeatureLevel.FENCED_WRITES - 1)).singleElement()
-			.asString()
-			.contains("atomix.cluster.max-feature-level");
 	}
 
 	@ParameterizedTest

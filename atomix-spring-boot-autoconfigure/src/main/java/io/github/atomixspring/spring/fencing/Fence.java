@@ -17,7 +17,9 @@
 package io.github.atomixspring.spring.fencing;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
@@ -92,15 +94,20 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	 * @throws StaleTokenException if there may be a later holder
 	 */
 	public static void joinTransactions() {
-		List<Fence> fences = current();
-		Assert.state(!fences.isEmpty(), "No fence is bound to this thread");
-		FencedTransaction.join(fences.get(fences.size() - 1));
+		Hold hold = CallerHolds.innermost();
+		Assert.state(hold != null, "No fence is bound to this thread");
+		FencedTransaction.join(of(hold));
+	}
+
+	private static Fence of(Hold hold) {
+		return new Fence(hold.kind(), hold.name(), hold.token(),
+				(hold.isManual()) ? new ManualHold(hold) : hold.held());
 	}
 
 	static List<Fence> current() {
 		List<Fence> fences = new ArrayList<>();
 		for (Hold hold : CallerHolds.bound()) {
-			fences.add(new Fence(hold.kind(), hold.name(), hold.token(), hold.held()));
+			fences.add(of(hold));
 		}
 		return fences;
 	}
@@ -110,11 +117,14 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	 */
 	static List<Fence> currentWith(List<Hold> locks) {
 		List<Fence> fences = current();
+		if (locks.isEmpty()) {
+			return fences;
+		}
+		Set<List<Object>> bound = new HashSet<>();
+		fences.forEach((fence) -> bound.add(List.of(fence.kind, fence.name, fence.token)));
 		for (Hold lock : locks) {
-			if (fences.stream()
-				.noneMatch((bound) -> bound.token == lock.token() && bound.name.equals(lock.name())
-						&& LOCK.equals(bound.kind))) {
-				fences.add(new Fence(LOCK, lock.name(), lock.token(), new ManualHold(lock)));
+			if (!bound.contains(List.of(LOCK, lock.name(), lock.token()))) {
+				fences.add(of(lock));
 			}
 		}
 		return fences;
@@ -132,10 +142,7 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 
 	StaleTokenException stale(String reason) {
 		return new StaleTokenException("The transaction under the " + this + " is rolled back: " + reason
-				+ ((this.held instanceof ManualHold)
-						? ". With atomix.fencing.manual-locks=true, all transactions of this thread are "
-								+ "rejected until it calls unlock(), even if a lease has run out"
-						: ""));
+				+ ((this.held instanceof ManualHold) ? ". " + Hold.UNLOCK_ADVICE : ""));
 	}
 
 	@Override

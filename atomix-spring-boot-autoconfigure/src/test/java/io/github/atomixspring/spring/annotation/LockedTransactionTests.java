@@ -32,7 +32,6 @@ import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.lock.LockLostException;
-import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.lock.HeldLock;
 import io.github.atomixspring.spring.lock.LockNotAcquiredException;
 import org.h2.jdbcx.JdbcDataSource;
@@ -261,7 +260,7 @@ class LockedTransactionTests {
 			TransactionSynchronizationManager.initSynchronization();
 			TransactionSynchronizationManager.setActualTransactionActive(true);
 			NodeFencing fencing = CallerContext.of(this.atomix.session()).fencing();
-			try (Registration tracking = fencing.track()) {
+			try {
 				HeldLock held = stock.nested(() -> HeldLock.current().orElseThrow());
 				List<TransactionSynchronization> ended = TransactionSynchronizationManager.getSynchronizations();
 				CompletableFuture

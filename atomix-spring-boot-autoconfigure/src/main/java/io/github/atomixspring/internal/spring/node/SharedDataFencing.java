@@ -16,15 +16,11 @@
 
 package io.github.atomixspring.internal.spring.node;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.task.CallerContext;
-import io.github.atomixspring.primitive.Registration;
+import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -36,24 +32,23 @@ import org.springframework.core.env.Environment;
  * that the application defines. The property is read here, because the class of its group
  * needs Spring Boot's JDBC support.
  */
-public final class SharedDataFencing implements BeanPostProcessor, SmartInitializingSingleton, DisposableBean {
+public final class SharedDataFencing implements BeanPostProcessor, SmartInitializingSingleton {
 
-	private final Map<NodeFencing, Registration> nodes = new ConcurrentHashMap<>();
-
-	private final boolean enabled;
+	/** Null leaves the choice to the builder of the node. */
+	private final @Nullable Boolean enabled;
 
 	private final ObjectProvider<Atomix> atomix;
 
 	public SharedDataFencing(Environment environment, ObjectProvider<Atomix> atomix) {
-		this.enabled = Binder.get(environment).bind(NodeFencing.PROPERTY, Boolean.class).orElse(false);
+		this.enabled = Binder.get(environment).bind(NodeFencing.PROPERTY, Boolean.class).orElse(null);
 		this.atomix = atomix;
 	}
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		// Other beans may take locks while they are initialized.
-		if (this.enabled && bean instanceof Atomix node) {
-			fence(node);
+		if (bean instanceof Atomix node) {
+			configure(node);
 		}
 		return bean;
 	}
@@ -61,19 +56,15 @@ public final class SharedDataFencing implements BeanPostProcessor, SmartInitiali
 	@Override
 	public void afterSingletonsInstantiated() {
 		// The node may come from a parent context, or be older than this post-processor.
-		if (this.enabled) {
-			this.atomix.ifUnique(this::fence);
+		if (this.enabled != null) {
+			this.atomix.ifUnique(this::configure);
 		}
 	}
 
-	private void fence(Atomix node) {
-		this.nodes.computeIfAbsent(CallerContext.of(node.session()).fencing(), NodeFencing::fenceSharedData);
-	}
-
-	@Override
-	public void destroy() {
-		this.nodes.values().forEach(Registration::close);
-		this.nodes.clear();
+	private void configure(Atomix node) {
+		if (this.enabled != null) {
+			CallerContext.of(node.session()).fencing().fenceSharedData(this.enabled);
+		}
 	}
 
 }

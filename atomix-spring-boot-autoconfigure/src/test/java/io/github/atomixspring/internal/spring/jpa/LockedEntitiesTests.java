@@ -751,12 +751,10 @@ class LockedEntitiesTests {
 		NodeFencing locks = CallerContext.of(SingleMember.atomix().session()).fencing();
 		WorkTransactions.of(manager).fenceManualLocks(locks::manualLocks);
 		Account account = account(1);
-		try (Registration tracking = locks.track()) {
-			new AtomixLockRegistry(SingleMember.atomix()).executeLocked("jpa", () -> {
-				this.otherHolder.update("UPDATE account SET balance = 5");
-				this.transaction.executeWithoutResult((status) -> account.deposit(1));
-			});
-		}
+		new AtomixLockRegistry(SingleMember.atomix()).executeLocked("jpa", () -> {
+			this.otherHolder.update("UPDATE account SET balance = 5");
+			this.transaction.executeWithoutResult((status) -> account.deposit(1));
+		});
 		assertThat(stored("balance")).isEqualTo("6");
 	}
 

@@ -271,8 +271,7 @@ class MariaDbFencedRefreshTests {
 	 * Loads a customer with open-in-view, and then works under the customer's lock.
 	 */
 	private void request(int id, boolean annotated, Consumer<Customer> locked) {
-		try (Registration view = LockedEntitiesTests.openInView(this.factory);
-				Registration tracking = this.locks.track()) {
+		try (Registration view = LockedEntitiesTests.openInView(this.factory)) {
 			Customer customer = this.entities.find(Customer.class, id);
 			if (annotated) {
 				this.work.locked(id, () -> locked.accept(customer));
