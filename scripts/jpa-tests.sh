@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Runs the compiled tests that depend on other libraries' internals, under the oldest and the newest
 # supported Spring Boot. The JPA refresh uses Hibernate's SPI, whose behavior changes even in patch
-# releases, and StoppingBeans uses the names of Spring's methods. TESTS names other test classes.
+# releases. TESTS names other test classes.
 # Usage: scripts/jpa-tests.sh [VERSION_OF_SPRING_BOOT...], after 'mvn test-compile'
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source scripts/boot-versions.sh
 module=atomix-spring-boot-autoconfigure
-tests=${TESTS:-HiddenRowsTests,LockedEntitiesTests,OpenPrimitivesTests,RareMappingsTests,ReadOnlySnapshotTests,SecondLevelCacheTests}
+tests=${TESTS:-HiddenRowsTests,LockedEntitiesTests,RareMappingsTests,ReadOnlySnapshotTests,SecondLevelCacheTests}
 reports=$module/target/surefire-reports
 
 # The core has none of the tests, so Maven cannot be told to insist on them.

@@ -41,7 +41,6 @@ import io.github.atomixspring.group.Groups;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Names;
-import io.github.atomixspring.internal.proxy.SharedPrimitive;
 import io.github.atomixspring.internal.settings.Arguments;
 import io.github.atomixspring.internal.text.Texts;
 import io.github.atomixspring.lock.DistributedLock;
@@ -207,12 +206,10 @@ final class PrimitiveRegistry {
 				this.instances.remove(id, instance);
 			}
 			else if (instance.options.equals(options)) {
-				if (!(primitive instanceof SharedPrimitive shared) || shared.obtain()) {
-					// The type is part of the id, and equal options have equal codecs.
-					return (P) primitive;
-				}
+				// The type is part of the id, and equal options have equal codecs.
+				return (P) primitive;
 			}
-			else if (!(primitive instanceof SharedPrimitive shared && shared.finishClose())) {
+			else {
 				throw new IllegalArgumentException(
 						type + " '" + name + "' is in use on this instance with " + instance.options
 								+ " and cannot be obtained with " + options + ": use the same options everywhere");
@@ -264,7 +261,7 @@ final class PrimitiveRegistry {
 		this.closed.set(true);
 		for (Instance instance : this.instances.values()) {
 			if (instance.primitive.get() instanceof AbstractPrimitive open) {
-				open.closeForAll();
+				open.closeWithNode();
 			}
 		}
 	}

@@ -25,7 +25,6 @@ import io.github.atomixspring.codec.OrderedCodecs;
 import io.github.atomixspring.collection.MultimapOptions;
 import io.github.atomixspring.collection.QueueOptions;
 import io.github.atomixspring.collection.SetOptions;
-import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.lock.DistributedLock;
@@ -94,17 +93,6 @@ class PrimitiveRegistryTests {
 	}
 
 	@Test
-	void closedInstanceIsReplaced() {
-		DistributedLock first = this.registry.lock("a");
-		first.lock();
-		first.close();
-		DistributedLock second = this.registry.lock("a");
-		assertThat(second).isNotSameAs(first);
-		assertThat(second.isLocked()).isFalse();
-		assertThat(this.registry.lock("a")).isSameAs(second);
-	}
-
-	@Test
 	void freeLocksDoNotStayInMemory() {
 		List<DistributedLock> used = new ArrayList<>();
 		for (int i = 0; i < 1_000; i++) {
@@ -133,17 +121,6 @@ class PrimitiveRegistryTests {
 	}
 
 	@Test
-	void newInstanceListensAfterTheOldOneStopped() {
-		this.registry.atomicLong("a", LongOptions.defaults()).addListener((event) -> {
-		});
-		this.registry.atomicLong("a", LongOptions.defaults()).close();
-		this.registry.atomicLong("a", LongOptions.defaults()).addListener((event) -> {
-		});
-		assertThat(this.session.submitted()).extracting((command) -> (Object) command.getClass())
-			.containsExactly(Command.Listen.class, Command.Unlisten.class, Command.Listen.class);
-	}
-
-	@Test
 	void otherOptionsForTheSameNameAreRefusedWithBoth() {
 		MapOptions<String, Integer> options = MapOptions.of(Codecs.strings(), Codecs.ints());
 		DistributedMap<String, Integer> map = this.registry.map("a", options);
@@ -162,8 +139,7 @@ class PrimitiveRegistryTests {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.registry.value("a", ValueOptions.of(Codecs.bytes())))
 			.withMessageContaining("string")
 			.withMessageContaining("bytes");
-		map.close();
-		this.registry.map("a", MapOptions.of(Codecs.strings(), Codecs.longs()));
+		assertThat(this.registry.map("a", options)).isSameAs(map);
 	}
 
 	@ParameterizedTest

@@ -301,10 +301,9 @@ class WebshopTests {
 	void onlyWorkerGetsAllCustomersAndMessages() {
 		CustomerShards shards = new CustomerShards();
 		LocalGroupMember me = shards.join(SingleMember.atomix());
-		try (DistributedGroup workers = SingleMember.atomix().group("shop-workers")) {
-			await().until(() -> shards.isMine(workers, me, "customer-17"));
-			assertThat(shards.askForStock(workers, me, Map.of("tea", 3))).isEqualTo(3);
-		}
+		DistributedGroup workers = SingleMember.atomix().group("shop-workers");
+		await().until(() -> shards.isMine(workers, me, "customer-17"));
+		assertThat(shards.askForStock(workers, me, Map.of("tea", 3))).isEqualTo(3);
 	}
 
 	@Test

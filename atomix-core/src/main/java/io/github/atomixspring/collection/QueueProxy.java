@@ -319,11 +319,6 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	}
 
 	@Override
-	protected boolean mayHaveWorkers() {
-		return true;
-	}
-
-	@Override
 	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.waits.close(reason);
 	}

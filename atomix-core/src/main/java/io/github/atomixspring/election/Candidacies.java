@@ -107,13 +107,12 @@ final class Candidacies {
 	 * @param candidate the name
 	 * @return the leadership, once the candidate has entered
 	 */
-	CompletableFuture<Leadership> campaign(String candidate, Thread thread) {
+	CompletableFuture<Leadership> campaign(String candidate) {
 		CompletableFuture<Leadership> caller = new CompletableFuture<>();
 		Candidacy candidacy = this.candidacies.computeIfAbsent(candidate,
 				(name) -> new Candidacy(name, this.resignations.remove(name) != null));
 		boolean first = !candidacy.hasCallers();
 		candidacy.addCaller(caller);
-		candidacy.addThread(thread);
 		if (first) {
 			send(candidacy);
 		}
@@ -214,21 +213,6 @@ final class Candidacies {
 	 */
 	CompletableFuture<?> resign(String candidate) {
 		return remove(candidate, "resigned");
-	}
-
-	/**
-	 * Takes out the candidates that a thread has entered, unless another running thread
-	 * has entered them too. Called in the mailbox.
-	 * @return whether any was taken out
-	 */
-	boolean resignAll(Thread thread) {
-		int before = this.candidacies.size();
-		for (Candidacy candidacy : List.copyOf(this.candidacies.values())) {
-			if (candidacy.removeThread(thread)) {
-				resign(candidacy.name());
-			}
-		}
-		return this.candidacies.size() < before;
 	}
 
 	private CompletableFuture<Result> leave(String candidate) {

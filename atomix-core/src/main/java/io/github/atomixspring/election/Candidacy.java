@@ -17,10 +17,7 @@
 package io.github.atomixspring.election;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -33,9 +30,6 @@ final class Candidacy {
 	private final String name;
 
 	private final List<CompletableFuture<Leadership>> callers = new ArrayList<>();
-
-	/** The threads that have entered this candidate. */
-	private final Set<Thread> threads = Collections.newSetFromMap(new WeakHashMap<>(2));
 
 	private long attempt;
 
@@ -88,18 +82,6 @@ final class Candidacy {
 
 	boolean followsResignation() {
 		return this.followsResignation;
-	}
-
-	void addThread(Thread thread) {
-		this.threads.add(thread);
-	}
-
-	/**
-	 * Forgets a thread.
-	 * @return whether it was the last running thread that has entered this candidate
-	 */
-	boolean removeThread(Thread thread) {
-		return this.threads.remove(thread) && this.threads.stream().noneMatch(Thread::isAlive);
 	}
 
 	boolean hasCallers() {

@@ -37,8 +37,7 @@ import io.github.atomixspring.primitive.Registration;
  * <li>After {@code anoint}, the old leader goes to the end of the queue.
  * <li>Candidates enter again in each new session until they resign or are evicted, or the
  * election is destroyed.
- * <li>Do not {@linkplain #close() close} an election: call {@link #resign(String)}.
- * {@code destroy()} removes all candidates of all instances.
+ * <li>{@code destroy()} removes all candidates of all instances.
  * </ul>
  * <p>
  * If the instance reconnects with the same session before another leader is elected, the

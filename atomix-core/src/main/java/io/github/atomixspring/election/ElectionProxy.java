@@ -29,11 +29,10 @@ import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.ListenerSet;
 import io.github.atomixspring.internal.proxy.Names;
-import io.github.atomixspring.internal.proxy.SharedPrimitive;
-import io.github.atomixspring.internal.proxy.ThreadUse;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -49,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * The read is repeated if an event arrives before the answer, because the answer might
  * then be older than that event.
  */
-final class ElectionProxy extends SharedPrimitive implements DistributedLeaderElection, TermAwareElection {
+final class ElectionProxy extends AbstractPrimitive implements DistributedLeaderElection, TermAwareElection {
 
 	private static final Duration PAUSE = Duration.ofMillis(250);
 
@@ -94,7 +93,7 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 	 * @param onClose called when the instance is closed
 	 */
 	ElectionProxy(PrimitiveSession session, String name, Runnable onClose) {
-		super(session, PrimitiveType.ELECTION, name, null, onClose);
+		super(session, PrimitiveType.ELECTION, name, onClose);
 		this.candidacies = new Candidacies(session, id(), mailbox(), this::entered);
 		this.feed = new EventFeed<>(session, id(), mailbox(), this::resync);
 		this.calls = new ElectionCalls(operations(), this);
@@ -176,11 +175,10 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 	 */
 	CompletableFuture<Registration> register(LeadershipObserver observer) {
 		Objects.requireNonNull(observer, "'observer' must not be null");
-		ThreadUse use = use();
 		return ifOpen(
 				() -> this.feed.add(new ObserverState(observer), this::closedException).thenApply((registration) -> {
 					mailbox().execute(this::readIfNeeded);
-					return use.addListener(registration);
+					return registration;
 				}));
 	}
 
@@ -194,14 +192,8 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 	 * @param candidate the name
 	 */
 	CompletableFuture<Leadership> enter(String candidate) {
-		Thread thread = Thread.currentThread();
-		ThreadUse use = use();
-		use.attempt();
 		check(candidate);
-		return inMailbox(() -> {
-			use.arrived();
-			return this.candidacies.campaign(candidate, thread);
-		});
+		return inMailbox(() -> this.candidacies.campaign(candidate));
 	}
 
 	/**
@@ -408,26 +400,6 @@ final class ElectionProxy extends SharedPrimitive implements DistributedLeaderEl
 					(observation) -> observation.observer()
 						.onEvent(new LeadershipEvent(name(), LeadershipEvent.Type.RESYNC, leadership)));
 		}
-	}
-
-	@Override
-	protected boolean releaseOwn(ThreadUse use) {
-		Thread thread = Thread.currentThread();
-		return mailbox().call(() -> {
-			boolean resigned = this.candidacies.resignAll(thread);
-			forgetUnlessWanted();
-			return resigned;
-		}).join();
-	}
-
-	@Override
-	protected boolean isAcquired() {
-		return !this.candidacies.isEmpty();
-	}
-
-	@Override
-	protected boolean isUsed() {
-		return isAcquired() || !this.feed.listeners().isEmpty();
 	}
 
 	@Override

@@ -55,7 +55,6 @@ import io.github.atomixspring.primitive.Registration;
  * election of a new Raft leader does not affect them. After a restart, the cluster
  * recognizes an instance by its {@code atomix.node.id}, so keep these IDs unique.
  * <p>
- * {@code close()} removes the members that joined through this object, and
  * {@code destroy()} removes all members of all instances.
  *
  * <h2>Sharing out work</h2>

@@ -224,11 +224,6 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 	}
 
 	@Override
-	protected boolean mayHaveWorkers() {
-		return !this.members.isEmpty() || !this.sender.waits().isIdle();
-	}
-
-	@Override
 	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.members.close();
 		this.sender.waits().close(reason);

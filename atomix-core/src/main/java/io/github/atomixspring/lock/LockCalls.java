@@ -86,7 +86,7 @@ final class LockCalls implements AsyncDistributedLock {
 	private <R> CompletableFuture<R> handOut(Wait<Grant> acquisition, Function<Optional<Grant>, R> mapping) {
 		return this.lock.acquisitions()
 			.waits()
-			.handOut(this.lock.own(acquisition), mapping, (grant) -> grant.state() == Grant.State.HELD);
+			.handOut(acquisition, mapping, (grant) -> grant.state() == Grant.State.HELD);
 	}
 
 	private LockHandle handle(Grant grant) {

@@ -33,27 +33,22 @@ import io.github.atomixspring.internal.bridge.ManagedLock;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.ListenerSet;
-import io.github.atomixspring.internal.proxy.SharedPrimitive;
-import io.github.atomixspring.internal.proxy.ThreadUse;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A {@link DistributedLock} over the session of its node. Each thread has an acquisition
  * of its own, so that the threads of a node wait in the same queue as the threads of
  * other nodes.
  */
-final class LockProxy extends SharedPrimitive implements DistributedLock, ManagedLock, WriteGuard.Source {
-
-	private static final Logger logger = LoggerFactory.getLogger(LockProxy.class);
+final class LockProxy extends AbstractPrimitive implements DistributedLock, ManagedLock, WriteGuard.Source {
 
 	private final Map<Thread, ThreadHold> holds = new ConcurrentHashMap<>();
 
@@ -72,7 +67,7 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 	 * @param clock the monotonic clock in nanoseconds
 	 */
 	LockProxy(PrimitiveSession session, String name, Runnable onClose, LongSupplier clock) {
-		super(session, PrimitiveType.LOCK, name, null, onClose);
+		super(session, PrimitiveType.LOCK, name, onClose);
 		this.listeners = new ListenerSet<>(session, "lock '" + name + "'");
 		this.acquisitions = new Acquisitions(session, id(), mailbox(), clock,
 				(grant) -> this.listeners.forEach((listener) -> listener.onLost(name, grant.token())),
@@ -92,7 +87,7 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 
 	@Override
 	public void lock() {
-		if (!reenter(attempt())) {
+		if (!reenter()) {
 			enter(this.acquisitions.waits().await(begin(true, 0)));
 		}
 	}
@@ -106,7 +101,7 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 
 	@Override
 	public boolean tryLock() {
-		return reenter(attempt()) || enter(this.acquisitions.waits().await(begin(false, 0)));
+		return reenter() || enter(this.acquisitions.waits().await(begin(false, 0)));
 	}
 
 	@Override
@@ -157,13 +152,6 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 		return acquisition;
 	}
 
-	/**
-	 * Notes that the calling thread has begun an acquisition for a handle.
-	 */
-	Wait<Grant> own(Wait<Grant> acquisition) {
-		return own(this.acquisitions.waits(), acquisition, (grant) -> grant.state() == Grant.State.HELD);
-	}
-
 	CompletableFuture<Void> release(Grant grant) {
 		return this.acquisitions.unlock(grant);
 	}
@@ -174,46 +162,21 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 	 * lost hold does not count, because its thread may never unlock.
 	 */
 	private void retainIfUsed() {
-		retain(isAcquired() || !this.listeners.isEmpty());
-	}
-
-	@Override
-	protected boolean isAcquired() {
-		return !this.acquisitions.isIdle();
-	}
-
-	@Override
-	protected boolean isUsed() {
-		return isAcquired() || !this.holds.isEmpty() || !this.listeners.isEmpty();
-	}
-
-	/**
-	 * Records that the calling thread uses the blocking API, and so no longer owns the
-	 * handles that it has requested before.
-	 * @return whether the thread has just obtained this instance, so that the attempt
-	 * begins a new block
-	 */
-	private boolean attempt() {
-		ThreadUse use = use();
-		boolean newBlock = use.hasJustObtained();
-		use.attempt();
-		use.disownRequests();
-		return newBlock;
+		retain(!this.acquisitions.isIdle() || !this.listeners.isEmpty());
 	}
 
 	private boolean reenterInterruptibly() throws InterruptedException {
-		boolean newBlock = attempt();
 		checkInterrupt();
-		return reenter(newBlock);
+		return reenter();
 	}
 
-	private boolean reenter(boolean newBlock) {
+	private boolean reenter() {
 		checkOpen();
 		ThreadHold hold = this.holds.get(Thread.currentThread());
 		if (hold == null || this.acquisitions.checkLost(hold.grant())) {
 			return false;
 		}
-		hold.enter(newBlock);
+		hold.enter();
 		track(hold.grant());
 		return true;
 	}
@@ -256,60 +219,9 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 			throw this.acquisitions.lost(hold.grant());
 		}
 		if (hold.leave()) {
-			await(end(hold));
+			this.holds.compute(Thread.currentThread(), (thread, ended) -> hold.remainder());
+			await(release(hold.grant()));
 		}
-	}
-
-	private CompletableFuture<Void> end(ThreadHold hold) {
-		this.holds.compute(Thread.currentThread(), (thread, ended) -> hold.remainder());
-		return release(hold.grant());
-	}
-
-	@Override
-	protected boolean releaseOwn(ThreadUse use) {
-		ThreadHold hold = this.holds.get(Thread.currentThread());
-		if (hold != null) {
-			// In atomix.lock(name).close(), the call does not end a try-with-resources
-			// block, so it releases all entries that are not protected.
-			leave(hold, use.hasJustObtained() ? hold.unprotectedEntries() : hold.entriesOfBlock());
-		}
-		else {
-			fencing().forgetIfLost(name());
-		}
-		this.holds.forEach((thread, abandoned) -> {
-			if (!thread.isAlive() && this.holds.remove(thread, abandoned)) {
-				release(abandoned.grant());
-			}
-		});
-		return hold != null;
-	}
-
-	private void leave(ThreadHold hold, int entries) {
-		if (entries > 1) {
-			logger.warn("close() has released {} nested acquisitions of the {} at once, so the enclosing code may "
-					+ "now run without it. Call unlock() instead", entries, this);
-		}
-		for (int i = 0; i < entries; i++) {
-			fencing().unlocking(name());
-			if (hold.leave()) {
-				end(hold);
-			}
-		}
-	}
-
-	@Override
-	public void protectFromClose() {
-		Optional.ofNullable(this.holds.get(Thread.currentThread())).ifPresent(ThreadHold::protect);
-	}
-
-	@Override
-	public void endProtection() {
-		Optional.ofNullable(this.holds.get(Thread.currentThread())).ifPresent(ThreadHold::endProtection);
-	}
-
-	@Override
-	public void protectHandleFromClose() {
-		disown();
 	}
 
 	@Override
@@ -377,10 +289,10 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 		checkOpen();
 		Registration registration = this.listeners.add(listener);
 		mailbox().execute(this::retainIfUsed);
-		return use().addListener(() -> {
+		return () -> {
 			registration.close();
 			mailbox().execute(this::retainIfUsed);
-		});
+		};
 	}
 
 	@Override
@@ -399,15 +311,6 @@ final class LockProxy extends SharedPrimitive implements DistributedLock, Manage
 	BooleanSupplier hold() {
 		Grant grant = requireHold().grant();
 		return () -> this.acquisitions.isHeld(grant);
-	}
-
-	/**
-	 * Closes this instance unless somebody holds the lock through it, waits for it or
-	 * listens to it.
-	 * @return whether this call has closed it
-	 */
-	boolean closeIfUnused() {
-		return closeIf(() -> !isUsed());
 	}
 
 	@Override

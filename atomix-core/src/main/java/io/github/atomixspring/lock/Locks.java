@@ -55,13 +55,4 @@ public final class Locks {
 		return (lock instanceof LockProxy proxy) ? proxy.hold() : lock::isHeldByCurrentThread;
 	}
 
-	/**
-	 * Closes the instance of a lock unless somebody on this node holds the lock, waits
-	 * for it or listens to it.
-	 * @return whether this call has closed it
-	 */
-	public static boolean closeIfUnused(DistributedLock lock) {
-		return lock instanceof LockProxy proxy && proxy.closeIfUnused();
-	}
-
 }

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.lock;
 
-import java.util.BitSet;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,16 +28,7 @@ final class ThreadHold {
 
 	private final @Nullable ThreadHold lost;
 
-	/**
-	 * For each nested block that has obtained the lock anew and entered it, the number of
-	 * unprotected entries outside that block.
-	 */
-	private final BitSet outerEntries = new BitSet(0);
-
 	private int entries = 1;
-
-	/** The entries that only {@code unlock()} ends. */
-	private int protectedEntries;
 
 	/**
 	 * Creates a hold that was entered once.
@@ -56,34 +45,12 @@ final class ThreadHold {
 
 	/**
 	 * Enters once more.
-	 * @param newBlock whether the thread has obtained the lock anew for this entry
 	 */
-	void enter(boolean newBlock) {
+	void enter() {
 		if (this.entries == Integer.MAX_VALUE) {
 			throw new IllegalMonitorStateException("The lock was entered too often by one thread");
 		}
-		this.outerEntries.set(unprotectedEntries(), newBlock);
 		this.entries++;
-	}
-
-	void protect() {
-		this.protectedEntries++;
-	}
-
-	void endProtection() {
-		this.protectedEntries = Math.max(0, this.protectedEntries - 1);
-	}
-
-	int unprotectedEntries() {
-		return Math.max(0, this.entries - this.protectedEntries);
-	}
-
-	/**
-	 * Returns how many unprotected entries the innermost block has made.
-	 */
-	int entriesOfBlock() {
-		int unprotected = unprotectedEntries();
-		return unprotected - Math.max(0, this.outerEntries.previousSetBit(unprotected - 1));
 	}
 
 	/**

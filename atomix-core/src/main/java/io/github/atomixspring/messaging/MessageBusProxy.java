@@ -210,11 +210,6 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 	}
 
 	@Override
-	protected boolean mayHaveWorkers() {
-		return !this.localConsumers.isEmpty() || !this.requests.waits().isIdle();
-	}
-
-	@Override
 	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.requests.waits().close(reason);
 		this.localConsumers.close(reason.get());

@@ -194,11 +194,6 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 	}
 
 	@Override
-	protected boolean mayHaveWorkers() {
-		return !this.feed.listeners().isEmpty() || !this.requests.waits().isIdle();
-	}
-
-	@Override
 	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.leased.gapBegan();
 		this.requests.waits().close(reason);

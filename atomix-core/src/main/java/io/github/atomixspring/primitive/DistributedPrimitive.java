@@ -132,7 +132,7 @@ package io.github.atomixspring.primitive;
  *
  * @since 0.1.0
  */
-public interface DistributedPrimitive extends AutoCloseable {
+public interface DistributedPrimitive {
 
 	/**
 	 * Returns the name of this primitive.
@@ -144,57 +144,6 @@ public interface DistributedPrimitive extends AutoCloseable {
 	 * Returns the type of this primitive. Each type has its own namespace.
 	 */
 	PrimitiveType type();
-
-	/**
-	 * Closes this object. <b>Do not close primitives:</b> all threads of an instance
-	 * share them, and the shutdown closes them. Call {@code unlock()} or
-	 * {@code release()} in a {@code finally} block. In asynchronous code, close the
-	 * handle. Close a primitive only when the instance is done with its name for good, to
-	 * free its memory. A lock does not even need that.
-	 * <p>
-	 * Closing releases what this object holds, such as locks, permits, candidates,
-	 * memberships, consumers and listeners, and ends all waits on it. It does not wait
-	 * for the cluster, and deletes no data. Other methods then throw
-	 * {@link PrimitiveClosedException}, and getting the name again returns a new object.
-	 * There are two exceptions:
-	 * <ul>
-	 * <li><b>What Spring uses stays open until the shutdown,</b> even if you get it by
-	 * its name. That covers injected primitives, singleton beans, and the primitives of
-	 * annotated listeners and of the starter's own features. Closing such a lock,
-	 * semaphore or election only gives up the calling thread's own part: its holds,
-	 * waits, handles, candidates and listeners. Closing any other kind has no effect,
-	 * unless the thread that closes the application context does it, as in a
-	 * {@code @PreDestroy} method. That thread can close a queue, a latch or a barrier,
-	 * and also a task queue, topic, message bus or group that has consumers, subscribers,
-	 * members or waiting calls on this instance.
-	 * <li><b>A thread that has ever tried to acquire a lock or a semaphore, or has
-	 * campaigned in an election, only gives up its own part.</b> So does a thread that
-	 * has got a lock by its name, as other code has, and closes it without trying to
-	 * lock. That case logs a warning if the lock stays held. The object stays open if
-	 * other threads use it.
-	 * </ul>
-	 * <p>
-	 * These risks remain:
-	 * <ul>
-	 * <li>Any other thread closes the object for all, and a warning is logged if they
-	 * lose a lock or permits. That suits a watchdog with the holder's reference. But it
-	 * also happens when a block returns early with a semaphore, an election, or a lock
-	 * from a field. On a pooled thread, the result depends on what that thread did
-	 * before.
-	 * <li>A second {@code close()} can free the next holder's lock, for example from a
-	 * timer that was not canceled. Use a lease instead.
-	 * <li>A nested block can end the hold of the block around it, and with it the fencing
-	 * of that hold.
-	 * <li>If one thread releases permits that another has acquired, closing the semaphore
-	 * can release the permits of other work.
-	 * <li>Reactor's {@code using} and Kotlin's {@code use} may close on another thread
-	 * than the one that requested a handle. That is only sure to release the handle if no
-	 * other code of the instance uses the name, and there is one request at a time.
-	 * Otherwise the handle can stay held, usually with a warning.
-	 * </ul>
-	 */
-	@Override
-	void close();
 
 	/**
 	 * Deletes this primitive and its data in the whole cluster. Locks are lost,

@@ -228,11 +228,6 @@ final class BarrierProxy extends AbstractPrimitive
 	}
 
 	@Override
-	protected boolean mayHaveWorkers() {
-		return true;
-	}
-
-	@Override
 	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.waits.close(reason);
 	}

@@ -115,11 +115,6 @@ final class LatchProxy extends AbstractPrimitive implements DistributedCountDown
 	}
 
 	@Override
-	protected boolean mayHaveWorkers() {
-		return true;
-	}
-
-	@Override
 	protected void onClosed(Supplier<PrimitiveClosedException> reason) {
 		this.waits.close(reason);
 	}

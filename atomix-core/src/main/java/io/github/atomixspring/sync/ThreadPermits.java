@@ -104,15 +104,6 @@ final class ThreadPermits {
 		return rest;
 	}
 
-	/**
-	 * Removes and returns what one thread has acquired.
-	 */
-	Deque<PermitGrant> removeAll(Thread thread) {
-		Deque<PermitGrant> own = Objects.requireNonNullElseGet(this.grants.remove(thread), ArrayDeque::new);
-		this.permits -= own.stream().mapToLong(PermitGrant::left).sum();
-		return own;
-	}
-
 	void clear() {
 		this.grants.clear();
 		this.permits = 0;

@@ -87,9 +87,7 @@ class KeptPropertiesTests {
 
 	@Test
 	void onlyThatPropertyOfThatPrimitiveIsStoredAlsoByALaterHandle() {
-		try (DistributedMap<String, Account> first = filled("m")) {
-			first.get("k");
-		}
+		filled("m").get("k");
 		Account changed = new Account(0, "rotated", "fresh");
 		map("m", CODEC).put("k", changed);
 		map("other", CODEC).put("k", changed);

@@ -29,6 +29,7 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.protocol.MultimapMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -248,7 +249,7 @@ class MultimapProxyTests {
 	@Test
 	void closedInstanceIsNotUsable() {
 		this.multimap.addListener(this.events::add);
-		this.multimap.close();
+		NodeShutdown.close(this.multimap);
 		this.other.put("a", "1");
 		assertThat(this.events).isEmpty();
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(this.multimap::size);

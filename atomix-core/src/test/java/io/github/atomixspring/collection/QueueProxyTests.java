@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.internal.proxy.ShakyNode;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
@@ -569,10 +570,10 @@ class QueueProxyTests {
 	@Test
 	void closeEndsWaits() {
 		CompletableFuture<String> take = this.queue.async().take();
-		this.queue.close();
+		NodeShutdown.close(this.queue);
 		this.bounded.addAll(List.of("x", "y"));
 		CompletableFuture<Void> put = this.bounded.async().put("z");
-		this.bounded.close();
+		NodeShutdown.close(this.bounded);
 		for (CompletableFuture<?> wait : List.of(take, put)) {
 			assertThat(wait).failsWithin(Duration.ZERO)
 				.withThrowableThat()

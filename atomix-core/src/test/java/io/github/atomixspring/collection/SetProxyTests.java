@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.SetMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -287,7 +288,7 @@ class SetProxyTests {
 	@Test
 	void closedInstanceIsNotUsable() {
 		this.set.addListener(this.events::add);
-		this.set.close();
+		NodeShutdown.close(this.set);
 		this.other.add("a");
 		assertThat(this.events).isEmpty();
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(this.set::size);

@@ -107,7 +107,6 @@ class CountDownLatchContractIntegrationTests extends AbstractContractTests {
 		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(() -> otherLatch(4).getCount())
 			.withMessageContaining("3")
 			.withMessageContaining("4");
-		otherLatch(4).close();
 		assertThatIllegalArgumentException().isThrownBy(() -> latch(4));
 		assertThatIllegalArgumentException().isThrownBy(() -> latch(-1));
 		assertThat(node().primitives()).contains(new PrimitiveInfo(PrimitiveType.COUNT_DOWN_LATCH, this.name));

@@ -149,7 +149,6 @@ class CyclicBarrierContractIntegrationTests extends AbstractContractTests {
 		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(() -> otherBarrier(2).await())
 			.withMessageContaining("1")
 			.withMessageContaining("2");
-		otherBarrier(2).close();
 		assertThatIllegalArgumentException().isThrownBy(() -> barrier(2));
 		assertThatIllegalArgumentException().isThrownBy(() -> barrier(0));
 		assertThat(node().primitives()).contains(new PrimitiveInfo(PrimitiveType.CYCLIC_BARRIER, this.name));

@@ -162,10 +162,6 @@ class GroupContractIntegrationTests extends AbstractContractTests {
 		});
 		assertThat(group().members()).extracting(GroupMember::id).containsExactlyInAnyOrderElementsOf(ids);
 		await().until(() -> otherGroup().view().members().size() == 100);
-		group().close();
-		await().until(() -> otherGroup().members().size() == 50);
-		otherGroup().close();
-		assertThat(otherGroup().members()).isEmpty();
 	}
 
 }

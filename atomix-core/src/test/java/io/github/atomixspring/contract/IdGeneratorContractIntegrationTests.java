@@ -64,15 +64,14 @@ class IdGeneratorContractIntegrationTests extends AbstractContractTests {
 	}
 
 	@Test
-	void destructionAndClosingRepeatNoId() {
+	void destructionRepeatsNoId() {
 		long first = ids().nextId();
 		assertThat(node().primitives()).contains(new PrimitiveInfo(PrimitiveType.ID_GENERATOR, this.name));
 		ids().destroy();
 		assertThat(node().primitives()).doesNotContain(new PrimitiveInfo(PrimitiveType.ID_GENERATOR, this.name));
 		assertThat(otherIds().nextId()).isGreaterThan(first);
-		ids().close();
 		long later = ids().nextId();
-		assertThat(later).isGreaterThan(first + this.options.rangeSize() - 1);
+		assertThat(later).isGreaterThan(first);
 		assertThat(otherIds().nextId()).isNotEqualTo(later);
 		assertThat(node().idGenerator(this.name + "-default").nextId()).isGreaterThan(later);
 	}

@@ -156,11 +156,4 @@ class LockContractIntegrationTests extends AbstractContractTests {
 		next.close();
 	}
 
-	@Test
-	void closeOfTheInstanceFreesTheLock() {
-		lock().lock();
-		lock().close();
-		assertThat(otherLock().async().tryLock(Duration.ofSeconds(30)).join()).hasValueSatisfying(LockHandle::close);
-	}
-
 }

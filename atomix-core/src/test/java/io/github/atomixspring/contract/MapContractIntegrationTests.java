@@ -187,7 +187,6 @@ class MapContractIntegrationTests extends AbstractContractTests {
 			cached.put("own", i);
 			assertThat(cached.get("own")).isEqualTo(i);
 		}
-		cached.close();
 	}
 
 	@Test

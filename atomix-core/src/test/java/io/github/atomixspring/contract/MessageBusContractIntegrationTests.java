@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.messaging.ConsumerFailedException;
 import io.github.atomixspring.messaging.ConsumerLostException;
 import io.github.atomixspring.messaging.DistributedMessageBus;
@@ -111,7 +112,7 @@ class MessageBusContractIntegrationTests extends AbstractContractTests {
 			});
 			CompletableFuture<String> sent = bus().async().send("slow", "a", String.class);
 			assertThat(received.await(20, TimeUnit.SECONDS)).isTrue();
-			client.messageBus(this.name).close();
+			NodeShutdown.close(client.messageBus(this.name));
 			assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> sent.get(20, TimeUnit.SECONDS))
 				.withCauseInstanceOf(ConsumerLostException.class);
 			end.countDown();

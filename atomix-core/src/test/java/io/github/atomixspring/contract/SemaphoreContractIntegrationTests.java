@@ -109,8 +109,9 @@ class SemaphoreContractIntegrationTests extends AbstractContractTests {
 	@Test
 	void smallestNumberOfPermitsHoldsAndCanBeChangedForAll() throws Exception {
 		assertThat(semaphore().totalPermits()).isEqualTo(PERMITS);
-		assertThat(other().semaphore(this.name, PERMITS + 2).totalPermits()).isEqualTo(PERMITS);
-		other().semaphore(this.name, PERMITS + 2).close();
+		try (Atomix client = this.setUp.newClient(this.name)) {
+			assertThat(client.semaphore(this.name, PERMITS + 2).totalPermits()).isEqualTo(PERMITS);
+		}
 		assertThatIllegalArgumentException().isThrownBy(() -> node().semaphore(this.name, PERMITS + 2));
 		assertThatIllegalArgumentException().isThrownBy(() -> node().semaphore(this.name, -1));
 		assertThat(otherSemaphore().increasePermits(2)).isEqualTo(PERMITS + 2);
@@ -194,14 +195,6 @@ class SemaphoreContractIntegrationTests extends AbstractContractTests {
 		await().untilAsserted(() -> assertThat(losses).containsExactly(2));
 		assertThatExceptionOfType(PermitsLostException.class).isThrownBy(() -> semaphore().release(2));
 		assertThat(semaphore().availablePermits()).isEqualTo(PERMITS);
-	}
-
-	@Test
-	void closeOfTheInstanceReturnsPermits() throws Exception {
-		semaphore().acquire(PERMITS);
-		semaphore().close();
-		assertThat(otherSemaphore().tryAcquire(PERMITS, Duration.ofSeconds(30))).isTrue();
-		otherSemaphore().release(PERMITS);
 	}
 
 }

@@ -155,7 +155,7 @@ class TaskQueueContractIntegrationTests extends AbstractContractTests {
 	@Test
 	void waitsThatEndEarlyLeaveTheTasks() {
 		Set<Integer> done = ConcurrentHashMap.newKeySet();
-		otherQueue().consume(ConsumerOptions.parallel(8), (task) -> done.add(task.value()));
+		Registration consumer = otherQueue().consume(ConsumerOptions.parallel(8), (task) -> done.add(task.value()));
 		for (int i = 0; i < 200; i++) {
 			queue().async().submitAndAwait(i).orTimeout(i * 20L, TimeUnit.MICROSECONDS);
 		}
@@ -163,7 +163,7 @@ class TaskQueueContractIntegrationTests extends AbstractContractTests {
 		await().until(() -> queue().statistics().equals(new TaskQueueStatistics(0, 0, 200, 1)));
 		queue().destroy();
 		await().until(() -> otherQueue().statistics().equals(new TaskQueueStatistics(0, 0, 0, 1)));
-		otherQueue().close();
+		consumer.close();
 		await().until(() -> queue().statistics().consumers() == 0);
 		queue().destroy();
 		assertThat(node().primitives()).noneMatch((primitive) -> primitive.name().equals(this.name));

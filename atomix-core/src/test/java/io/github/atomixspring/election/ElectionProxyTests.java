@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.internal.proxy.ShakyNode;
 import io.github.atomixspring.internal.runtime.CapturedLog;
 import io.github.atomixspring.primitive.CommandRejectedException;
@@ -548,7 +549,7 @@ class ElectionProxyTests {
 		this.election.observe(this.events::add);
 		this.other.campaign("b");
 		int seen = this.events.size();
-		this.election.close();
+		NodeShutdown.close(this.election);
 		assertThat(this.other.isLeader("b")).isTrue();
 		assertThat(this.events).hasSize(seen);
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(() -> this.election.campaign("a"));

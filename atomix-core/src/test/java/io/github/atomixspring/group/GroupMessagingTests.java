@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
@@ -389,7 +390,7 @@ class GroupMessagingTests {
 		consumer(this.other, "p");
 		GroupProducer<String, Integer> producer = this.group.producer(CHANNEL, ProducerOptions.direct("p"));
 		CompletableFuture<GroupReplies<Integer>> closed = producer.async().send("2");
-		this.group.close();
+		NodeShutdown.close(this.group);
 		assertThat(closed).failsWithin(Duration.ZERO)
 			.withThrowableThat()
 			.withCauseInstanceOf(PrimitiveClosedException.class);

@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.internal.proxy.ShakyNode;
 import io.github.atomixspring.internal.runtime.CapturedLog;
 import io.github.atomixspring.primitive.CommandRejectedException;
@@ -547,7 +548,7 @@ class GroupProxyTests {
 	void closedGroupLeavesAndRefuses() {
 		LocalGroupMember member = this.group.join("p");
 		this.group.addListener(this.events::add);
-		this.group.close();
+		NodeShutdown.close(this.group);
 		assertThat(member.isMember()).isFalse();
 		assertThat(ids()).isEmpty();
 		assertThat(this.session.submitted(Command.Unlisten.class)).hasSize(1);

@@ -36,10 +36,10 @@ import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.internal.proxy.ShakyNode;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
-import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.junit.jupiter.api.Test;
@@ -609,8 +609,8 @@ class LockProxyTests {
 		this.lock.lock();
 		CompletableFuture<LockHandle> wait = this.lock.async().lock();
 		CompletableFuture<LockHandle> next = this.other.async().lock();
-		this.lock.close();
-		this.lock.close();
+		NodeShutdown.close(this.lock);
+		NodeShutdown.close(this.lock);
 		assertThat(wait).isCompletedExceptionally();
 		assertThat(next.join().isHeld()).isTrue();
 		assertThat(this.other.queueLength()).isZero();
@@ -618,34 +618,6 @@ class LockProxyTests {
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(this.lock::unlock);
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(this.lock::isLocked);
 		assertThat(this.lock.async().lock()).isCompletedExceptionally();
-	}
-
-	@Test
-	void instanceInUseIsNotClosed() {
-		LockHandle holder = this.lock.async().lock().join();
-		assertThat(Locks.closeIfUnused(this.lock)).isFalse();
-		CompletableFuture<LockHandle> wait = this.other.async().lock();
-		assertThat(Locks.closeIfUnused(this.other)).isFalse();
-		holder.close();
-		wait.join().close();
-		this.lock.lock();
-		assertThat(Locks.closeIfUnused(this.lock)).isFalse();
-		this.lock.unlock();
-		Registration listener = this.lock.addLostListener((name, token) -> this.losses.add(token));
-		assertThat(Locks.closeIfUnused(this.lock)).isFalse();
-		listener.close();
-		assertThat(Locks.closeIfUnused(this.lock)).isTrue();
-		assertThat(Locks.closeIfUnused(this.lock)).isFalse();
-		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(this.lock::tryLock);
-	}
-
-	@Test
-	void instanceIsNotClosedWhileWaitsAreBetweenTwoSessions() {
-		this.other.async().lock();
-		CompletableFuture<LockHandle> wait = this.lock.async().lock();
-		this.session.expire();
-		assertThat(Locks.closeIfUnused(this.lock)).isFalse();
-		assertThat(wait).isNotDone();
 	}
 
 	@Test
@@ -674,7 +646,7 @@ class LockProxyTests {
 	@Test
 	void instancesOneAfterAnotherDoNotShareNumbers() {
 		this.lock.lock();
-		this.lock.close();
+		NodeShutdown.close(this.lock);
 		create(this.session).lock();
 		assertThat(this.session.submitted(LockMessages.Acquire.class)).extracting(LockMessages.Acquire::acquisition)
 			.doesNotHaveDuplicates();

@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.CounterMapMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.map.CounterMapEvent.Type;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -165,7 +166,7 @@ class CounterMapProxyTests {
 		assertThatNullPointerException().isThrownBy(() -> this.map.addListener(null)).withMessageContaining("listener");
 		assertThatNullPointerException().isThrownBy(() -> this.map.forEach(null)).withMessageContaining("action");
 		assertThat(this.session.submitted()).isEmpty();
-		this.map.close();
+		NodeShutdown.close(this.map);
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(() -> this.map.get("a"));
 		assertThatExceptionOfType(PrimitiveClosedException.class)
 			.isThrownBy(() -> this.map.addListener(this.events::add));

@@ -37,6 +37,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.map.MapEvent.Type;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -559,7 +560,7 @@ class MapProxyTests {
 	@Test
 	void closedInstanceIsNotUsable() {
 		this.map.addListener(this.events::add);
-		this.map.close();
+		NodeShutdown.close(this.map);
 		this.other.put("a", 1);
 		assertThat(this.events).isEmpty();
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(() -> this.map.get("a"));

@@ -41,6 +41,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -276,7 +277,7 @@ class NearCacheTests {
 	void closedInstanceIsNotUsable() {
 		DistributedMap<String, Integer> map = cached(100);
 		map.put("a", 1);
-		map.close();
+		NodeShutdown.close(map);
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(() -> map.get("a"));
 		assertThat(this.session.submitted(Command.Unlisten.class)).hasSize(1);
 	}

@@ -28,6 +28,7 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.protocol.TreeMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.map.TreeEvent.Type;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -224,7 +225,7 @@ class TreeProxyTests {
 		this.session.loseAnswer(TreeMessages.Update.class);
 		assertThatExceptionOfType(UnknownOutcomeException.class).isThrownBy(() -> this.tree.set("/u", "1"));
 		assertThat(this.tree.type()).isEqualTo(PrimitiveType.TREE);
-		this.tree.close();
+		NodeShutdown.close(this.tree);
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(() -> this.tree.get("/a"));
 	}
 

@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.protocol.BusMessages;
 import io.github.atomixspring.internal.protocol.ReceiptMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -228,7 +229,7 @@ class MessageBusProxyTests {
 		this.session.connect();
 		CompletableFuture<String> closed = this.other.async().send("echo", "c", String.class);
 		assertThat(closed).isNotDone();
-		this.bus.close();
+		NodeShutdown.close(this.bus);
 		assertThat(failure(closed, ConsumerLostException.class)).isInstanceOf(UnknownOutcomeException.class);
 		goOn();
 		assertThat(this.otherSession.submitted(BusMessages.Send.class)).hasSize(3);
@@ -299,7 +300,7 @@ class MessageBusProxyTests {
 		failure(unsent, UnavailableException.class);
 		this.otherSession.link();
 		CompletableFuture<String> closed = this.other.async().send("echo", "c", String.class);
-		this.other.close();
+		NodeShutdown.close(this.other);
 		failure(closed, UnknownOutcomeException.class);
 		goOn();
 		assertThat(this.handled).containsExactly("a", "c");
@@ -331,7 +332,7 @@ class MessageBusProxyTests {
 	@Test
 	void closedInstanceIsNotUsable() {
 		echo(this.bus, "1:");
-		this.bus.close();
+		NodeShutdown.close(this.bus);
 		assertThatExceptionOfType(PrimitiveClosedException.class)
 			.isThrownBy(() -> this.bus.send("echo", "a", String.class));
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(() -> echo(this.bus, ""));

@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.internal.task.TaskDelivery;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.primitive.AtomixException;
@@ -469,7 +470,7 @@ class TaskQueueProxyTests {
 			.withCauseInstanceOf(UnavailableException.class);
 		this.otherSession.link();
 		CompletableFuture<Void> closed = this.other.async().submitAndAwait("c");
-		this.other.close();
+		NodeShutdown.close(this.other);
 		assertUnknown(closed);
 		assertThat(this.queue.statistics().pending()).isEqualTo(2);
 	}
@@ -478,7 +479,7 @@ class TaskQueueProxyTests {
 	void consumerThatIsClosedBeforeItIsRegisteredLeavesNothing() {
 		this.session.unlink();
 		CompletableFuture<Registration> registration = this.queue.async().consume(this.tasks::add);
-		this.queue.close();
+		NodeShutdown.close(this.queue);
 		this.session.link();
 		this.other.submit("a");
 		assertThat(registration).isDone();
@@ -513,7 +514,7 @@ class TaskQueueProxyTests {
 	void closedInstanceIsNotUsable() {
 		this.queue.consume(EXPLICIT, this.tasks::add);
 		this.other.submit("a");
-		this.queue.close();
+		NodeShutdown.close(this.queue);
 		assertThat(this.tasks.get(0).complete().join()).isFalse();
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(() -> this.queue.submit("a"));
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(() -> this.queue.submitAndAwait("a"));

@@ -34,6 +34,7 @@ import io.github.atomixspring.internal.protocol.ReceiptMessages;
 import io.github.atomixspring.internal.protocol.TopicMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
@@ -274,7 +275,7 @@ class TopicProxyTests {
 		this.topic.subscribe(this.messages);
 		this.session.unlink();
 		CompletableFuture<Void> closed = this.other.async().publishAndAwait("a");
-		this.other.close();
+		NodeShutdown.close(this.other);
 		assertUnknown(closed);
 		CompletableFuture<Void> stopped = create(this.otherSession).async().publishAndAwait("b");
 		this.otherSession.stop();
@@ -386,7 +387,7 @@ class TopicProxyTests {
 	@Test
 	void closedInstanceIsNotUsable() {
 		this.topic.subscribe(this.messages);
-		this.topic.close();
+		NodeShutdown.close(this.topic);
 		this.other.publish("a");
 		assertThat(this.messages.seen).isEmpty();
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(() -> this.topic.publish("a"));

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeoutException;
 import io.github.atomixspring.internal.protocol.BarrierMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -67,7 +68,7 @@ class BarrierProxyTests {
 		CompletableFuture<Integer> second = this.other.async().await();
 		this.session.unlink();
 		CompletableFuture<Integer> gone = this.barrier.async().await();
-		this.barrier.close();
+		NodeShutdown.close(this.barrier);
 		assertThat(gone).isCompletedExceptionally();
 		this.session.link();
 		assertThat(this.session.submitted(BarrierMessages.Arrive.class)).isEmpty();
@@ -319,7 +320,7 @@ class BarrierProxyTests {
 	void closeAndStopEndWaitsAndBreakTheBarrier() {
 		CompletableFuture<Integer> first = this.other.async().await();
 		CompletableFuture<Integer> wait = this.barrier.async().await();
-		this.barrier.close();
+		NodeShutdown.close(this.barrier);
 		assertFailed(wait, PrimitiveClosedException.class);
 		assertFailed(first, BrokenBarrierException.class);
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(this.barrier::await);

@@ -24,6 +24,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.LatchMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -200,7 +201,7 @@ class LatchProxyTests {
 	@Test
 	void closeAndStopEndWaits() {
 		CompletableFuture<Void> wait = this.latch.async().await();
-		this.latch.close();
+		NodeShutdown.close(this.latch);
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(() -> this.session.await(wait));
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(this.latch::await);
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(this.latch::countDown);

@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.SemaphoreMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -562,8 +563,8 @@ class SemaphoreProxyTests {
 		PermitHandle handle = this.semaphore.async().acquire().join();
 		CompletableFuture<PermitHandle> wait = this.semaphore.async().acquire();
 		CompletableFuture<PermitHandle> next = this.other.async().acquire(3);
-		this.semaphore.close();
-		this.semaphore.close();
+		NodeShutdown.close(this.semaphore);
+		NodeShutdown.close(this.semaphore);
 		assertThat(wait).isCompletedExceptionally();
 		assertThat(next.join().isHeld()).isTrue();
 		assertThat(handle.isHeld()).isFalse();

@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.internal.proxy.Place;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
@@ -472,10 +473,10 @@ class SessionTransactionsTests {
 			assertThatIllegalArgumentException().isThrownBy(() -> tx.map(this.otherStock)).withMessageContaining("n2");
 			return "";
 		});
-		this.stock.close();
+		NodeShutdown.close(this.stock);
 		assertThatExceptionOfType(PrimitiveClosedException.class)
 			.isThrownBy(() -> this.transactions.execute((tx) -> tx.map(this.stock).get("a")));
-		this.count.close();
+		NodeShutdown.close(this.count);
 		assertThatExceptionOfType(PrimitiveClosedException.class)
 			.isThrownBy(() -> this.transactions.execute((tx) -> tx.atomicLong(this.count).get()));
 	}

@@ -32,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.internal.protocol.IdMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.UnavailableException;
 import org.junit.jupiter.api.Tag;
@@ -181,10 +182,10 @@ class IdGeneratorProxyTests {
 		this.session.unlink();
 		DistributedIdGenerator second = create(this.session, 5);
 		CompletableFuture<Long> waiting = second.async().nextId();
-		second.close();
+		NodeShutdown.close(second);
 		assertThatExceptionOfType(ExecutionException.class).isThrownBy(waiting::get)
 			.withCauseInstanceOf(PrimitiveClosedException.class);
-		this.ids.close();
+		NodeShutdown.close(this.ids);
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(this.ids::nextId);
 		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> this.ids.async().nextId().get())
 			.withCauseInstanceOf(PrimitiveClosedException.class);

@@ -24,6 +24,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
@@ -212,7 +213,7 @@ class LongProxyTests {
 	@Test
 	void closeEndsListeningAndUse() {
 		this.number.addListener(this.events::add);
-		this.number.close();
+		NodeShutdown.close(this.number);
 		this.other.set(1);
 		assertThat(this.events).isEmpty();
 		assertThat(this.session.submitted(Command.Unlisten.class)).hasSize(1);

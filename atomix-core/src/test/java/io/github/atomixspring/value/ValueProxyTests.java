@@ -25,6 +25,7 @@ import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
@@ -209,7 +210,7 @@ class ValueProxyTests {
 	@Test
 	void closedInstanceIsNotUsable() {
 		this.value.addListener(this.events::add);
-		this.value.close();
+		NodeShutdown.close(this.value);
 		this.other.set("a");
 		assertThat(this.events).isEmpty();
 		assertThatExceptionOfType(PrimitiveClosedException.class).isThrownBy(this.value::get);

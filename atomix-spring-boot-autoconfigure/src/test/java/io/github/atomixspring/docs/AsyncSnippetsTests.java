@@ -104,11 +104,10 @@ class AsyncSnippetsTests {
 
 	@Test
 	void loopTakesAllElements() {
-		try (DistributedQueue<String> orders = this.atomix.queue("looped-orders", String.class)) {
-			consume(orders);
-			orders.addAll(List.of("tea", "coffee"));
-			await().until(orders::isEmpty);
-		}
+		DistributedQueue<String> orders = this.atomix.queue("looped-orders", String.class);
+		consume(orders);
+		orders.addAll(List.of("tea", "coffee"));
+		await().until(orders::isEmpty);
 	}
 
 	// tag::loop[]

@@ -65,7 +65,6 @@ class GroupsUsageTests {
 		assertThat(all).extracting(GroupMember::id).containsExactly(me.id());
 		await().untilAsserted(() -> assertThat(seen).containsExactly("0 members", "JOINED " + me.id()));
 		registration.close();
-		workers.close();
 	}
 
 	@Test
@@ -88,7 +87,6 @@ class GroupsUsageTests {
 		await().until(() -> terms.contains(workers.leadership().term()));
 		assertThat(me.isLeader()).isTrue();
 		assertThat(me.leaderTerm()).hasValue(workers.leadership().term());
-		workers.close();
 	}
 
 	@Test
@@ -105,7 +103,6 @@ class GroupsUsageTests {
 		assertThat(owner).contains(me.id());
 		workers.join();
 		await().until(() -> Set.copyOf(moved).size() == 271);
-		workers.close();
 	}
 
 	@Test
@@ -119,7 +116,6 @@ class GroupsUsageTests {
 				ProducerOptions.random().withExecution(Execution.REQUEST_REPLY));
 		int length = producer.send("four").reply();
 		assertThat(length).isEqualTo(4);
-		workers.close();
 	}
 
 }

@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.bridge;
 
-import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,14 +36,6 @@ public interface Declarable {
 	 * Returns what does not fit the cluster and what to do, or null if everything fits.
 	 */
 	@Nullable String problem();
-
-	/**
-	 * Keeps this object open until the result or the node is closed. Meanwhile,
-	 * {@code close()} only gives up the caller's part of a lock, a semaphore or an
-	 * election, and has no effect on other primitives, except that the thread of the
-	 * shutdown can end their waits and consumers.
-	 */
-	Registration keepOpen();
 
 	/**
 	 * Lets a thread write to this primitive after it has lost a lock, as an eviction

@@ -23,23 +23,6 @@ package io.github.atomixspring.internal.bridge;
 public interface ManagedLock {
 
 	/**
-	 * Keeps the calling thread's own {@code close()} from releasing the acquisition that
-	 * it has just made.
-	 */
-	void protectFromClose();
-
-	/**
-	 * Undoes {@link #protectFromClose()}, just before the thread unlocks.
-	 */
-	void endProtection();
-
-	/**
-	 * Keeps {@code close()} from ending the request for a handle that the calling thread
-	 * has just made, unless it closes the lock for all.
-	 */
-	void protectHandleFromClose();
-
-	/**
 	 * Returns whether the calling thread holds the lock. Unlike the public method, this
 	 * one does not count as telling the application of a loss.
 	 */

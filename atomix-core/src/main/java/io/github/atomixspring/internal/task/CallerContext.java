@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.task;
 
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 import io.github.atomixspring.internal.hold.NodeFencing;
@@ -47,10 +46,6 @@ public final class CallerContext {
 	private final AtomicReference<@Nullable Function<String, Map<String, String>>> headers = new AtomicReference<>();
 
 	private final NodeFencing fencing = new NodeFencing();
-
-	private volatile @Nullable Thread shutdownThread;
-
-	private volatile BooleanSupplier stopsBean = this::isShutdownThread;
 
 	/**
 	 * Returns the context of the node that a session belongs to, or a new one for a mock.
@@ -88,37 +83,6 @@ public final class CallerContext {
 
 	public NodeFencing fencing() {
 		return this.fencing;
-	}
-
-	/**
-	 * Notes that the application has begun to shut down, so that its beans are expected
-	 * to close their primitives.
-	 */
-	public void beginShutdown() {
-		this.shutdownThread = Thread.currentThread();
-	}
-
-	public boolean isShuttingDown() {
-		return this.shutdownThread != null;
-	}
-
-	/**
-	 * Returns whether the calling thread is stopping and destroying the beans.
-	 */
-	public boolean isShutdownThread() {
-		return this.shutdownThread == Thread.currentThread();
-	}
-
-	/**
-	 * Returns whether the caller is the code of a bean that is being stopped or
-	 * destroyed.
-	 */
-	public boolean isStoppingBean() {
-		return this.stopsBean.getAsBoolean();
-	}
-
-	public void detectStoppingBeans(BooleanSupplier check) {
-		this.stopsBean = check;
 	}
 
 	/**

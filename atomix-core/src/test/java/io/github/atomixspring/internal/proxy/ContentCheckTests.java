@@ -25,7 +25,6 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.collection.Collections;
-import io.github.atomixspring.collection.DistributedSet;
 import io.github.atomixspring.collection.MultimapOptions;
 import io.github.atomixspring.collection.SetOptions;
 import io.github.atomixspring.internal.runtime.CapturedLog;
@@ -124,12 +123,8 @@ class ContentCheckTests {
 	void manySetsThatAreOpenedForEachUseAreCheckedOnlyOnce() {
 		FakeSession node = node();
 		int sets = 1500;
-		Runnable askEach = () -> IntStream.range(0, sets).forEach((customer) -> {
-			try (DistributedSet<Key> wishes = Collections.createSet(node, "wishes-" + customer,
-					SetOptions.of(Codecs.forType(Key.class)), NOTHING)) {
-				wishes.contains(new Key("north", 7));
-			}
-		});
+		Runnable askEach = () -> IntStream.range(0, sets).forEach((customer) -> Collections.createSet(node, "wishes-" + customer,
+					SetOptions.of(Codecs.forType(Key.class)), NOTHING).contains(new Key("north", 7)));
 		askEach.run();
 		int atFirstVisit = node.queried().size();
 		askEach.run();

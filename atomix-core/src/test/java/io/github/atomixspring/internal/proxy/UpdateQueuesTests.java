@@ -312,7 +312,7 @@ class UpdateQueuesTests {
 	void closeFailsTheWaitingCalls() {
 		DistributedMap<String, Long> map = map(this.session);
 		List<CompletableFuture<Long>> calls = repeat(50, () -> map.async().merge("k", 1L, Long::sum));
-		map.close();
+		NodeShutdown.close(map);
 		runCallbacks();
 		assertFailed(calls, PrimitiveClosedException.class);
 	}

@@ -23,6 +23,7 @@ import java.util.List;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.internal.archive.MemoryArchive;
 import io.github.atomixspring.internal.bridge.MarkedPrimitives;
+import io.github.atomixspring.internal.proxy.NodeShutdown;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.registry.ClusterArchive;
@@ -90,9 +91,9 @@ class CachePersistenceIntegrationTests {
 	@Tag("fault")
 	void evictionWaitsForTheMarkOfAMapThatHasEntries() {
 		AtomixReplica node = this.fleet.form("ca").get(0);
-		try (DistributedMap<String, Integer> earlier = map(node, "cache:prices")) {
-			earlier.put("tea", 3);
-		}
+		DistributedMap<String, Integer> earlier = map(node, "cache:prices");
+		earlier.put("tea", 3);
+		NodeShutdown.close(earlier);
 		this.archiveFails = true;
 		DistributedMap<String, Integer> prices = cache(node, "cache:prices");
 		assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> prices.remove("tea"));

@@ -91,7 +91,6 @@ class DeclaredPrimitivesRegistrar implements BeanDefinitionRegistryPostProcessor
 					elementTypes.types().toArray(ResolvableType[]::new)));
 			definition.addQualifier(new AutowireCandidateQualifier(Primitive.class, spec.name()));
 			definition.setInstanceSupplier(() -> get(kind, spec));
-			definition.setDestroyMethodName("");
 			// An application that was processed ahead of time declares them at its start,
 			// as its properties are by then.
 			definition.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);

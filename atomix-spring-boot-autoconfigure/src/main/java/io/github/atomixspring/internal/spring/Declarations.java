@@ -21,8 +21,7 @@ import io.github.atomixspring.internal.bridge.Declarable;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 
 /**
- * Connects primitives with their properties and with the warnings of health, and keeps
- * those open on which a bean depends.
+ * Connects primitives with their properties and with the warnings of health.
  */
 public final class Declarations {
 
@@ -30,7 +29,7 @@ public final class Declarations {
 	}
 
 	/**
-	 * {@linkplain Declarable#declare Declares} a primitive and keeps it open, unless it
+	 * {@linkplain Declarable#declare Declares} a primitive, unless it
 	 * is a mock or a stub.
 	 * @param prefix the prefix of its properties
 	 * @return the primitive
@@ -39,18 +38,6 @@ public final class Declarations {
 		if (primitive instanceof Declarable declarable) {
 			ProblemRegister.Source source = ProblemRegister.Source.weak(declarable, Declarable::problem);
 			declarable.declare(prefix, () -> ProblemRegister.of(node).add(ProblemRegister.Topic.WARNINGS, source));
-		}
-		return keepOpen(primitive);
-	}
-
-	/**
-	 * {@linkplain Declarable#keepOpen Keeps} a primitive open until its node is closed,
-	 * because the application can obtain and close the same object.
-	 * @return the primitive
-	 */
-	public static <P extends DistributedPrimitive> P keepOpen(P primitive) {
-		if (primitive instanceof Declarable declarable) {
-			declarable.keepOpen();
 		}
 		return primitive;
 	}

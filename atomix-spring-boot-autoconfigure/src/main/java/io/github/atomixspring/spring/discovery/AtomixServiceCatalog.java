@@ -27,7 +27,6 @@ import io.github.atomixspring.group.GroupEvent;
 import io.github.atomixspring.group.GroupMember;
 import io.github.atomixspring.group.GroupView;
 import io.github.atomixspring.internal.bridge.MarkedPrimitives;
-import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.NonTransactionalEvents;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -136,7 +135,7 @@ public class AtomixServiceCatalog implements SmartLifecycle {
 
 	// Registrations end with their sessions, so they need not wait for the archive.
 	static DistributedGroup openGroup(Atomix atomix, String name) {
-		return Declarations.keepOpen(MarkedPrimitives.bestEffort(() -> atomix.group(name)));
+		return MarkedPrimitives.bestEffort(() -> atomix.group(name));
 	}
 
 	@Override

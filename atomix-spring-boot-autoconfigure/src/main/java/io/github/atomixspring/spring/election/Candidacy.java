@@ -29,7 +29,6 @@ import io.github.atomixspring.election.LeadershipEvent;
 import io.github.atomixspring.internal.bridge.TermAwareElection;
 import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Mutex;
 import io.github.atomixspring.internal.spring.RegistrationSlot;
@@ -85,7 +84,7 @@ class Candidacy {
 
 	Candidacy(Scheduler scheduler, DistributedLeaderElection election, String candidate, TermListener listener) {
 		this.scheduler = scheduler;
-		this.election = Declarations.keepOpen(election);
+		this.election = election;
 		this.candidate = candidate;
 		this.listener = listener;
 	}

@@ -23,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import org.jspecify.annotations.Nullable;
@@ -104,8 +103,7 @@ public class AtomixMetadataStore implements ListenableMetadataStore {
 		Assert.notNull(atomix, "'atomix' must not be null");
 		MapOptions<String, String> options = MapOptions.of(CODEC, CODEC);
 		this.atomix = atomix;
-		this.map = Declarations
-			.keepOpen(atomix.map(map, (timeToLive != null) ? options.withTimeToLive(timeToLive) : options));
+		this.map = atomix.map(map, (timeToLive != null) ? options.withTimeToLive(timeToLive) : options);
 	}
 
 	@Override

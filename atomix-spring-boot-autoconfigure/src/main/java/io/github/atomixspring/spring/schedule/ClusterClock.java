@@ -36,7 +36,6 @@ import java.util.function.Supplier;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.DistributedMap;
@@ -129,7 +128,7 @@ final class ClusterClock extends AbstractLoop {
 		this.scheduler = Schedulers.of(atomix);
 		this.process = JobDeclarationCheck.newProcess(this.scheduler.randomUuid(), application);
 		this.session = atomix.session();
-		this.readings = Declarations.keepOpen(store.readings());
+		this.readings = store.readings();
 		this.abandoned = new AbandonedReadings(atomix, this.readings, INTERVAL);
 		this.offer = offer;
 		this.own = own;

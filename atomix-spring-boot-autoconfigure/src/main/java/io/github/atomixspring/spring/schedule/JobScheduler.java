@@ -37,7 +37,6 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.BackgroundWork;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.KeepAliveThread;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -111,7 +110,7 @@ final class JobScheduler extends AbstractLoop {
 		this.missing = new MissingJobs(store, this.clock, role, this.offered, runners(), this::isLoaded);
 		this.queue = new JobQueue(this.clock, threads, maxThreads, this.offered::size, this::wake);
 		this.listener = RetryingRegistration.ofListener(Schedulers.of(atomix), "The listener for changes of jobs",
-				() -> Declarations.keepOpen(store.states()).async().addListener(this::changed));
+				() -> store.states().async().addListener(this::changed));
 		this.listener.registered().thenRun(() -> request(this.mustLoad));
 		this.listener.open();
 		start(threads, this.clock, "atomix-jobs-clock");

@@ -25,7 +25,6 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.MarkedPrimitives;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.DistributedMap;
@@ -116,7 +115,7 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 		this.atomix = atomix;
 		this.scheduler = Schedulers.of(atomix);
 		this.releaseWarnings = LogThrottle.perMinute(this.scheduler::nanoTime);
-		this.locks = Declarations.keepOpen(MarkedPrimitives.unfenced(atomix.map(map, String.class, String.class)));
+		this.locks = MarkedPrimitives.unfenced(atomix.map(map, String.class, String.class));
 	}
 
 	@Override

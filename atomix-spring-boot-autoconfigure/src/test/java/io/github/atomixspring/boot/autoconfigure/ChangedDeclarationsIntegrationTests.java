@@ -99,9 +99,9 @@ class ChangedDeclarationsIntegrationTests {
 	@Test
 	@Tag("smoke")
 	void metadataStoreGainsATimeToLive() {
-		try (var old = this.node.map(this.name, String.class, String.class)) {
-			old.put("old", "seen");
-		}
+		var old = this.node.map(this.name, String.class, String.class);
+		old.put("old", "seen");
+		((AbstractPrimitive) old).closeWithNode();
 		runner().withConfiguration(AutoConfigurations.of(AtomixIntegrationAutoConfiguration.class))
 			.withPropertyValues("atomix.integration.metadata-store.map=" + this.name,
 					"atomix.integration.metadata-store.time-to-live=10ms")
@@ -140,7 +140,7 @@ class ChangedDeclarationsIntegrationTests {
 			action.accept(primitive);
 			// The node outlives this deployment, and would keep a declared primitive
 			// open.
-			primitive.closeForAll();
+			primitive.closeWithNode();
 		});
 	}
 

@@ -33,7 +33,6 @@ import org.springframework.boot.test.context.ConfigDataApplicationContextInitial
 import org.springframework.core.ResolvableType;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.BDDMockito.never;
 import static org.mockito.BDDMockito.then;
 
 /**
@@ -100,15 +99,6 @@ class DeclaredPrimitivesTests {
 			.run((context) -> assertThat(context).getFailure()
 				.isInstanceOf(InvalidConfigurationException.class)
 				.hasMessageContaining("'atomix.values.rate.type' is 'java.util.List<com.example.Nothing>'"));
-	}
-
-	@Test
-	void beanIsNotClosedWithTheContext() {
-		DistributedLock[] lock = new DistributedLock[1];
-		this.node.contextRunner()
-			.withPropertyValues("atomix.locks.jobs=")
-			.run((context) -> lock[0] = context.getBean(DistributedLock.class));
-		then(lock[0]).should(never()).close();
 	}
 
 	@Test

@@ -16,9 +16,9 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import java.lang.ref.Reference;
 import java.util.List;
 
-import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.AsyncDistributedMap;
@@ -26,7 +26,6 @@ import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.value.DistributedValue;
-import io.github.atomixspring.value.ValueOptions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -101,13 +100,13 @@ class PrimitiveMisuseTests {
 
 	@Test
 	void declaredMapThatWasAlsoFetchedInCode() {
-		try (DistributedMap<String, String> fetched = SharedNode.atomix().map("fetched", String.class, String.class)) {
-			SharedNode.contextRunner()
-				.withPropertyValues("atomix.maps.fetched.value-type=java.lang.String",
-						"atomix.maps.fetched.time-to-live=1h")
-				.run((context) -> assertThat(analyze(context).getAction()).contains("@Primitive")
-					.doesNotContain("256"));
-		}
+		DistributedMap<String, String> fetched = SharedNode.atomix().map("fetched", String.class, String.class);
+		SharedNode.contextRunner()
+			.withPropertyValues("atomix.maps.fetched.value-type=java.lang.String",
+					"atomix.maps.fetched.time-to-live=1h")
+			.run((context) -> assertThat(analyze(context).getAction()).contains("@Primitive")
+				.doesNotContain("256"));
+		Reference.reachabilityFence(fetched);
 	}
 
 	@Test
@@ -142,7 +141,6 @@ class PrimitiveMisuseTests {
 	@Test
 	void sameNameWithOtherElements() {
 		assertFails(SharedNode.contextRunner(), OtherElements.class, "element types", "'misused'");
-		SharedNode.atomix().value("misused", ValueOptions.of(Codecs.ints())).close();
 	}
 
 	@Test
@@ -151,7 +149,6 @@ class PrimitiveMisuseTests {
 			.withPropertyValues("atomix.values.number.name=misused-too", "atomix.values.number.type=java.lang.Integer",
 					"atomix.values.text.name=misused-too", "atomix.values.text.type=java.lang.String");
 		assertFails(declared, Object.class, "element types", "'misused-too'");
-		SharedNode.atomix().value("misused-too", ValueOptions.of(Codecs.ints())).close();
 	}
 
 	@Test

@@ -26,6 +26,7 @@ import java.util.function.IntSupplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -112,9 +113,9 @@ class LimitOutageTests {
 	void bucketsAndDiscoveryWorkWhileTheArchiveFailsButShedLockDoesNot() {
 		Atomix node = NODE.atomix();
 		// As an earlier release has left it: with entries, and without a mark.
-		try (DistributedMap<String, byte[]> earlier = node.map("bucket4j", String.class, byte[].class)) {
-			earlier.put("other", new byte[1]);
-		}
+		DistributedMap<String, byte[]> earlier = node.map("bucket4j", String.class, byte[].class);
+		earlier.put("other", new byte[1]);
+		((AbstractPrimitive) earlier).closeWithNode();
 		NODE.failArchive();
 		assertThatExceptionOfType(UnavailableException.class)
 			.isThrownBy(() -> new AtomixProxyManager(node, "shared", ClientSideConfig.getDefault()).removeProxy("k"));

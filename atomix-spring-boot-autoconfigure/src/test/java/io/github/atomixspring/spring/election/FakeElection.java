@@ -192,10 +192,6 @@ public class FakeElection implements DistributedLeaderElection {
 	}
 
 	@Override
-	public void close() {
-	}
-
-	@Override
 	public void destroy() {
 	}
 

@@ -37,7 +37,6 @@ import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
-import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.fencing.StaleTokenException;
 import io.github.atomixspring.spring.integration.AtomixLockRegistry;
 import io.github.atomixspring.spring.testing.Cable;
@@ -189,74 +188,6 @@ class LockContractTests {
 			assertThat(isLocked()).isTrue();
 		});
 		await().until(() -> !isLocked());
-	}
-
-	@Test
-	void closeInsideAnAnnotatedMethodKeepsItsLock() {
-		locked(first, Way.ANNOTATION, () -> {
-			try (DistributedLock lock = first.atomix.lock(this.name)) {
-				lock.lock();
-				lock.unlock();
-			}
-			assertThat(isLocked()).isTrue();
-		});
-	}
-
-	@Test
-	void closeThatEndsSeveralAcquisitionsWarns(CapturedOutput output) {
-		try (DistributedLock lock = first.atomix.lock(this.name)) {
-			lock.lock();
-			lock.lock();
-		}
-		assertThat(isLocked()).isFalse();
-		assertThat(output).contains("WARN", this.name, "unlock()");
-	}
-
-	@Test
-	void closeKeepsTheLeadershipOfAnnotatedMethods() {
-		LeaderElections elections = first.context.getBean(LeaderElections.class);
-		elections.enter(this.key);
-		await().until(() -> elections.isLeader(this.key));
-		first.atomix.election(this.key).close();
-		assertThat(elections.isLeader(this.key)).isTrue();
-	}
-
-	@ParameterizedTest
-	@EnumSource
-	void blockThatReturnsBeforeItLocksTakesNothing(Way holder, CapturedOutput output) {
-		locked(first, holder, () -> {
-			assertThat(this.threads.submit(() -> first.atomix.lock(this.name).close())).succeedsWithin(TIMEOUT);
-			assertThat(isLocked()).isTrue();
-		});
-		assertThat(output).contains("has closed the lock '" + this.name, "forceUnlock");
-	}
-
-	@Test
-	void closeKeepsTheHandlesThatItsThreadHasRequestedThroughSpring() {
-		locked(first, Way.REGISTRY, () -> {
-			first.atomix.lock(this.name).close();
-			assertThat(isLocked()).isTrue();
-		});
-		CompletableFuture<Void> work = new CompletableFuture<>();
-		CompletableFuture<Void> call = first.methods.until(this.name, work);
-		await().until(this::isLocked);
-		first.atomix.lock(this.name).close();
-		assertThat(isLocked()).isTrue();
-		work.complete(null);
-		assertThat(call).succeedsWithin(TIMEOUT);
-	}
-
-	@ParameterizedTest
-	@EnumSource
-	void watchdogFreesTheLockWithAWarning(Way way, CapturedOutput output) {
-		Throwable failure = catchThrowable(() -> locked(first, way, () -> {
-			assertThat(this.threads.submit(first.atomix.lock(this.name)::close)).succeedsWithin(TIMEOUT);
-			locked(second, way, () -> deposit(100));
-			first.inTransaction(() -> deposit(1));
-		}));
-		assertThat(failure).isInstanceOf(RuntimeException.class);
-		assertThat(balance()).isEqualTo(100);
-		assertThat(output).contains("has closed the lock '" + this.name);
 	}
 
 	@ParameterizedTest
@@ -452,11 +383,11 @@ class LockContractTests {
 			}
 		}
 		Lock lock = (way != Way.REGISTRY) ? app.atomix.lock(this.name) : app.registry.obtain(this.key);
-		try (DistributedLock resource = (way != Way.RESOURCE) ? null : (DistributedLock) lock) {
+		try {
 			if (!lock.tryLock(wait ? TIMEOUT.toSeconds() : 0, TimeUnit.SECONDS)) {
 				return false;
 			}
-			Registration unlock = (resource != null) ? null : lock::unlock;
+			Registration unlock = lock::unlock;
 			try (unlock) {
 				work.run();
 				return true;
@@ -473,7 +404,7 @@ class LockContractTests {
 	 */
 	enum Way {
 
-		ANNOTATION, INJECTED, REGISTRY, RESOURCE
+		ANNOTATION, INJECTED, REGISTRY
 
 	}
 

@@ -196,10 +196,7 @@ class ClusterEventsTests {
 	@Test
 	void listenersAreToldOfAGap() {
 		run(Recorder.class, Recorder.class, (one, two) -> {
-			// Another test obtains this topic from the same node with another type.
-			try (DistributedTopic<String> topic = cluster.replica().topic("atomix.application-events", String.class)) {
-				topic.destroy();
-			}
+			cluster.replica().topic("atomix.application-events", Sent.class).destroy();
 			await().until(() -> log(one).contains("resync") && log(two).contains("resync"));
 			publish(one, "a");
 			await().until(() -> log(two).contains("a"));
@@ -339,7 +336,6 @@ class ClusterEventsTests {
 			Sent ofAnotherRelease = new Sent("other", "n1", Announcement.class.getName(), "{\"text\":{\"de\":\"a\"}}");
 			topic.publish(ofAnotherRelease);
 			topic.publish(ofAnotherRelease);
-			topic.close();
 			publish(two, "b");
 			await().until(() -> log(one).contains("b"));
 			assertThat(log(one)).containsExactly("resync", "resync", "b");

@@ -27,7 +27,6 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.DaemonThreads;
-import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
@@ -112,7 +111,7 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 		maps.names().forEach((name) -> {
 			RetryingRegistration<Registration> listener = RetryingRegistration.ofListener(Schedulers.of(this.atomix),
 					"Listener of the configuration in map '" + name + "'",
-					() -> Declarations.keepOpen(ImportedMaps.map(this.atomix, name))
+					() -> ImportedMaps.map(this.atomix, name)
 						.async()
 						.addListener((change) -> changed(maps)));
 			this.listeners.add(listener);

@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.spring.diagnostics;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.group.DistributedGroup;
@@ -79,18 +78,14 @@ public final class SharedClusterDetector implements SmartLifecycle {
 		}
 		Scheduler scheduler = Schedulers.of(this.node);
 		DistributedGroup group = this.node.group(GROUP);
-		// Closing the group takes both back.
 		List<RetryingRegistration<?>> registrations = List.of(
 				RetryingRegistration.ofListener(scheduler, "Listener of '" + GROUP + "'",
 						() -> group.async().addListener(this::compare)),
 				new RetryingRegistration<>(scheduler, "Member of '" + GROUP + "'",
 						() -> group.async().join(Map.of(APPLICATION, this.application)),
-						(member) -> CompletableFuture.completedFuture(null)));
+						(member) -> member.async().leave()));
 		registrations.forEach((registration) -> registration.quiet().open());
-		this.leave = () -> {
-			registrations.forEach(RetryingRegistration::close);
-			group.close();
-		};
+		this.leave = () -> registrations.forEach(RetryingRegistration::close);
 	}
 
 	private void compare(GroupEvent event) {

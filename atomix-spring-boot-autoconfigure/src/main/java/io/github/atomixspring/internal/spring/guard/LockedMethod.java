@@ -53,8 +53,7 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  * @param lease the longest time it is held, or null
  * @param joinTransactions fences the transactions of the caller
  * @param entities keeps the JPA entities of the caller current
- * @param atomix supplies the node. Its locks are never closed, because the application
- * may use the same objects, and a free lock is garbage collected
+ * @param atomix supplies the node
  * @param queue the calls of all locked methods
  */
 public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Duration maxWait, @Nullable Duration lease,
@@ -161,9 +160,6 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 			boolean held = wait != null && tryLock(lock, wait);
 			if (held) {
 				waiter.hold();
-				if (lock instanceof ManagedLock managed) {
-					managed.protectFromClose();
-				}
 			}
 			return held;
 		}
@@ -212,9 +208,6 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 * @throws LockLostException if it was lost before
 	 */
 	void release(DistributedLock lock) {
-		if (lock instanceof ManagedLock managed) {
-			managed.endProtection();
-		}
 		try {
 			lock.unlock();
 		}
@@ -229,12 +222,8 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 */
 	CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock) {
 		try (Registration waiting = this.entities.beforeWait(); Registration strict = strictUnlessSkipping()) {
-			CompletableFuture<Optional<LockHandle>> request = (this.lease != null)
+			return (this.lease != null)
 					? lock.async().tryLock(this.maxWait, this.lease) : lock.async().tryLock(this.maxWait);
-			if (lock instanceof ManagedLock managed) {
-				managed.protectHandleFromClose();
-			}
-			return request;
 		}
 	}
 
@@ -257,7 +246,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	private static void unreleased(String lock, AtomixException ex) {
 		if (ex instanceof PrimitiveClosedException) {
 			throw new LockLostException(
-					"Lock '" + lock + "': was lost because this lock object or its Atomix instance was closed");
+					"Lock '" + lock + "': was lost because its Atomix instance was closed");
 		}
 		logger.warn("The release of lock '" + lock + "' is not confirmed yet and continues in the background: " + ex);
 	}

@@ -68,8 +68,6 @@ public final class PrimitiveInjection implements ObjectFactory<Object> {
 		beanFactory.registerResolvableDependency(DistributedPrimitive.class, injection);
 		beanFactory.registerResolvableDependency(Lock.class, injection);
 		beanFactory.addBeanPostProcessor(new PrimitiveFieldCheck(beanFactory, injection));
-		beanFactory.addBeanPostProcessor(new PrimitiveBeanKeeper(beanFactory));
-		beanFactory.addBeanPostProcessor(new StoppingBeans());
 	}
 
 	/**

@@ -17,10 +17,8 @@
 package io.github.atomixspring.internal.spring.node;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.internal.spring.ShutdownTimeouts;
-import io.github.atomixspring.internal.task.CallerContext;
 
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -32,7 +30,6 @@ import org.springframework.core.Ordered;
 /**
  * Tells the nodes of a context that it is being closed, before jobs, listeners and
  * requests are awaited. Those would otherwise wait for a database that has stopped first.
- * From then on, closing a primitive causes no warning.
  * <p>
  * It also gives Spring enough time to wait for the jobs and listeners.
  */
@@ -63,9 +60,6 @@ public final class ShutdownNotice implements ApplicationListener<ApplicationCont
 	private void tellNodes() {
 		for (String name : this.context.getBeanNamesForType(Atomix.class, false, false)) {
 			Object node = this.context.getBeanFactory().getSingleton(name);
-			if (node instanceof AtomixReplica || node instanceof AtomixClient) {
-				CallerContext.of(((Atomix) node).session()).beginShutdown();
-			}
 			if (node instanceof AtomixReplica replica) {
 				replica.prepareToStop();
 			}

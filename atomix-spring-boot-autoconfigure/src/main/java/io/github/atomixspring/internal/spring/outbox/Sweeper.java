@@ -22,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.session.SessionState;
@@ -72,7 +71,7 @@ final class Sweeper {
 		this.table = table;
 		this.forwarder = forwarder;
 		this.clock = Schedulers.of(atomix);
-		this.election = Declarations.keepOpen(atomix.election("atomix:outbox:" + table.source()));
+		this.election = atomix.election("atomix:outbox:" + table.source());
 		this.problem = new NodeProblem(atomix, logger, Forwarder.PROBLEM_LIFETIME);
 		this.candidate = this.clock.randomUuid().toString();
 	}

@@ -130,8 +130,8 @@ class AtomixConsoleAutoConfigurationTests {
 	private String basePath = "/shop";
 
 	@AfterEach
-	void closeLock() {
-		this.lock.close();
+	void freeLock() {
+		this.lock.destroy();
 	}
 
 	@Test

@@ -31,7 +31,6 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.BoundedPublisher;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.Waits;
-import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
@@ -116,7 +115,7 @@ public final class Evictions {
 		this.scheduler = Schedulers.of(atomix);
 		this.session = atomix.session();
 		this.sender = this.scheduler.randomUuid();
-		this.topic = Declarations.keepOpen(atomix.topic(topic, Eviction.class));
+		this.topic = atomix.topic(topic, Eviction.class);
 		this.timeout = timeout;
 	}
 

@@ -32,7 +32,6 @@ import java.util.function.Supplier;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.MarkedPrimitives;
 import io.github.atomixspring.internal.keyform.WrittenKey;
-import io.github.atomixspring.internal.spring.Declarations;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.cache.CacheFutures;
 import io.github.atomixspring.internal.spring.cache.CacheStore;
@@ -101,7 +100,7 @@ public final class SharedStore implements CacheStore<SharedStore.Key, byte[]> {
 		this.allowNullValues = options.allowNullValues();
 		this.name = name;
 		this.atomix = atomix;
-		this.map = Declarations.keepOpen(MarkedPrimitives.cache(() -> atomix.map(mapName, options.mapOptions())));
+		this.map = MarkedPrimitives.cache(() -> atomix.map(mapName, options.mapOptions()));
 		this.failFast = outage == null;
 		this.outage = (outage != null) ? outage : new CacheOutage(Schedulers.of(atomix), () -> false);
 		this.timeToLive = options.timeToLive();
