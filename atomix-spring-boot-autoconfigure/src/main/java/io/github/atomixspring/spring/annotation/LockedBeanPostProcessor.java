@@ -83,8 +83,8 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 					"Declare it as '" + HeldLock.class.getName() + "'");
 		}
 
-		NameTemplate name = NameTemplate.parse(method, "lock", resolve(method, "lock", method.annotation().lock()),
-				beanFactory(), this::warn);
+		NameTemplate name = NameTemplate.parse(method, resolve(method, "lock", method.annotation().lock()),
+				beanFactory());
 		Duration maxWait = Objects.requireNonNullElseGet(duration(method, "maxWait", method.annotation().maxWait()),
 				this.defaultMaxWait);
 		BrokerListeners.checkWait(method, maxWait).ifPresent(this::warn);

@@ -78,7 +78,7 @@ public class RateLimitedBeanPostProcessor extends AbstractLimitBeanPostProcessor
 	@Override
 	RateLimitedMethod prepare(GuardedMethod<RateLimited> method) {
 		String name = name(method);
-		NameTemplate names = NameTemplate.parse(method, "limit", name, beanFactory(), this::warn);
+		NameTemplate names = NameTemplate.parse(method, name, beanFactory());
 		Rate rate = rate(method);
 		requireOneSize(method, (each) -> "'" + name(each) + "' with the period " + rate(each).period(), this::rate);
 		Duration maxWait = Objects.requireNonNullElse(duration(method, "maxWait", method.annotation().maxWait()),

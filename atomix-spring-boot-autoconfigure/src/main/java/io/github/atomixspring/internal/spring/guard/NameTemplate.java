@@ -16,17 +16,16 @@
 
 package io.github.atomixspring.internal.spring.guard;
 
-import java.lang.reflect.Method;
-import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.election.ElectionNames;
+import io.github.atomixspring.internal.spring.guard.NameValues.UnusableValueException;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
+import io.github.atomixspring.spring.annotation.Locked;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -37,16 +36,13 @@ import org.springframework.context.expression.BeanFactoryAccessor;
 import org.springframework.context.expression.BeanFactoryResolver;
 import org.springframework.context.expression.EnvironmentAccessor;
 import org.springframework.context.expression.MethodBasedEvaluationContext;
-import org.springframework.core.DefaultParameterNameDiscoverer;
-import org.springframework.core.ParameterNameDiscoverer;
-import org.springframework.core.ResolvableType;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.expression.EvaluationContext;
+import org.springframework.expression.EvaluationException;
 import org.springframework.expression.Expression;
 import org.springframework.expression.ParseException;
 import org.springframework.expression.ParserContext;
-import org.springframework.expression.TypedValue;
 import org.springframework.expression.common.CompositeStringExpression;
-import org.springframework.expression.common.ExpressionUtils;
 import org.springframework.expression.common.LiteralExpression;
 import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.ast.VariableReference;
@@ -55,7 +51,6 @@ import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.MapAccessor;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
 import org.springframework.expression.spel.support.StandardTypeLocator;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -64,19 +59,19 @@ import org.springframework.util.StringUtils;
  */
 public final class NameTemplate {
 
-	private static final ParameterNameDiscoverer PARAMETER_NAMES = new DefaultParameterNameDiscoverer();
+	/**
+	 * The locks that one call of a {@code @Locked} method takes for a collection in its
+	 * name. A call with more distinct elements fails before it takes any.
+	 */
+	static final int MAX_ELEMENTS = 1000;
 
-	private static final Set<String> PREDEFINED = Set.of("#root", "#this");
+	private static final Set<String> PREDEFINED = Set.of("root", "this");
 
 	private final GuardedMethod<?> method;
-
-	private final String noun;
 
 	private final List<Expression> parts;
 
 	private final BeanExpressionContext root;
-
-	private final Consumer<String> warnings;
 
 	/**
 	 * Lends its accessors and resolvers to each call, which so finds a getter or a type
@@ -84,11 +79,8 @@ public final class NameTemplate {
 	 */
 	private final StandardEvaluationContext shared = new StandardEvaluationContext();
 
-	private NameTemplate(GuardedMethod<?> method, String noun, List<Expression> parts,
-			ConfigurableBeanFactory beanFactory, Consumer<String> warnings) {
+	private NameTemplate(GuardedMethod<?> method, List<Expression> parts, ConfigurableBeanFactory beanFactory) {
 		this.method = method;
-		this.warnings = warnings;
-		this.noun = noun;
 		this.parts = parts;
 		this.root = new BeanExpressionContext(beanFactory, null);
 		this.shared.addPropertyAccessor(new BeanExpressionContextAccessor());
@@ -97,124 +89,86 @@ public final class NameTemplate {
 		this.shared.addPropertyAccessor(new EnvironmentAccessor());
 		this.shared.setBeanResolver(new BeanFactoryResolver(beanFactory));
 		this.shared.setTypeLocator(new StandardTypeLocator(beanFactory.getBeanClassLoader()));
+		this.shared.setTypeConverter(new NameValues());
 	}
 
 	/**
-	 * Parses the name of the lock of a method.
-	 * @param noun what is named, for messages
+	 * Parses the name of the lock or the limit of a method.
 	 * @param name the name, without placeholders
 	 * @param beanFactory the bean factory to which expressions may refer
-	 * @param warnings is told of a name that works, but not as it was probably meant
 	 * @throws InvalidAnnotationException if it cannot work
 	 */
-	public static NameTemplate parse(GuardedMethod<?> method, String noun, String name,
-			ConfigurableBeanFactory beanFactory, Consumer<String> warnings) {
+	public static NameTemplate parse(GuardedMethod<?> method, String name, ConfigurableBeanFactory beanFactory) {
 		if (!StringUtils.hasText(name)) {
 			throw new InvalidAnnotationException(method.describe() + " has no name, or a blank one",
-					"Name the " + noun + ", as in \"orders\" or \"order-#{#id}\"");
+					"Name the " + noun(method) + ", as in \"orders\" or \"order-#{#id}\"");
 		}
+		String place = "The " + noun(method) + " '" + name + "' of " + method.describe();
 		Expression expression;
 		try {
 			expression = new SpelExpressionParser().parseExpression(name, ParserContext.TEMPLATE_EXPRESSION);
 		}
 		catch (ParseException ex) {
-			throw new InvalidAnnotationException(
-					"The " + noun + " '" + name + "' of " + method.describe() + " cannot be parsed: " + ex.getMessage(),
+			throw new InvalidAnnotationException(place + " cannot be parsed: " + ex.getMessage(),
 					"Correct the expression, or write a name without #{...}", ex);
 		}
-		NameTemplate parsed = new NameTemplate(method, noun, (expression instanceof CompositeStringExpression composite)
-				? List.of(composite.getExpressions()) : List.of(expression), beanFactory, warnings);
-		parsed.check(name);
-		String problem = NameTemplateCheck.findProblem(parsed.parts, parsed.parameters(), beanFactory);
-		if (problem != null) {
-			warnings.accept("The " + noun + " '" + name + "' of " + method.describe() + " " + problem);
+		NameTemplate parsed = new NameTemplate(method, (expression instanceof CompositeStringExpression composite)
+				? List.of(composite.getExpressions()) : List.of(expression), beanFactory);
+		if (parsed.isConstant() && name.length() > ElectionNames.MAX_LENGTH) {
+			throw new InvalidAnnotationException(place + " has " + name.length() + " characters",
+					"Choose a name of at most " + ElectionNames.MAX_LENGTH + " characters");
 		}
-		parsed.parts.stream().filter(SpelExpression.class::isInstance).forEach(parsed::checkType);
+		NameParameters parameters = new NameParameters(method);
+		parameters.check(place, parsed.variables());
+		new NameTemplateCheck(parameters).check(place, parsed.parts, beanFactory);
+		parsed.checkTypes(new NameTypes(method.method(), parameters));
 		return parsed;
 	}
 
-	private void checkType(Expression part) {
-		try {
-			ResolvableType type = declaredType(part.getExpressionString().split("\\??\\."));
-			if (NameValues.lacksText(type)) {
-				this.warnings.accept(describe(part) + " has the type " + type + ", which cannot be converted to text, "
-						+ "so calls with such a value fail. Use one of its properties, such as its ID");
-			}
-		}
-		catch (IllegalStateException | LinkageError | TypeNotPresentException ex) {
-			// A class that refers to an absent library must not fail the start.
-			LogFactory.getLog(NameTemplate.class).debug(describe(part) + " cannot be checked", ex);
-		}
-	}
-
-	// Only a parameter and a path of its properties have a known type.
-	private ResolvableType declaredType(String[] path) {
-		Method method = this.method.method();
-		String[] names = PARAMETER_NAMES.getParameterNames(method);
-		ResolvableType type = ResolvableType.NONE;
-		for (int i = 0; i < method.getParameterCount(); i++) {
-			if (path[0].matches("#[pa]" + i) || (names != null && i < names.length && path[0].equals("#" + names[i]))) {
-				type = ResolvableType.forMethodParameter(method, i);
-			}
-		}
-		for (int i = 1; i < path.length && type != ResolvableType.NONE; i++) {
-			Method getter = ReflectionUtils.findMethod(type.toClass(),
-					(type.toClass().isRecord()) ? path[i] : "get" + StringUtils.capitalize(path[i]));
-			type = (getter != null) ? ResolvableType.forMethodReturnType(getter, type.toClass()) : ResolvableType.NONE;
-		}
-		return type;
-	}
-
-	private void check(String name) {
-		if (isConstant() && name.length() > ElectionNames.MAX_LENGTH) {
-			throw new InvalidAnnotationException("The " + this.noun + " '" + name + "' of " + this.method.describe()
-					+ " has " + name.length() + " characters",
-					"Choose a name of at most " + ElectionNames.MAX_LENGTH + " characters");
-		}
+	private Set<String> variables() {
 		Set<String> variables = new LinkedHashSet<>();
-		this.parts.forEach((part) -> {
-			if (part instanceof SpelExpression spel) {
-				collectVariables(spel.getAST(), variables);
-			}
-		});
+		expressions().forEach((part) -> collectVariables(part.getAST(), variables));
 		variables.removeAll(PREDEFINED);
-		String[] names = PARAMETER_NAMES.getParameterNames(this.method.method());
-		for (int i = 0; i < this.method.method().getParameterCount(); i++) {
-			variables.removeAll(Set.of("#p" + i, "#a" + i));
-		}
-		if (variables.isEmpty()) {
-			return;
-		}
-		String place = "The " + this.noun + " '" + name + "' of " + this.method.describe() + " refers to ";
-		if (names == null) {
-			throw new InvalidAnnotationException(
-					place + String.join(", ", variables) + ", and the names of the parameters are not known",
-					"Compile with the option -parameters, or refer to parameters by position, as in #{#p0}");
-		}
-		Arrays.stream(names).map((parameter) -> "#" + parameter).forEach(variables::remove);
-		if (!variables.isEmpty()) {
-			throw new InvalidAnnotationException(
-					place + String.join(", ", variables) + ", but the parameters are " + Arrays.toString(names),
-					"Correct the name in the expression, or that of the parameter");
-		}
-	}
-
-	private List<String> parameters() {
-		Method method = this.method.method();
-		String[] names = PARAMETER_NAMES.getParameterNames(method);
-		return Stream
-			.concat((names != null) ? Arrays.stream(names) : Stream.empty(),
-					IntStream.range(0, method.getParameterCount()).boxed().flatMap((i) -> Stream.of("p" + i, "a" + i)))
-			.toList();
+		return variables;
 	}
 
 	private static void collectVariables(SpelNode node, Set<String> variables) {
 		if (node instanceof VariableReference) {
-			variables.add(node.toStringAST());
+			variables.add(node.toStringAST().substring(1));
 		}
 		for (int i = 0; i < node.getChildCount(); i++) {
 			collectVariables(node.getChild(i), variables);
 		}
+	}
+
+	private void checkTypes(NameTypes types) {
+		int collections = 0;
+		for (SpelExpression part : expressions()) {
+			try {
+				Class<?> type = types.check(part.getAST());
+				if (NameValues.isCollection(type)) {
+					checkCollection(type, ++collections, this.method.annotation() instanceof Locked);
+				}
+			}
+			catch (UnusableValueException ex) {
+				throw ex.problem().atStart(describe(part), ex.type());
+			}
+			catch (IllegalStateException | LinkageError | TypeNotPresentException ex) {
+				// A class that refers to an absent library must not fail the start.
+				LogFactory.getLog(NameTemplate.class).debug(describe(part) + " cannot be checked", ex);
+			}
+		}
+	}
+
+	private static void checkCollection(Class<?> type, int number, boolean allowed) {
+		if (!allowed || number > 1) {
+			throw new UnusableValueException(
+					(allowed) ? NameProblem.SECOND_COLLECTION : NameProblem.COLLECTION_IN_LIMIT, type);
+		}
+	}
+
+	private List<SpelExpression> expressions() {
+		return this.parts.stream().filter(SpelExpression.class::isInstance).map(SpelExpression.class::cast).toList();
 	}
 
 	/**
@@ -226,50 +180,108 @@ public final class NameTemplate {
 	}
 
 	/**
-	 * Returns the name for a call.
+	 * Returns the name of the limit for a call.
 	 * @param arguments the arguments of the call
-	 * @throws IllegalArgumentException if they do not make a name
+	 * @throws IllegalArgumentException if they do not make one name
 	 */
 	public String evaluate(@Nullable Object[] arguments) {
-		if (isConstant()) {
-			return this.parts.get(0).getExpressionString();
-		}
-		EvaluationContext context = createContext(arguments);
-		StringBuilder name = new StringBuilder();
-		for (Expression part : this.parts) {
-			String text = textOf(part, context, arguments);
-			// An empty text for null would be the same lock for all that have none.
-			if (!StringUtils.hasText(text) && !(part instanceof LiteralExpression)) {
-				throw new IllegalArgumentException(
-						describe(part) + " evaluated to " + ((text != null) ? "blank" : "null") + " in this call");
-			}
-			name.append(text);
-		}
-		return name.toString();
+		return evaluate(arguments, false).get(0);
 	}
 
-	private @Nullable String textOf(Expression part, EvaluationContext context, @Nullable Object[] arguments) {
-		Object value = part.getValue(context);
-		String text = (value instanceof String string) ? string : ExpressionUtils.convertTypedValue(context,
-				new TypedValue(NameValues.printTimes(value)), String.class);
-		if (text != null && text.indexOf('@') > 0) {
-			NameValues.findIdentity(text, value, arguments)
-				.ifPresent((type) -> this.warnings
-					.accept(describe(part) + " prints the identity of a " + type + ", so each such object gets its own "
-							+ this.noun + ". Use one of its properties, such as its ID"));
+	/**
+	 * Returns the names of the locks for a call: one for each element of a collection or
+	 * an array in the name, or else a single one.
+	 * @param arguments the arguments of the call
+	 * @return at least one name, distinct and in their natural order
+	 * @throws IllegalArgumentException if the arguments do not make names
+	 */
+	public List<String> evaluateAll(@Nullable Object[] arguments) {
+		return evaluate(arguments, true);
+	}
+
+	private List<String> evaluate(@Nullable Object[] arguments, boolean several) {
+		if (isConstant()) {
+			return List.of(this.parts.get(0).getExpressionString());
 		}
+		EvaluationContext context = createContext(arguments);
+		StringBuilder before = new StringBuilder();
+		StringBuilder after = new StringBuilder();
+		Set<String> elements = Set.of("");
+		int collections = 0;
+		for (Expression part : this.parts) {
+			try {
+				Object value = valueOf(part, context);
+				if (value != null && NameValues.isCollection(value.getClass())) {
+					checkCollection(value.getClass(), ++collections, several);
+					elements = printElements(part, value, arguments);
+				}
+				else {
+					((collections == 0) ? before : after).append((part instanceof LiteralExpression) ? value
+							: print(part, value, "evaluated to", arguments));
+				}
+			}
+			catch (UnusableValueException ex) {
+				throw ex.problem().atCall(describe(part), ex.type());
+			}
+		}
+		// What follows an element takes part in the order.
+		return elements.stream().map((element) -> before + element + after).sorted().toList();
+	}
+
+	private static @Nullable Object valueOf(Expression part, EvaluationContext context) {
+		try {
+			return NameValues.unwrap(part.getValue(context));
+		}
+		catch (EvaluationException ex) {
+			// SpEL wraps what is thrown while it converts the argument of a method.
+			throw (NestedExceptionUtils.getRootCause(ex) instanceof UnusableValueException unusable) ? unusable : ex;
+		}
+	}
+
+	private Set<String> printElements(Expression part, Object collection, @Nullable Object[] arguments) {
+		Set<String> texts = new HashSet<>();
+		for (Iterator<?> elements = NameValues.elementsOf(collection).iterator(); elements.hasNext();) {
+			Object element = NameValues.unwrap(elements.next());
+			if (element != null && NameValues.isCollection(element.getClass())) {
+				throw new UnusableValueException(NameProblem.NESTED_COLLECTION, element.getClass());
+			}
+			texts.add(print(part, element, "has an element that is", arguments));
+			if (texts.size() > MAX_ELEMENTS) {
+				throw new IllegalArgumentException(describe(part) + " has more than " + MAX_ELEMENTS
+						+ " distinct elements in this call. Split the work into several calls, "
+						+ "or lock what the elements belong to");
+			}
+		}
+		if (texts.isEmpty()) {
+			throw new IllegalArgumentException(describe(part) + " is an empty collection in this call, "
+					+ "so the method would run without a lock. Do not call it when there is nothing to lock");
+		}
+		return texts;
+	}
+
+	private String print(Expression part, @Nullable Object value, String verb, @Nullable Object[] arguments) {
+		String text = (value != null) ? NameValues.print(value) : "";
+		// An empty text for null would be the same lock for all that have none.
+		if (!StringUtils.hasText(text)) {
+			throw new IllegalArgumentException(
+					describe(part) + " " + verb + " " + ((value != null) ? "blank" : "null") + " in this call");
+		}
+		NameValues.requireNoIdentity(text, arguments);
 		return text;
 	}
 
 	private String describe(Expression part) {
-		return "The expression '" + part.getExpressionString() + "' in the name of the " + this.noun + " of "
+		return "The expression '" + part.getExpressionString() + "' in the name of the " + noun(this.method) + " of "
 				+ this.method.describe();
 	}
 
+	private static String noun(GuardedMethod<?> method) {
+		return (method.annotation() instanceof Locked) ? "lock" : "limit";
+	}
+
 	private EvaluationContext createContext(@Nullable Object[] arguments) {
-		Method method = this.method.method();
-		MethodBasedEvaluationContext context = new MethodBasedEvaluationContext(this.root, method, arguments,
-				PARAMETER_NAMES);
+		MethodBasedEvaluationContext context = new MethodBasedEvaluationContext(this.root, this.method.method(),
+				arguments, NameParameters.DISCOVERER);
 		this.shared.applyDelegatesTo(context);
 		return context;
 	}

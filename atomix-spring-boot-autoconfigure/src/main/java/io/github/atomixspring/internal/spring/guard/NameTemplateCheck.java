@@ -19,9 +19,8 @@ package io.github.atomixspring.internal.spring.guard;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
+import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.expression.Expression;
@@ -31,69 +30,71 @@ import org.springframework.expression.spel.ast.PropertyOrFieldReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 
 /**
- * Finds names of locks and limits that are spelled like the key of {@code @Cacheable} or
- * like a path template. They keep their meaning, since an instance that still runs with
- * such a name must get the same lock.
+ * Refuses names that are spelled like the key of {@code @Cacheable} or like a path
+ * template, and says how to write them.
  */
 final class NameTemplateCheck {
 
-	private final List<Expression> parts;
+	/**
+	 * How the key of {@code @Cacheable} refers to an argument by its position.
+	 */
+	private static final Pattern ROOT_ARGUMENT = Pattern.compile("#root\\.args\\[(\\d+)]");
 
-	private final String parameter;
+	private final NameParameters parameters;
 
-	private NameTemplateCheck(List<Expression> parts, String parameter) {
-		this.parts = parts;
-		this.parameter = parameter;
+	private final String reference;
+
+	NameTemplateCheck(NameParameters parameters) {
+		this.parameters = parameters;
+		this.reference = parameters.pattern() + "(?:\\??\\.\\w+(?:\\(\\))?)*";
 	}
 
 	/**
-	 * Returns what is wrong with a name and how to write it, or null if nothing is.
+	 * Checks the spelling of a name.
+	 * @param place the name and its annotation, for messages
 	 * @param parts the text and the expressions of the name
-	 * @param parameters all names by which parameters are known
 	 * @param beans the beans to which expressions may refer
 	 */
-	static @Nullable String findProblem(List<Expression> parts, List<String> parameters, BeanFactory beans) {
-		if (parameters.isEmpty()) {
-			return null;
-		}
-		NameTemplateCheck check = new NameTemplateCheck(parts,
-				parameters.stream().map(Pattern::quote).collect(Collectors.joining("|", "(?:", ")(?![\\w$])")));
-		return check.describeProblem(parameters, beans);
-	}
-
-	private @Nullable String describeProblem(List<String> parameters, BeanFactory beans) {
+	void check(String place, List<Expression> parts, BeanFactory beans) {
 		StringBuilder right = new StringBuilder();
 		boolean literal = false;
 		boolean failing = false;
-		for (Expression part : this.parts) {
+		for (Expression part : parts) {
 			String written = part.getExpressionString();
 			if (part instanceof SpelExpression spel) {
 				StringBuilder corrected = new StringBuilder(written);
-				markVariables(spel.getAST(), (name) -> parameters.contains(name) && !beans.containsBean(name),
+				markVariables(spel.getAST(), (name) -> this.parameters.indexOf(name) >= 0 && !beans.containsBean(name),
 						corrected);
-				failing |= corrected.length() != written.length();
-				right.append("#{").append(corrected).append('}');
+				String expression = ROOT_ARGUMENT.matcher(corrected).replaceAll("#p$1");
+				failing |= !expression.equals(written);
+				right.append("#{").append(expression).append('}');
 			}
 			else {
-				String corrected = correctText(written);
+				String corrected = correctText(written, parts.size() == 1);
 				literal |= !corrected.equals(written);
 				right.append(corrected);
 			}
 		}
-		if (failing) {
-			return "lacks the # before a parameter, so each call fails. Write \"" + right + "\"";
+		if (failing || literal) {
+			throw new InvalidAnnotationException(
+					place + ((failing) ? " does not refer to a parameter as #name, so each call would fail"
+							: " has a parameter outside of #{...}, where it is plain text, so calls with different "
+									+ "arguments would share one name"),
+					"Write \"" + right + "\"");
 		}
-		return (literal) ? "has a parameter outside of #{...}, where it is plain text: calls with different arguments "
-				+ "share one name. Write \"" + right + "\"" : null;
 	}
 
-	private String correctText(String text) {
-		String reference = this.parameter + "(?:\\??\\.\\w+(?:\\(\\))?)*";
-		if (Pattern.compile("#" + this.parameter).matcher(text).find() && text.matches(".*['+\"].*")
-				&& this.parts.size() == 1) {
-			return correctExpression(text, reference);
+	/**
+	 * Returns a text in which the references to parameters are expressions.
+	 * @param whole whether the text is the whole name
+	 */
+	String correctText(String written, boolean whole) {
+		String text = ROOT_ARGUMENT.matcher(written).replaceAll("#p$1");
+		if (whole && Pattern.compile("#" + this.reference).matcher(text).find()
+				&& text.matches(".*['+\"].*|T\\(.*|[@{].*[(,].*|#.*[(\\[][^)].*")) {
+			return correctExpression(text, this.reference);
 		}
-		return text.replaceAll("\\{#?(" + reference + ")}|#(" + reference + ")", "#{#$1$2}");
+		return text.replaceAll("\\{#?(" + this.reference + ")}|#(" + this.reference + ")", "#{#$1$2}");
 	}
 
 	// A sum of quoted texts and parameters becomes a template, anything else one

@@ -16,86 +16,205 @@
 
 package io.github.atomixspring.internal.spring.guard;
 
-import java.lang.reflect.Modifier;
+import java.lang.reflect.Array;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.chrono.ChronoZonedDateTime;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
-import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Collection;
-import java.util.List;
+import java.util.Date;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.election.ElectionNames;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.core.ResolvableType;
+import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.convert.support.DefaultConversionService;
-import org.springframework.util.ObjectUtils;
+import org.springframework.expression.TypeConverter;
+import org.springframework.expression.spel.support.StandardTypeConverter;
+import org.springframework.util.ClassUtils;
 
 /**
- * Decides which values can be part of a name. Dates and times can, beside what SpEL
- * converts. The text of other objects may differ for the same entity.
+ * Prints the values that are part of a name, so that equal things have one text on all
+ * instances. It is also the converter of the expressions, since SpEL asks that for the
+ * text of each operand of {@code +}.
  */
-final class NameValues {
+final class NameValues implements TypeConverter {
 
-	private NameValues() {
+	/**
+	 * What {@link Object#toString()} prints for an object or an array, which the text of
+	 * a record or a proxy can contain.
+	 */
+	private static final Pattern IDENTITY = Pattern
+		.compile("(?:[.$][A-Z][\\w$]*+;?|\\[[BCDFIJSZ])@[0-9a-f]{1,8}(?![\\w.-])");
+
+	private final TypeConverter standard = new StandardTypeConverter();
+
+	@Override
+	public boolean canConvert(@Nullable TypeDescriptor source, TypeDescriptor target) {
+		// SpEL would call toString() on an operand that cannot be converted.
+		return target.getType() == String.class || this.standard.canConvert(source, target);
+	}
+
+	@Override
+	public @Nullable Object convertValue(@Nullable Object value, @Nullable TypeDescriptor source,
+			TypeDescriptor target) {
+		if (target.getType() != String.class) {
+			return this.standard.convertValue(value, source, target);
+		}
+		Object operand = unwrap(value);
+		if (operand == null) {
+			return null;
+		}
+		if (isCollection(operand.getClass())) {
+			throw new UnusableValueException(NameProblem.JOINED_COLLECTION, operand.getClass());
+		}
+		return (hasOwnText(operand.getClass()) && !hasText(operand.getClass()))
+				? withoutIdentity(operand.toString(), operand) : print(operand);
 	}
 
 	/**
-	 * Replaces the dates and times for which SpEL has no converter with their text.
+	 * Returns the text of a single value.
+	 * @throws UnusableValueException if it has none that is stable
 	 */
-	static @Nullable Object printTimes(@Nullable Object value) {
-		if (value != null && isTime(value.getClass()) && !hasConverter(value.getClass())) {
-			return ((value instanceof Calendar calendar) ? calendar.toInstant() : value).toString();
+	static String print(Object value) {
+		if (value instanceof String text) {
+			return text;
 		}
-		Collection<?> elements = elementsOf(value);
-		return (!elements.isEmpty() && elements.stream().anyMatch((element) -> printTimes(element) != element))
-				? elements.stream().map(NameValues::printTimes).toList() : value;
+		if (!hasText(value.getClass())) {
+			throw new UnusableValueException(NameProblem.NO_TEXT, value.getClass());
+		}
+		Object normal = (value instanceof Number number) ? normalize(number) : normalizeTime(value);
+		return withoutIdentity(String.valueOf((hasConverter(normal.getClass()))
+				? DefaultConversionService.getSharedInstance().convert(normal, String.class) : normal), value);
+	}
+
+	private static Object normalize(Number number) {
+		if ((number instanceof Double || number instanceof Float) && Double.isFinite(number.doubleValue())) {
+			return normalize(new BigDecimal(number.toString()));
+		}
+		if (!(number instanceof BigDecimal decimal)) {
+			return number;
+		}
+		BigDecimal stripped = decimal.stripTrailingZeros();
+		// A caller can send 1E+999999999, whose zeros would fill the heap.
+		return (stripped.scale() < 0 && stripped.scale() > -ElectionNames.MAX_LENGTH) ? stripped.toPlainString()
+				: stripped;
+	}
+
+	private static Object normalizeTime(Object value) {
+		if (value instanceof OffsetDateTime || value instanceof ChronoZonedDateTime) {
+			return Instant.from((TemporalAccessor) value);
+		}
+		if (value instanceof OffsetTime time) {
+			return time.withOffsetSameInstant(ZoneOffset.UTC);
+		}
+		// The date and the time of JDBC are local ones, which have no instant.
+		if (value instanceof Date date && !(date instanceof java.sql.Date || date instanceof java.sql.Time)) {
+			return date.toInstant();
+		}
+		return (value instanceof Calendar calendar) ? calendar.toInstant() : value;
+	}
+
+	private static String withoutIdentity(String text, Object value) {
+		if (!(value instanceof CharSequence) && text.indexOf('@') > 0 && IDENTITY.matcher(text).find()) {
+			throw new UnusableValueException(NameProblem.NO_TEXT, value.getClass());
+		}
+		return text;
 	}
 
 	/**
-	 * Returns the class of an object whose identity is in the text of a value. The
-	 * elements of arguments are left alone, since they may be loaded lazily.
+	 * Refuses a text in which an expression has itself printed the identity of an
+	 * argument, as by calling {@code toString()}.
 	 */
-	static Optional<String> findIdentity(String text, @Nullable Object value, @Nullable Object[] arguments) {
-		return Stream.of(Stream.ofNullable(value), elementsOf(value).stream(), Arrays.stream(arguments))
-			.<Object>flatMap((objects) -> objects)
-			.filter((object) -> object != null && text.contains(object.getClass().getName())
-					&& text.contains(ObjectUtils.identityToString(object)))
-			.map((object) -> object.getClass().getName())
-			.findFirst();
+	static void requireNoIdentity(String text, @Nullable Object[] arguments) {
+		if (text.indexOf('@') < 0) {
+			return;
+		}
+		for (Object argument : arguments) {
+			if (argument != null && text.contains(argument.getClass().getName() + "@")
+					&& !hasOwnText(argument.getClass())) {
+				throw new UnusableValueException(NameProblem.NO_TEXT, argument.getClass());
+			}
+		}
+	}
+
+	static @Nullable Object unwrap(@Nullable Object value) {
+		return (value instanceof Optional<?> optional) ? unwrap(optional.orElse(null)) : value;
 	}
 
 	/**
-	 * Returns whether a declared type shows that its values have no text.
+	 * Returns whether a type stands for several things. An array of bytes or characters
+	 * is one, such as a binary key.
 	 */
-	static boolean lacksText(ResolvableType declared) {
-		ResolvableType element = (declared.isArray()) ? declared.getComponentType()
-				: declared.as((declared.toClass() == Optional.class) ? Optional.class : Collection.class).getGeneric();
-		Class<?> type = element.resolve(declared.toClass());
-		boolean known = type == Map.class || (type != Object.class && !Modifier.isAbstract(type.getModifiers()));
-		return known && !isTime(type) && !hasConverter(type);
+	static boolean isCollection(Class<?> type) {
+		return Collection.class.isAssignableFrom(type) || (type.isArray() && !isBytesOrCharacters(type));
 	}
 
-	private static Collection<?> elementsOf(@Nullable Object value) {
-		if (value instanceof Object[] array) {
-			return Arrays.asList(array);
-		}
-		if (value instanceof Optional<?> optional) {
-			return optional.stream().toList();
-		}
-		return (value instanceof Collection<?> collection) ? collection : List.of();
+	static Stream<?> elementsOf(Object collection) {
+		return (collection instanceof Collection<?> elements) ? elements.stream()
+				: IntStream.range(0, Array.getLength(collection)).mapToObj((index) -> Array.get(collection, index));
 	}
 
-	private static boolean isTime(Class<?> type) {
+	/**
+	 * Returns whether the values of a class can be the result of an expression.
+	 */
+	static boolean hasText(Class<?> type) {
 		return TemporalAccessor.class.isAssignableFrom(type) || TemporalAmount.class.isAssignableFrom(type)
-				|| ZoneId.class.isAssignableFrom(type) || Calendar.class.isAssignableFrom(type);
+				|| ZoneId.class.isAssignableFrom(type) || Calendar.class.isAssignableFrom(type)
+				|| Date.class.isAssignableFrom(type) || hasConverter(type);
+	}
+
+	/**
+	 * Returns whether a class prints itself, so that an expression can join it to a text.
+	 * The text of a map depends on the order of its entries.
+	 */
+	static boolean hasOwnText(Class<?> type) {
+		return !Map.class.isAssignableFrom(type) && !type.isInterface() && !type.isPrimitive()
+				&& ClassUtils.getMethod(type, "toString").getDeclaringClass() != Object.class;
+	}
+
+	private static boolean isBytesOrCharacters(Class<?> type) {
+		return type == byte[].class || type == char[].class;
 	}
 
 	private static boolean hasConverter(Class<?> type) {
 		return DefaultConversionService.getSharedInstance().canConvert(type, String.class);
+	}
+
+	/**
+	 * Thrown for a value that cannot be part of a name. The template adds which
+	 * expression it was.
+	 */
+	static final class UnusableValueException extends RuntimeException {
+
+		private final NameProblem problem;
+
+		private final Class<?> type;
+
+		UnusableValueException(NameProblem problem, Class<?> type) {
+			this.problem = problem;
+			this.type = type;
+		}
+
+		NameProblem problem() {
+			return this.problem;
+		}
+
+		Class<?> type() {
+			return this.type;
+		}
+
 	}
 
 }
