@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.collection.Collections;
@@ -75,10 +74,9 @@ import io.github.atomixspring.value.IdGeneratorOptions;
 import io.github.atomixspring.value.LongOptions;
 import io.github.atomixspring.value.ValueOptions;
 import io.github.atomixspring.value.Values;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The instances of one node: one for each name, until it is closed.
+ * The instances of one node: one for each name, for as long as it is used.
  */
 @SuppressWarnings("deprecation")
 final class PrimitiveRegistry {
@@ -92,9 +90,11 @@ final class PrimitiveRegistry {
 	private final Map<PrimitiveId, Instance> instances = new ConcurrentHashMap<>();
 
 	/**
-	 * The references to free locks that have been garbage collected.
+	 * The instances that have been garbage collected.
 	 */
 	private final ReferenceQueue<DistributedPrimitive> collected = new ReferenceQueue<>();
+
+	private final ReturningNames returning = new ReturningNames();
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -200,42 +200,59 @@ final class PrimitiveRegistry {
 		forgetCollected();
 		PrimitiveId id = PrimitiveId.of(type, name);
 		while (true) {
-			Instance instance = this.instances.computeIfAbsent(id, (key) -> create(key, options, factory));
-			DistributedPrimitive primitive = instance.primitive.get();
-			if (primitive == null) {
-				this.instances.remove(id, instance);
-			}
-			else if (instance.options.equals(options)) {
+			Instance instance = this.instances.computeIfAbsent(id, (key) -> create(type, key, options, factory));
+			DistributedPrimitive primitive = instance.get();
+			if (primitive != null) {
+				requireSame(type, name, instance.options, options);
 				// The type is part of the id, and equal options have equal codecs.
 				return (P) primitive;
 			}
-			else {
-				throw new IllegalArgumentException(
-						type + " '" + name + "' is in use on this instance with " + instance.options
-								+ " and cannot be obtained with " + options + ": use the same options everywhere");
-			}
+			forget(instance);
 		}
 	}
 
-	private <O> Instance create(PrimitiveId id, O options, Factory<?, O> factory) {
+	private static void requireSame(PrimitiveType type, String name, Object used, Object options) {
+		if (!used.equals(options)) {
+			throw new IllegalArgumentException(type + " '" + name + "' is in use on this instance with " + used
+					+ " and cannot be obtained with " + options + ": use the same options everywhere");
+		}
+	}
+
+	private <O> Instance create(PrimitiveType type, PrimitiveId id, O options, Factory<?, O> factory) {
 		if (this.closed.get()) {
 			throw new PrimitiveClosedException("Instance '" + this.sessions.of(0).node() + "' was closed");
 		}
+		Object earlier = this.returning.optionsOf(id);
+		if (earlier != null) {
+			requireSame(type, id.name(), earlier, options);
+		}
 		DistributedPrimitive created = factory.create(this.sessions.of(id.name()), id.name(), options,
 				() -> this.instances.remove(id));
-		return new Instance(
-				(created instanceof DistributedLock)
-						? new CollectableLock(id, (AbstractPrimitive) created, this.collected)::get : () -> created,
-				options);
+		if (earlier != null) {
+			this.returning.returned(id, created);
+		}
+		return new Instance(id, (AbstractPrimitive) created, options, this.collected);
 	}
 
 	private void forgetCollected() {
 		for (Reference<?> next = this.collected.poll(); next != null; next = this.collected.poll()) {
-			CollectableLock lock = (CollectableLock) next;
-			lock.subscription.close();
-			this.instances.computeIfPresent(lock.id,
-					(id, instance) -> (instance.primitive.get() != null) ? instance : null);
+			forget((Instance) next);
 		}
+	}
+
+	// The map's lock keeps the next instance with this name from overtaking the cleanup.
+	private void forget(Instance instance) {
+		this.instances.computeIfPresent(instance.id, (id, present) -> {
+			if (present != instance) {
+				return present;
+			}
+			instance.subscription.close();
+			// A lock has no options, and a new instance of it costs no call.
+			if (id.type() != PrimitiveType.LOCK.code()) {
+				this.returning.freed(id, instance.options);
+			}
+			return null;
+		});
 	}
 
 	/**
@@ -260,7 +277,7 @@ final class PrimitiveRegistry {
 	void close() {
 		this.closed.set(true);
 		for (Instance instance : this.instances.values()) {
-			if (instance.primitive.get() instanceof AbstractPrimitive open) {
+			if (instance.get() instanceof AbstractPrimitive open) {
 				open.closeWithNode();
 			}
 		}
@@ -280,30 +297,22 @@ final class PrimitiveRegistry {
 	}
 
 	/**
-	 * An instance and what it was made with.
-	 *
-	 * @param primitive returns the instance, or null if the garbage collector has it
-	 * @param options codec or options
+	 * An instance, which stays in memory only while somebody uses it, and its options.
 	 */
-	private record Instance(Supplier<@Nullable DistributedPrimitive> primitive, Object options) {
-
-	}
-
-	/**
-	 * A lock that stays in memory only while somebody uses it. A free lock has no state
-	 * on the cluster, so applications can use any number of names, such as one for each
-	 * order.
-	 */
-	private static final class CollectableLock extends WeakReference<DistributedPrimitive> {
+	private static final class Instance extends WeakReference<DistributedPrimitive> {
 
 		private final PrimitiveId id;
 
+		private final Object options;
+
 		private final Registration subscription;
 
-		CollectableLock(PrimitiveId id, AbstractPrimitive lock, ReferenceQueue<DistributedPrimitive> queue) {
-			super(lock, queue);
+		Instance(PrimitiveId id, AbstractPrimitive primitive, Object options,
+				ReferenceQueue<DistributedPrimitive> queue) {
+			super(primitive, queue);
 			this.id = id;
-			this.subscription = lock.subscription();
+			this.options = options;
+			this.subscription = primitive.subscription();
 		}
 
 	}

@@ -17,8 +17,6 @@
 package io.github.atomixspring;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.codec.OrderedCodecs;
@@ -37,7 +35,6 @@ import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.session.Sessions;
 import io.github.atomixspring.value.LongOptions;
 import io.github.atomixspring.value.ValueOptions;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -90,34 +87,6 @@ class PrimitiveRegistryTests {
 		assertThat(this.registry.multimap("a", MultimapOptions.of(Codecs.strings(), Codecs.ints())))
 			.isSameAs(this.registry.multimap("a", MultimapOptions.of(Codecs.strings(), Codecs.ints())));
 		assertThat(this.session.submitted()).isEmpty();
-	}
-
-	@Test
-	void freeLocksDoNotStayInMemory() {
-		List<DistributedLock> used = new ArrayList<>();
-		for (int i = 0; i < 1_000; i++) {
-			DistributedLock lock = this.registry.lock("order-" + i);
-			lock.lock();
-			lock.unlock();
-			if (i % 100 == 0) {
-				used.add(lock);
-			}
-		}
-		this.registry.lock("unlocked").async().tryLock().join().orElseThrow().unlock().join();
-		this.registry.lock("closed").async().tryLock().join().orElseThrow().close();
-		this.registry.lock("held").lock();
-		this.registry.lock("awaited").async().tryLock().join().orElseThrow();
-		this.registry.lock("watched").addLostListener((name, token) -> {
-		});
-		Awaitility.await().pollInterval(Duration.ofMillis(100)).until(() -> {
-			System.gc();
-			return this.registry.size() == used.size() + 3;
-		});
-		used.forEach((lock) -> assertThat(this.registry.lock(lock.name())).isSameAs(lock));
-		this.registry.lock("held").unlock();
-		assertThat(this.registry.lock("awaited").isLocked()).isTrue();
-		this.registry.close();
-		assertThat(this.session.subscriptions()).isZero();
 	}
 
 	@Test

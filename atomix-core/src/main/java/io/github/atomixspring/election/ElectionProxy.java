@@ -96,6 +96,7 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 		super(session, PrimitiveType.ELECTION, name, onClose);
 		this.candidacies = new Candidacies(session, id(), mailbox(), this::entered);
 		this.feed = new EventFeed<>(session, id(), mailbox(), this::resync);
+		mailbox().retainWhile(() -> !this.candidacies.isEmpty() || this.feed.isWanted());
 		this.calls = new ElectionCalls(operations(), this);
 		this.async = new ElectionCalls(operations().forUsers(), this);
 	}

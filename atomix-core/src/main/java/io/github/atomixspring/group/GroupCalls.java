@@ -134,6 +134,7 @@ final class GroupCalls implements AsyncDistributedGroup {
 
 	@Override
 	public CompletableFuture<GroupView> view() {
+		this.group.keepView();
 		return this.operations.expose((this.watch.isLoaded() && !this.group.isClosed())
 				? CompletableFuture.completedFuture(this.watch.known().view())
 				: this.operations.pass(this.watch::begin).thenApply((nothing) -> this.watch.known().view()));

@@ -64,7 +64,7 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 		this.watch = new GroupWatch(session, id(), mailbox(), this, this::closedException);
 		this.members = new LocalMembers(session, id(), mailbox(), operations(), this.watch, this::leadershipChanged);
 		this.sender = new GroupSender(session, id(), mailbox());
-		this.leaderListeners = new LeaderListeners(session, name);
+		this.leaderListeners = new LeaderListeners(session, name, mailbox());
 		this.calls = new GroupCalls(operations(), this, this.watch, options);
 		this.async = new GroupCalls(operations().forUsers(), this, this.watch, options);
 	}
@@ -153,6 +153,19 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 	 */
 	CompletableFuture<Registration> listen(GroupLeaderListener listener) {
 		return mailbox().call(() -> this.leaderListeners.add(listener, presentLeadership()));
+	}
+
+	/**
+	 * Keeps this instance for good, because the application relies on its local view.
+	 */
+	void keepView() {
+		pin();
+	}
+
+	@Override
+	public Registration subscription() {
+		List<Registration> parts = List.of(super.subscription(), this.watch.subscription());
+		return () -> parts.forEach(Registration::close);
 	}
 
 	private GroupLeadership presentLeadership() {

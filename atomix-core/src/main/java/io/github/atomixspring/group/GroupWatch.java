@@ -20,9 +20,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.EventFeed;
@@ -86,6 +88,11 @@ final class GroupWatch {
 
 	private volatile @Nullable CompletableFuture<Void> loaded;
 
+	/**
+	 * Whether the cluster was ever asked for events. It outlives this watch.
+	 */
+	private final AtomicBoolean listened = new AtomicBoolean();
+
 	private boolean reading;
 
 	private long readings;
@@ -108,7 +115,8 @@ final class GroupWatch {
 		this.observer = observer;
 		this.closed = closed;
 		this.feed = new EventFeed<>(session, id, mailbox, this::reload);
-		this.listeners = new ListenerSet<>(session, "group '" + id.name() + "'");
+		this.listeners = new ListenerSet<>(session, "group '" + id.name() + "'", mailbox);
+		mailbox.retainWhile(() -> !this.viewers.isEmpty());
 	}
 
 	/**
@@ -150,7 +158,25 @@ final class GroupWatch {
 		});
 	}
 
+	/**
+	 * Returns what stops the events after this watch has been garbage collected.
+	 */
+	Registration subscription() {
+		return unlistening(this.session, this.id, this.listened);
+	}
+
+	private static Registration unlistening(PrimitiveSession session, PrimitiveId id, AtomicBoolean listened) {
+		return () -> {
+			// A retry could stop the events of the next instance. If this attempt fails,
+			// the events are ignored until the session ends.
+			if (listened.get()) {
+				session.submit(new Command.Unlisten(id));
+			}
+		};
+	}
+
 	private void listen(CompletableFuture<Void> attempt) {
+		this.listened.set(true);
 		this.feed.add(this, this.closed).whenComplete((registration, ex) -> this.mailbox.execute(() -> {
 			if (ex != null) {
 				fail(attempt, ex);

@@ -17,6 +17,7 @@
 package io.github.atomixspring.group;
 
 import io.github.atomixspring.internal.proxy.ListenerSet;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +34,8 @@ final class LeaderListeners {
 	 * Creates an empty set.
 	 * @param group the name of the group
 	 */
-	LeaderListeners(PrimitiveSession session, String group) {
-		this.listeners = new ListenerSet<>(session, "group '" + group + "'");
+	LeaderListeners(PrimitiveSession session, String group, Mailbox mailbox) {
+		this.listeners = new ListenerSet<>(session, "group '" + group + "'", mailbox);
 	}
 
 	Registration add(GroupLeaderListener listener, GroupLeadership present) {

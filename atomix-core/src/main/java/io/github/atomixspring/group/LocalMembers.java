@@ -94,6 +94,7 @@ final class LocalMembers {
 		this.watch = watch;
 		this.onEntered = onEntered;
 		this.failureLogs = LogThrottle.perMinute(session.scheduler()::nanoTime);
+		mailbox.retainWhile(() -> !this.members.isEmpty());
 	}
 
 	/**
@@ -387,10 +388,6 @@ final class LocalMembers {
 	 */
 	void close() {
 		List.copyOf(this.members.values()).forEach(this::takeOut);
-	}
-
-	boolean isEmpty() {
-		return this.members.isEmpty();
 	}
 
 }

@@ -73,8 +73,6 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	private final Consumer<Grant> lossHandler;
 
-	private final Runnable onGrantEnded;
-
 	/**
 	 * The leases of the waiting requests, by request number.
 	 */
@@ -95,17 +93,17 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 * @param clock the clock of leases in nanoseconds
 	 * @param lossHandler is told of each lost grant once, in the mailbox or on an
 	 * internal thread
-	 * @param onGrantEnded called in the mailbox when a grant was released or lost
 	 */
 	Acquisitions(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, LongSupplier clock,
-			Consumer<Grant> lossHandler, Runnable onGrantEnded) {
+			Consumer<Grant> lossHandler) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
 		this.waits = new WaitList<>(session, id, mailbox, this);
 		this.clock = clock;
 		this.lossHandler = lossHandler;
-		this.onGrantEnded = onGrantEnded;
+		// A lost grant does not count, because its thread may never unlock.
+		mailbox.retainWhile(() -> !isIdle());
 	}
 
 	/**
@@ -271,7 +269,6 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	public void returned(long number, Grant grant) {
 		if (this.held.remove(number) != null) {
 			grant.end(Grant.State.RELEASED, "it was released");
-			this.onGrantEnded.run();
 		}
 	}
 
@@ -297,7 +294,6 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	private void lose(Grant grant, String reason) {
 		this.held.remove(grant.number());
 		grant.end(Grant.State.LOST, reason);
-		this.onGrantEnded.run();
 		this.lossHandler.accept(grant);
 	}
 

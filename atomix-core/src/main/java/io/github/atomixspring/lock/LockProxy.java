@@ -68,10 +68,9 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 	 */
 	LockProxy(PrimitiveSession session, String name, Runnable onClose, LongSupplier clock) {
 		super(session, PrimitiveType.LOCK, name, onClose);
-		this.listeners = new ListenerSet<>(session, "lock '" + name + "'");
+		this.listeners = new ListenerSet<>(session, "lock '" + name + "'", mailbox());
 		this.acquisitions = new Acquisitions(session, id(), mailbox(), clock,
-				(grant) -> this.listeners.forEach((listener) -> listener.onLost(name, grant.token())),
-				this::retainIfUsed);
+				(grant) -> this.listeners.forEach((listener) -> listener.onLost(name, grant.token())));
 		this.calls = new LockCalls(operations(), this);
 		this.async = new LockCalls(operations().forUsers(), this);
 	}
@@ -79,10 +78,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 	@Override
 	protected void open() {
 		super.open();
-		mailbox().execute(() -> {
-			this.acquisitions.onStart(session().id());
-			retainIfUsed();
-		});
+		mailbox().execute(() -> this.acquisitions.onStart(session().id()));
 	}
 
 	@Override
@@ -146,23 +142,11 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 	 * @return the acquisition
 	 */
 	Wait<Grant> begin(boolean queue, long lease) {
-		Wait<Grant> acquisition = this.acquisitions.begin(queue, lease);
-		mailbox().execute(this::retainIfUsed);
-		acquisition.outcome().whenComplete((grant, ex) -> mailbox().execute(this::retainIfUsed));
-		return acquisition;
+		return this.acquisitions.begin(queue, lease);
 	}
 
 	CompletableFuture<Void> release(Grant grant) {
 		return this.acquisitions.unlock(grant);
-	}
-
-	/**
-	 * Keeps this instance in memory only while it is used. Applications create thousands
-	 * of locks, such as one for each order, so unused ones must be garbage collected. A
-	 * lost hold does not count, because its thread may never unlock.
-	 */
-	private void retainIfUsed() {
-		retain(!this.acquisitions.isIdle() || !this.listeners.isEmpty());
 	}
 
 	private boolean reenterInterruptibly() throws InterruptedException {
@@ -287,12 +271,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 	@Override
 	public Registration addLostListener(LockLostListener listener) {
 		checkOpen();
-		Registration registration = this.listeners.add(listener);
-		mailbox().execute(this::retainIfUsed);
-		return () -> {
-			registration.close();
-			mailbox().execute(this::retainIfUsed);
-		};
+		return this.listeners.add(listener);
 	}
 
 	@Override
@@ -316,13 +295,11 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 	@Override
 	protected void handle(Event event) {
 		this.acquisitions.onEvent(event);
-		retainIfUsed();
 	}
 
 	@Override
 	protected void handle(long id, SessionState state) {
 		this.acquisitions.onState(id, state);
-		retainIfUsed();
 	}
 
 	@Override

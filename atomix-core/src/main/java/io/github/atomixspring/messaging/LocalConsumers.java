@@ -75,6 +75,7 @@ final class LocalConsumers {
 		this.id = id;
 		this.mailbox = mailbox;
 		this.operations = operations;
+		mailbox.retainWhile(() -> !this.localConsumers.isEmpty());
 	}
 
 	/**
@@ -151,10 +152,6 @@ final class LocalConsumers {
 		this.closed = reason;
 		this.localConsumers.values().forEach(LocalConsumer::close);
 		this.localConsumers.clear();
-	}
-
-	boolean isEmpty() {
-		return this.localConsumers.isEmpty();
 	}
 
 }

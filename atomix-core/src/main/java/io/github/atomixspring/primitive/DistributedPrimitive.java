@@ -122,6 +122,21 @@ package io.github.atomixspring.primitive;
  * to send each of them to all, as when a large map is cleared.
  * </ul>
  *
+ * <h2>Memory</h2>
+ * <p>
+ * A primitive needs no closing, and an application may use any number of names. The
+ * garbage collector frees this object when the application no longer references it and
+ * nothing depends on it, such as a hold, a waiting call, a listener, a consumer, a
+ * candidate or a member. Its data stays in the cluster until {@link #destroy()}.
+ * <p>
+ * These stay in memory until the shutdown: a map with a near cache, a group whose
+ * {@code view()} was read, a task queue with a configured capacity, and a primitive whose
+ * options come from properties.
+ * <p>
+ * The shutdown of the node releases everything that it holds, and ends all waits with
+ * {@link PrimitiveClosedException}. To end a wait earlier, interrupt its thread or cancel
+ * its future.
+ *
  * <h2>Names</h2>
  * <ul>
  * <li>A name has 1 to 256 characters, is not blank, and has no control characters.

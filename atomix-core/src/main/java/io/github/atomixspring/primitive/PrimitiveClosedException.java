@@ -17,7 +17,7 @@
 package io.github.atomixspring.primitive;
 
 /**
- * Thrown when a primitive or its node was closed, either before the call or while the
+ * Thrown when the node of a primitive was closed, either before the call or while the
  * call was waiting. The operation had no effect.
  *
  * @since 0.1.0

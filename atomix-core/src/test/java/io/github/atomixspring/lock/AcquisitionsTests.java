@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
@@ -77,7 +76,6 @@ class AcquisitionsTests {
 		assertThat(this.node.acquisitions.unlock(grant)).isCompleted();
 		assertThat(this.node.holds(grant)).isFalse();
 		assertThat(this.node.acquisitions.isIdle()).isTrue();
-		assertThat(this.node.endedGrants).hasValue(1);
 		assertThat(state().held()).isFalse();
 		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(NotLockOwnerException.class);
 	}
@@ -101,7 +99,6 @@ class AcquisitionsTests {
 		this.node.assertLost(grant);
 		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(LockLostException.class)
 			.hasMessageContainingAll("'stock'", "destroyed", "atomix.fencing.shared-data");
-		assertThat(this.node.endedGrants).hasValue(1);
 		assertThat(this.other.holds(grantOf(wait))).isTrue();
 	}
 
@@ -302,8 +299,6 @@ class AcquisitionsTests {
 
 		private final List<Grant> losses = new ArrayList<>();
 
-		private final AtomicInteger endedGrants = new AtomicInteger();
-
 		/**
 		 * The timers that were not canceled.
 		 */
@@ -323,8 +318,7 @@ class AcquisitionsTests {
 			this.session = cluster.connect(name).withTimers(this::schedule);
 			this.mailbox = new Mailbox(this.session);
 			this.acquisitions = new Acquisitions(this.session, LOCK, this.mailbox,
-					() -> CLOCK_ORIGIN + cluster.nanoTime() + this.pause.toNanos(), this.losses::add,
-					this.endedGrants::incrementAndGet);
+					() -> CLOCK_ORIGIN + cluster.nanoTime() + this.pause.toNanos(), this.losses::add);
 			this.session.subscribe(LOCK, this);
 			this.acquisitions.onStart(this.session.id());
 		}

@@ -63,7 +63,7 @@ public final class ContentCheck {
 
 	/**
 	 * The hashes of the keys' encodings that each session has checked, so that code which
-	 * closes a primitive after each use pays only once.
+	 * drops a primitive after each use pays only once.
 	 */
 	private static final Map<PrimitiveSession, Set<Integer>> checked = Collections.synchronizedMap(new WeakHashMap<>());
 

@@ -119,7 +119,7 @@ public final class EventFeed<L> {
 	}
 
 	/**
-	 * Keeps the subscription even without listeners, until the primitive is closed.
+	 * Keeps the subscription even without listeners, until the node is closed.
 	 * Called in the mailbox.
 	 * @param newKeeper called in the mailbox each time that events begin to come, after
 	 * some may have been missed
@@ -134,7 +134,10 @@ public final class EventFeed<L> {
 		}
 	}
 
-	private boolean isWanted() {
+	/**
+	 * Returns, in the mailbox, whether anything needs the events.
+	 */
+	public boolean isWanted() {
 		return !this.closed && (this.keeper != null || !this.listeners.isEmpty());
 	}
 

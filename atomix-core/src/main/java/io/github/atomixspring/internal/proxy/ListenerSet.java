@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +44,8 @@ public final class ListenerSet<L> {
 
 	private final String source;
 
+	private final @Nullable Mailbox mailbox;
+
 	private final List<Entry<L>> entries = new CopyOnWriteArrayList<>();
 
 	/**
@@ -50,8 +53,21 @@ public final class ListenerSet<L> {
 	 * @param source what the listeners listen to, for the log
 	 */
 	public ListenerSet(PrimitiveSession session, String source) {
+		this(session, source, null);
+	}
+
+	/**
+	 * Creates an empty set whose listeners keep their primitive in memory.
+	 * @param source what the listeners listen to, for the log
+	 * @param mailbox the mailbox of the primitive, or null if something else keeps it
+	 */
+	public ListenerSet(PrimitiveSession session, String source, @Nullable Mailbox mailbox) {
 		this.session = session;
 		this.source = source;
+		this.mailbox = mailbox;
+		if (mailbox != null) {
+			mailbox.retainWhile(() -> !isEmpty());
+		}
 	}
 
 	/**
@@ -62,7 +78,14 @@ public final class ListenerSet<L> {
 		Objects.requireNonNull(listener, "'listener' must not be null");
 		Entry<L> entry = new Entry<>(this, listener);
 		this.entries.add(entry);
+		changed();
 		return entry;
+	}
+
+	private void changed() {
+		if (this.mailbox != null) {
+			this.mailbox.reviewNeeds();
+		}
 	}
 
 	/**
@@ -196,6 +219,7 @@ public final class ListenerSet<L> {
 		public void close() {
 			this.closed = true;
 			this.set.entries.remove(this);
+			this.set.changed();
 		}
 
 	}

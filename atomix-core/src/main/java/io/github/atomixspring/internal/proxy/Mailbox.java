@@ -17,8 +17,11 @@
 package io.github.atomixspring.internal.proxy;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.Command;
@@ -36,6 +39,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the tasks of one primitive in order and without a lock. The state of the primitive
  * is touched by these tasks only.
+ * <p>
+ * After each task, the mailbox reports whether anything {@linkplain #retainWhile depends
+ * on} the primitive. It references the primitive, so that whatever can still reach the
+ * mailbox, such as a handle or a call in flight, keeps all of it in memory.
  */
 public final class Mailbox {
 
@@ -45,15 +52,61 @@ public final class Mailbox {
 
 	private final PrimitiveSession session;
 
+	private final Consumer<Boolean> retention;
+
+	private final List<BooleanSupplier> needs = new ArrayList<>(4);
+
 	public Mailbox(PrimitiveSession session) {
+		this(session, (needed) -> {
+		});
+	}
+
+	/**
+	 * Creates the mailbox of a primitive.
+	 * @param retention is told after each task whether the primitive is needed
+	 */
+	Mailbox(PrimitiveSession session, Consumer<Boolean> retention) {
 		this.session = session;
+		this.retention = retention;
+	}
+
+	/**
+	 * Keeps the primitive in memory while a condition holds, even if the application has
+	 * dropped it. Called while the primitive is constructed.
+	 * @param needed asked in the mailbox
+	 */
+	public void retainWhile(BooleanSupplier needed) {
+		this.needs.add(needed);
+	}
+
+	/**
+	 * Asks the conditions of {@link #retainWhile} again, after one has changed outside
+	 * the mailbox.
+	 */
+	void reviewNeeds() {
+		this.tasks.execute(this::reportNeeds);
+	}
+
+	private void reportNeeds() {
+		boolean needed = false;
+		for (int i = 0; i < this.needs.size() && !needed; i++) {
+			needed = this.needs.get(i).getAsBoolean();
+		}
+		this.retention.accept(needed);
 	}
 
 	/**
 	 * Runs a task after those that came before it.
 	 */
 	public void execute(Runnable task) {
-		this.tasks.execute(task);
+		this.tasks.execute(() -> {
+			try {
+				task.run();
+			}
+			finally {
+				reportNeeds();
+			}
+		});
 	}
 
 	/**

@@ -215,11 +215,6 @@ final class TestElection implements DistributedLeaderElection {
 	}
 
 	@Override
-	public void close() {
-		// It holds nothing on any cluster.
-	}
-
-	@Override
 	public void destroy() {
 		depose();
 	}
