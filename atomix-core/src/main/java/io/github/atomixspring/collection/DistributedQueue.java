@@ -85,15 +85,15 @@ import org.jspecify.annotations.Nullable;
  * <li>If the future is canceled, a late element returns to the queue. But if the answer
  * with the element is lost and the session ends, the element is gone without an
  * exception.
- * <li>If the queue object is closed, the method throws {@code PrimitiveClosedException},
- * unless an element was on its way.
+ * <li>If the node is closed, the method throws {@code PrimitiveClosedException}, unless
+ * an element was on its way.
  * <li>If the session expires, the method keeps waiting in the next session, or throws
  * {@code UnknownOutcomeException} if an answer was on its way.
  * </ul>
  *
  * <h2>Waiting for room</h2>
  * <p>
- * If the queue object is closed, {@code put} and {@code offer(element, timeout)} throw
+ * If the node is closed, {@code put} and {@code offer(element, timeout)} throw
  * {@code PrimitiveClosedException}, and the element was not put. If the session expires,
  * they throw {@code UnknownOutcomeException}, and the element may have been put.
  *

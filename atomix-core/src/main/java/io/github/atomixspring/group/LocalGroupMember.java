@@ -49,8 +49,8 @@ public interface LocalGroupMember {
 	/**
 	 * Returns whether this handle still represents a member. Returns false after the
 	 * member has left, was removed, or was taken over by another instance while this one
-	 * had no session, and after its group was destroyed or closed. Makes no call to the
-	 * cluster.
+	 * had no session, and after its group was destroyed or its node was closed. Makes no
+	 * call to the cluster.
 	 * @return whether it is a member, or about to join again
 	 */
 	boolean isMember();

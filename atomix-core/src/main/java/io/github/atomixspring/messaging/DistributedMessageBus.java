@@ -92,7 +92,7 @@ public interface DistributedMessageBus extends DistributedPrimitive {
 	 * @throws ConsumerFailedException if the handler threw an exception
 	 * @throws ConsumerLostException if the consumer ended without a reply
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the session of
-	 * this node was lost, or this object was closed, during the call
+	 * this node was lost, or the node was closed, during the call
 	 * @throws io.github.atomixspring.primitive.LimitExceededException if the message is
 	 * too large, or too many messages are waiting for a reply; it was not sent
 	 */

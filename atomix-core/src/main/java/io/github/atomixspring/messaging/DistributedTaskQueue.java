@@ -166,9 +166,9 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * @throws io.github.atomixspring.primitive.LimitExceededException as for
 	 * {@link #submit(Object)}
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the session of
-	 * this node was lost, this object was closed, the queue was destroyed, or the task
-	 * was deleted or moved to the dead-letter queue during the call. The task may have
-	 * been submitted, and may be processed
+	 * this node was lost, the node was closed, the queue was destroyed, or the task was
+	 * deleted or moved to the dead-letter queue during the call. The task may have been
+	 * submitted, and may be processed
 	 */
 	void submitAndAwait(T task) throws InterruptedException;
 

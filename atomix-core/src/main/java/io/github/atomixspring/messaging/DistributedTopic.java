@@ -62,8 +62,8 @@ public interface DistributedTopic<T> extends DistributedPrimitive {
 	 * @throws InterruptedException if the thread is interrupted. If that happens during
 	 * the wait, the message is still published
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the session of
-	 * this node was lost, or this object was closed, during the call. The message may
-	 * have been published and received
+	 * this node was lost, or the node was closed, during the call. The message may have
+	 * been published and received
 	 * @throws io.github.atomixspring.primitive.LimitExceededException if too many
 	 * publishers are already waiting on this topic; the message was not published
 	 */

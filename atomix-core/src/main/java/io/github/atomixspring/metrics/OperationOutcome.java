@@ -55,7 +55,7 @@ public enum OperationOutcome {
 	REJECTED,
 
 	/**
-	 * The primitive or the node was closed, or the caller canceled the operation.
+	 * The node was closed, or the caller canceled the operation.
 	 */
 	CANCELLED,
 

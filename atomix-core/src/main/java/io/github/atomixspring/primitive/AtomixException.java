@@ -43,8 +43,7 @@ import org.jspecify.annotations.Nullable;
  * <li>{@code ConfigurationMismatchException}: The primitive exists with other options,
  * such as with a default time to live where this instance has none. Use the same options
  * on all instances, apart from limits.
- * <li>{@code PrimitiveClosedException}: The primitive was closed, or the instance is
- * stopping. Get the primitive again.
+ * <li>{@code PrimitiveClosedException}: The instance is stopping or has stopped.
  * <li>{@code CodecException}: A key or value cannot be encoded or decoded as the declared
  * type. Other entries are not affected. Correct the type.
  * </ul>

@@ -29,9 +29,8 @@ import io.github.atomixspring.primitive.DistributedPrimitive;
  * <p>
  * As with {@link java.util.concurrent.CyclicBarrier}, either all parties pass or none
  * does. A party breaks the barrier for the others if, before the barrier trips, it is
- * interrupted, times out, is closed or loses its session. An instance that crashes
- * therefore breaks the barrier after its session timeout. The barrier stays broken until
- * {@link #reset()}.
+ * interrupted, times out or loses its session. An instance that crashes therefore breaks
+ * the barrier after its session timeout. The barrier stays broken until {@link #reset()}.
  * <p>
  * The cluster decides whether a party passed or broke the barrier: a wait that ends early
  * checks with the cluster, and passes if the barrier had already tripped. If the cluster

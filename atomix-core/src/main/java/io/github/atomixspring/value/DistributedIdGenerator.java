@@ -27,8 +27,8 @@ import io.github.atomixspring.primitive.DistributedPrimitive;
  * <p>
  * An instance fetches ids in ranges, and fetches the next range before the current one is
  * used up, so {@link #nextId()} rarely waits. The ids that are left when the instance
- * stops or this generator is closed are never used. Neither is a range whose response was
- * lost: another range is fetched instead, so the method never throws
+ * stops or this object is garbage collected are never used. Neither is a range whose
+ * response was lost: another range is fetched instead, so the method never throws
  * {@link io.github.atomixspring.primitive.UnknownOutcomeException}.
  * <p>
  * As long as its range has ids left, an instance returns them without calling the

@@ -119,8 +119,8 @@ public final class EventFeed<L> {
 	}
 
 	/**
-	 * Keeps the subscription even without listeners, until the node is closed.
-	 * Called in the mailbox.
+	 * Keeps the subscription even without listeners, until the node is closed. Called in
+	 * the mailbox.
 	 * @param newKeeper called in the mailbox each time that events begin to come, after
 	 * some may have been missed
 	 */

@@ -123,8 +123,10 @@ class ContentCheckTests {
 	void manySetsThatAreOpenedForEachUseAreCheckedOnlyOnce() {
 		FakeSession node = node();
 		int sets = 1500;
-		Runnable askEach = () -> IntStream.range(0, sets).forEach((customer) -> Collections.createSet(node, "wishes-" + customer,
-					SetOptions.of(Codecs.forType(Key.class)), NOTHING).contains(new Key("north", 7)));
+		Runnable askEach = () -> IntStream.range(0, sets)
+			.forEach((customer) -> Collections
+				.createSet(node, "wishes-" + customer, SetOptions.of(Codecs.forType(Key.class)), NOTHING)
+				.contains(new Key("north", 7)));
 		askEach.run();
 		int atFirstVisit = node.queried().size();
 		askEach.run();

@@ -29,8 +29,8 @@ public final class Declarations {
 	}
 
 	/**
-	 * {@linkplain Declarable#declare Declares} a primitive, unless it
-	 * is a mock or a stub.
+	 * {@linkplain Declarable#declare Declares} a primitive, unless it is a mock or a
+	 * stub.
 	 * @param prefix the prefix of its properties
 	 * @return the primitive
 	 */

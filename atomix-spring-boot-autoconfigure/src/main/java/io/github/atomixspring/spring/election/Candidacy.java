@@ -151,7 +151,7 @@ class Candidacy {
 					: this.election.isLeader(this.candidate);
 		}
 		catch (PrimitiveClosedException ex) {
-			// Closing the election has ended the candidacy.
+			// Closing the node has ended the candidacy.
 			return false;
 		}
 	}

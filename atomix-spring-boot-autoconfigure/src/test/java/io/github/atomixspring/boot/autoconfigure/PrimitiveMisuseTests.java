@@ -104,8 +104,7 @@ class PrimitiveMisuseTests {
 		SharedNode.contextRunner()
 			.withPropertyValues("atomix.maps.fetched.value-type=java.lang.String",
 					"atomix.maps.fetched.time-to-live=1h")
-			.run((context) -> assertThat(analyze(context).getAction()).contains("@Primitive")
-				.doesNotContain("256"));
+			.run((context) -> assertThat(analyze(context).getAction()).contains("@Primitive").doesNotContain("256"));
 		Reference.reachabilityFence(fetched);
 	}
 

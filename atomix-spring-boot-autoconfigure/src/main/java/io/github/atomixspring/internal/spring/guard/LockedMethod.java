@@ -222,8 +222,8 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 */
 	CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock) {
 		try (Registration waiting = this.entities.beforeWait(); Registration strict = strictUnlessSkipping()) {
-			return (this.lease != null)
-					? lock.async().tryLock(this.maxWait, this.lease) : lock.async().tryLock(this.maxWait);
+			return (this.lease != null) ? lock.async().tryLock(this.maxWait, this.lease)
+					: lock.async().tryLock(this.maxWait);
 		}
 	}
 
@@ -245,8 +245,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 
 	private static void unreleased(String lock, AtomixException ex) {
 		if (ex instanceof PrimitiveClosedException) {
-			throw new LockLostException(
-					"Lock '" + lock + "': was lost because its Atomix instance was closed");
+			throw new LockLostException("Lock '" + lock + "': was lost because its Atomix instance was closed");
 		}
 		logger.warn("The release of lock '" + lock + "' is not confirmed yet and continues in the background: " + ex);
 	}
