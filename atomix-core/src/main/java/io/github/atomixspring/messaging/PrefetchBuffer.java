@@ -22,9 +22,11 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +96,7 @@ final class PrefetchBuffer {
 	 */
 	private boolean finishes(Delivery delivery) {
 		boolean finished = false;
-		try {
+		try (Registration scope = CallerHolds.scope()) {
 			this.receiver.accept(delivery);
 			finished = delivery.ended().isDone() && !Thread.currentThread().isInterrupted();
 			return finished;

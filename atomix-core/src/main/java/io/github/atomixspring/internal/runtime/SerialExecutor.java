@@ -24,6 +24,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,7 +127,7 @@ public final class SerialExecutor implements Executor {
 	private void runAll() {
 		do {
 			Runnable task = this.tasks.poll();
-			try {
+			try (Registration scope = (this.forCallbacks) ? CallerHolds.scope() : null) {
 				if (task != null) {
 					task.run();
 				}

@@ -25,9 +25,11 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.spring.NonTransactionalEvents;
 import io.github.atomixspring.internal.spring.SafeLog;
 import io.github.atomixspring.internal.spring.election.listener.LeadershipListenerFailedEvent;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.event.AbstractLeadershipEvent;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import io.github.atomixspring.spring.event.LeadershipRevokedEvent;
@@ -153,7 +155,7 @@ class LeadershipEventPublisher implements Candidacy.TermListener {
 	}
 
 	private void publish(ApplicationEvent event) {
-		try {
+		try (Registration holds = CallerHolds.scope()) {
 			NonTransactionalEvents.publish(this.publisher, event);
 		}
 		catch (Exception | Error ex) {

@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.SafeLog;
@@ -197,7 +198,7 @@ class LeadershipListeners {
 		private @Nullable Throwable call(Leadership leadership, Consumer<Leadership> method, boolean logFailure) {
 			CompletableFuture<Void> ended = new CompletableFuture<>();
 			try (Registration timer = DelayedTasks.schedule(Schedulers.of(LeadershipListeners.this.node), BLOCKED_AFTER,
-					() -> reportUntil(ended))) {
+					() -> reportUntil(ended)); Registration holds = CallerHolds.scope()) {
 				if (!this.removed) {
 					method.accept(leadership);
 				}

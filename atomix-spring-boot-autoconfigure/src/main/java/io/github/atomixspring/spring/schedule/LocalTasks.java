@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.atomixspring.internal.spring.threads.ScopingScheduler;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.DirectFieldAccessor;
@@ -133,6 +134,9 @@ final class LocalTasks {
 		TaskScheduler scheduler = (configured != null) ? configured.getScheduler() : null;
 		if (scheduler instanceof Filter filter) {
 			scheduler = filter.delegate;
+		}
+		if (scheduler instanceof ScopingScheduler scopes) {
+			scheduler = scopes.delegate();
 		}
 		return (scheduler != null && scheduler.getClass() != TaskSchedulerRouter.class) ? scheduler : null;
 	}

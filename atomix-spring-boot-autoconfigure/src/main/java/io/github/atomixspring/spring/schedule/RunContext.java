@@ -21,9 +21,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
 import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.primitive.Registration;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +59,7 @@ record RunContext(RunExecutor executor, ObservationRegistry observations) {
 		AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 		try {
 			this.executor.execute(() -> {
-				try {
+				try (Registration holds = CallerHolds.scope()) {
 					run.scope().run(() -> {
 						observe(target.get(), method, call);
 						return null;

@@ -57,7 +57,7 @@ public final class SharedNode {
 			.withInitializer(initializer(node));
 	}
 
-	static ApplicationContextInitializer<ConfigurableApplicationContext> initializer(Atomix node) {
+	public static ApplicationContextInitializer<ConfigurableApplicationContext> initializer(Atomix node) {
 		Atomix running = mock(Atomix.class, AdditionalAnswers.delegatesTo(node));
 		willDoNothing().given(running).start();
 		willDoNothing().given(running).stop();

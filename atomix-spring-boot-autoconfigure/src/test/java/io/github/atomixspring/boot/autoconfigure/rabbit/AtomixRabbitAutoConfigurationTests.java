@@ -24,6 +24,7 @@ import com.rabbitmq.client.Channel;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.internal.spring.rabbit.AdviceInstaller;
 import io.github.atomixspring.internal.spring.rabbit.OutageAdvice;
+import io.github.atomixspring.internal.spring.threads.ListenerScopes;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.spring.lock.LockNotAcquiredException;
 import io.github.atomixspring.spring.rabbit.RabbitOutages;
@@ -235,7 +236,9 @@ class AtomixRabbitAutoConfigurationTests {
 	}
 
 	private static List<Advice> chainOf(Object container) {
-		return List.of((Advice[]) ReflectionTestUtils.getField(container, "adviceChain"));
+		return Stream.of((Advice[]) ReflectionTestUtils.getField(container, "adviceChain"))
+			.filter((advice) -> advice.getClass().getPackage() != ListenerScopes.class.getPackage())
+			.toList();
 	}
 
 	@EnableRabbit
