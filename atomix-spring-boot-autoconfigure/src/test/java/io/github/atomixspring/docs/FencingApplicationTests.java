@@ -71,7 +71,6 @@ class FencingApplicationTests {
 
 	private final ApplicationContextRunner runner = SharedNode.contextRunner()
 		.withConfiguration(AutoConfigurations.of(AtomixFencingAutoConfiguration.class))
-		.withPropertyValues("atomix.fencing.enabled=true")
 		.withBean("first", JdbcTransactionManager.class, () -> new JdbcTransactionManager(this.first.getDataSource()),
 				(bean) -> bean.setPrimary(true))
 		.withBean("second", JdbcTransactionManager.class, () -> new JdbcTransactionManager(this.second.getDataSource()))
@@ -80,7 +79,7 @@ class FencingApplicationTests {
 
 	@Test
 	void annotatedMethodsAreFenced() {
-		this.runner.run((context) -> {
+		this.runner.withPropertyValues("atomix.fencing.transaction-managers=first,second").run((context) -> {
 			Accounts accounts = context.getBean(Accounts.class);
 			accounts.deposit(1, 5);
 			assertThat(rows(this.first)).containsExactly("lock:account-1");
@@ -155,8 +154,8 @@ class FencingApplicationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "initialize-schema=never,CREATE TABLE", "transaction-managers=third,is not a transaction manager",
-			"table-name=a;b,atomix.fencing.table-name", "retention=7,less than an hour" })
+	@CsvSource({ "transaction-managers=third,is not a transaction manager", "table-name=a;b,atomix.fencing.table-name",
+			"retention=7,less than an hour" })
 	void whatCannotWorkFailsTheStart(String property, String message) {
 		this.runner.withPropertyValues("atomix.fencing." + property)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining(message));

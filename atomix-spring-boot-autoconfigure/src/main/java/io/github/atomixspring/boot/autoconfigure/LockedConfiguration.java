@@ -26,7 +26,6 @@ import io.github.atomixspring.spring.annotation.LockedBeanPostProcessor;
 import io.github.atomixspring.spring.annotation.RateLimitedBeanPostProcessor;
 import io.github.atomixspring.spring.limit.LimitObserver;
 import jakarta.persistence.EntityManagerFactory;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -54,21 +53,10 @@ class LockedConfiguration {
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static LockedBeanPostProcessor atomixLockedBeanPostProcessor(Environment environment, ObjectProvider<Atomix> atomix,
 			ObjectProvider<AtomixProperties> properties) {
-		warnOfManualLocksWithoutFencing(environment);
 		LockedBeanPostProcessor postProcessor = new LockedBeanPostProcessor(atomix::getObject,
 				() -> properties.getObject().getSession().getOperationTimeout());
 		postProcessor.setProxyTargetClass(ProxyKind.isTargetClass(environment));
 		return postProcessor;
-	}
-
-	// An explicit false is no mistake: a profile may turn fencing off.
-	private static void warnOfManualLocksWithoutFencing(Environment environment) {
-		if (Boolean.parseBoolean(environment.getProperty("atomix.fencing.manual-locks"))
-				&& !environment.containsProperty("atomix.fencing.enabled")) {
-			LogFactory.getLog(LockedConfiguration.class)
-				.warn("atomix.fencing.manual-locks=true has no effect, and no transaction is fenced. "
-						+ "Also set atomix.fencing.enabled=true");
-		}
 	}
 
 	@Bean

@@ -24,6 +24,7 @@ import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.internal.hold.Hold;
+import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.ReleasableHold;
 import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.internal.spring.work.WorkScope;
@@ -96,7 +97,11 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	public static void joinTransactions() {
 		Hold hold = CallerHolds.innermost();
 		Assert.state(hold != null, "No fence is bound to this thread");
-		FencedTransaction.join(of(hold));
+		if (Libraries.TRANSACTIONS) {
+			Fence fence = of(hold);
+			CheckedTransactions.join(fence);
+			FencedTransaction.join(fence);
+		}
 	}
 
 	private static Fence of(Hold hold) {

@@ -31,8 +31,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open transaction that may write, and the rows of fences that it has locked. Loads
- * without Spring's transactions on the class path.
+ * An open transaction that may write, and the rows of fences that it has locked.
  */
 final class FencedTransaction {
 
@@ -55,6 +54,8 @@ final class FencedTransaction {
 	private final Rows database;
 
 	private boolean connected;
+
+	private @Nullable Boolean hasTable;
 
 	private @Nullable String location;
 
@@ -118,7 +119,7 @@ final class FencedTransaction {
 			if (!this.connected) {
 				this.deferred.add(fence);
 			}
-			else if (!borrow(fence)) {
+			else if (hasTable() && !borrow(fence)) {
 				take(fence);
 			}
 			// Only with the row locked: whoever comes after this look waits for the end
@@ -130,6 +131,13 @@ final class FencedTransaction {
 			this.failure = ex;
 			throw ex;
 		}
+	}
+
+	private boolean hasTable() {
+		if (this.hasTable == null) {
+			this.hasTable = this.database.hasTable();
+		}
+		return this.hasTable;
 	}
 
 	// REQUIRES_NEW, or a second pool of the same database, would wait forever for a row
@@ -199,9 +207,11 @@ final class FencedTransaction {
 			throw (this.failure instanceof StaleTokenException) ? this.failure : new AtomixException(
 					"The transaction is rolled back: its fencing token could not be checked", this.failure);
 		}
-		this.borrowed.forEach((fence, lender) -> {
-			// The lender speaks last, so that an idle timeout ends this one first.
+		if (!this.borrowed.isEmpty()) {
+			// The lenders speak last, so that an idle timeout ends this one first.
 			this.database.flush();
+		}
+		this.borrowed.forEach((fence, lender) -> {
 			if (!lender.stillLocks(fence)) {
 				throw fence.stale("the suspended transaction that blocked later holders has failed");
 			}
@@ -234,6 +244,11 @@ final class FencedTransaction {
 		 * @return the data source that does, or null
 		 */
 		@Nullable Object routing();
+
+		/**
+		 * Returns whether there is a table, and fails if one is missing that is needed.
+		 */
+		boolean hasTable();
 
 		/**
 		 * Tells where the table is.

@@ -44,14 +44,6 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		@Nullable LazyRouting routing, @Nullable ForeignTokens foreignTokens) implements WorkTransactions.Fencing {
 
 	@Override
-	public void beforeBegin() {
-		// Before the transaction takes what may be the last connection of the pool.
-		if (!Fence.current().isEmpty() || !this.transactions.manualLocks().isEmpty()) {
-			this.table.prepare();
-		}
-	}
-
-	@Override
 	public void afterBegin(DefaultTransactionStatus status) {
 		if (status.isReadOnly()) {
 			return;
@@ -85,6 +77,12 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		@Override
 		public boolean isSuspended() {
 			return TransactionSynchronizationManager.getResource(source()) != this.resource;
+		}
+
+		@Override
+		public boolean hasTable() {
+			return (this.resource instanceof ConnectionHolder || this.table.isRequired())
+					&& this.table.isUsableBy(holder().getConnection());
 		}
 
 		@Override
@@ -124,8 +122,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 				return holder;
 			}
 			throw new IllegalStateException("The fenced transaction does not expose its JDBC connection. Give the "
-					+ "transaction manager the JpaDialect of your provider, or leave it out of "
-					+ "atomix.fencing.transaction-managers");
+					+ "transaction manager the JpaDialect of your provider, or set atomix.fencing.enabled: false");
 		}
 
 		@Override

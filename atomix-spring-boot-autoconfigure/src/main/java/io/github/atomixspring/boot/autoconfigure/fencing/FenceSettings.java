@@ -22,13 +22,20 @@ import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
 
+import com.zaxxer.hikari.HikariDataSource;
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixConnectionDetails;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
+import io.github.atomixspring.internal.spring.Libraries;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
+import org.springframework.boot.sql.init.DatabaseInitializationMode;
+import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 
 /**
  * The settings of the fence table, which fencing and {@code exactlyOnce} share.
@@ -41,13 +48,8 @@ record FenceSettings(AtomixFencingProperties properties, BeanFactory beans) {
 		AtomixProperties node = this.beans.getBean(AtomixProperties.class);
 		String cluster = Objects.requireNonNullElse(this.beans.getBean(AtomixConnectionDetails.class).getClusterName(),
 				node.getCluster().getName());
-		BooleanSupplier create = () -> switch (this.properties.getInitializeSchema()) {
-			case ALWAYS -> true;
-			case EMBEDDED ->
-				node.getRegistry().getJdbc().getInitializeSchema() == RegistryProperties.SchemaInitialization.ALWAYS
-						|| EmbeddedDatabaseConnection.isEmbedded(dataSource);
-			case NEVER -> false;
-		};
+		BooleanSupplier create = () -> alwaysCreates()
+				|| (createsIfEmbedded() && EmbeddedDatabaseConnection.isEmbedded(dataSource));
 		try {
 			return opener.open(dataSource, this.properties.getTableName().strip(), cluster, create);
 		}
@@ -55,6 +57,41 @@ record FenceSettings(AtomixFencingProperties properties, BeanFactory beans) {
 			throw new InvalidConfigurationException("atomix.fencing.table-name", this.properties.getTableName(),
 					String.valueOf(ex.getMessage()), "Correct the name or leave it out");
 		}
+	}
+
+	/**
+	 * Returns, without connecting, whether the table is to be created. A transaction that
+	 * misses it would need a second connection for that, which a small pool lacks.
+	 */
+	boolean createsAtStartup(DataSource dataSource) {
+		return alwaysCreates() || (createsIfEmbedded() && (dataSource instanceof EmbeddedDatabase
+				|| String.valueOf(urlOf(dataSource)).startsWith("jdbc:h2:mem:")));
+	}
+
+	private static @Nullable String urlOf(DataSource dataSource) {
+		if (dataSource instanceof AbstractDriverBasedDataSource plain) {
+			return plain.getUrl();
+		}
+		return (Libraries.HIKARI && dataSource instanceof HikariDataSource pool) ? pool.getJdbcUrl() : null;
+	}
+
+	private boolean alwaysCreates() {
+		return this.properties.getInitializeSchema() == DatabaseInitializationMode.ALWAYS
+				|| (createsIfEmbedded() && this.beans.getBean(AtomixProperties.class)
+					.getRegistry()
+					.getJdbc()
+					.getInitializeSchema() == RegistryProperties.SchemaInitialization.ALWAYS);
+	}
+
+	private boolean createsIfEmbedded() {
+		return this.properties.getInitializeSchema() == DatabaseInitializationMode.EMBEDDED;
+	}
+
+	boolean hasJdbcRegistry() {
+		// A test replaces the registry of its application with connection details.
+		Atomix node = this.beans.getBeanProvider(Atomix.class).getIfUnique();
+		return this.beans.getBean(AtomixProperties.class).getCluster().getRegistry() == RegistryProperties.Type.JDBC
+				&& node != null && node.registryStatus().isPresent();
 	}
 
 	Duration retention() {

@@ -80,7 +80,7 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 	 * the binder also understands "yes" and ignores white space.
 	 */
 	private static final Pattern SWITCH = Pattern
-		.compile("atomix\\.(?!(ssl|config)\\.enabled)(.+\\.)?(enabled|register)");
+		.compile("atomix\\.(?!(ssl|config|fencing)\\.enabled)(.+\\.)?(enabled|register)");
 
 	/**
 	 * The properties that say where data is kept. The binder leaves a placeholder that it

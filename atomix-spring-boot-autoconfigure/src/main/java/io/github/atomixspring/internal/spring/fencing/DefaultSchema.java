@@ -71,20 +71,40 @@ record DefaultSchema(FenceDialect dialect, String name, String table) {
 			// A statement that fails would abort the transaction.
 			case POSTGRESQL -> query(connection, "SELECT TO_REGCLASS('" + this.table + "')") == null;
 			// Its driver logs a warning for each statement that fails.
-			case MARIADB -> query(connection, "SELECT TABLE_NAME FROM information_schema.TABLES"
-					+ " WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '" + this.table + "'") == null;
-			case MYSQL, H2 -> isReadRefused(connection);
+			case MARIADB -> !isListed(connection, "DATABASE()", this.table);
+			case MYSQL, H2 -> isReadRefused(connection, this.table);
 		};
 	}
 
-	private boolean isReadRefused(Connection connection) throws SQLException {
+	/**
+	 * Returns whether a connection sees a table, and may lock its rows. That is not so
+	 * for a user who may only read, or on a standby.
+	 */
+	static boolean isWritable(Connection connection, FenceDialect dialect, String table) throws SQLException {
+		int dot = table.lastIndexOf('.');
+		return switch (dialect) {
+			case POSTGRESQL -> query(connection, "SELECT 1 WHERE HAS_TABLE_PRIVILEGE(TO_REGCLASS('" + table
+					+ "'), 'INSERT') AND CURRENT_SETTING('transaction_read_only') = 'off'") != null;
+			case MARIADB -> isListed(connection, (dot < 0) ? "DATABASE()" : "'" + table.substring(0, dot) + "'",
+					table.substring(dot + 1)) && !isReadRefused(connection, table);
+			case MYSQL, H2 -> !isReadRefused(connection, table);
+		};
+	}
+
+	private static boolean isListed(Connection connection, String schemaSql, String table) throws SQLException {
+		return query(connection, "SELECT TABLE_NAME FROM information_schema.TABLES WHERE TABLE_SCHEMA = " + schemaSql
+				+ " AND TABLE_NAME = '" + table + "'") != null;
+	}
+
+	private static boolean isReadRefused(Connection connection, String table) throws SQLException {
 		try {
 			// A plain read could begin a snapshot before the row is locked.
-			query(connection, "SELECT NAME FROM " + this.table + " WHERE 1 = 0 FOR UPDATE");
+			query(connection, "SELECT NAME FROM " + table + " WHERE 1 = 0 FOR UPDATE");
 			return false;
 		}
 		catch (SQLException ex) {
-			if (SqlDialect.isAccessRuleViolation(ex)) {
+			if (SqlDialect.isAccessRuleViolation(ex) || SqlDialect.isMissingTable(ex)
+					|| SqlDialect.READ_ONLY_STATE.equals(ex.getSQLState())) {
 				return true;
 			}
 			throw ex;

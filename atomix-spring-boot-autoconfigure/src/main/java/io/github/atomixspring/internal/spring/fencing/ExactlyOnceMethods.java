@@ -173,7 +173,7 @@ public final class ExactlyOnceMethods implements ExactlyOnceSupport, DisposableB
 				throw refusal.apply("its DataSource routes to several databases", DataSourceProxies.READ_REPLICA_ADVICE
 						+ ". Otherwise name a transaction manager for one database in @Transactional");
 			}
-			FenceDatabase.prepareAtStartup(database::dialect);
+			FenceDatabase.prepareAtStartup(database::prepare);
 		}
 		catch (SQLException | IllegalStateException ex) {
 			RuntimeException failure = refusal.apply("its database is not ready for that. " + ex.getMessage(),

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.spring.fencing;
 
 import java.util.List;
+import java.util.Optional;
 
 import io.github.atomixspring.internal.jdbc.SqlDialect;
 
@@ -46,13 +47,17 @@ public enum FenceDialect {
 	}
 
 	static FenceDialect of(String product) {
+		return find(product).orElseThrow(() -> new UnsupportedException(product));
+	}
+
+	static Optional<FenceDialect> find(String product) {
 		return SqlDialect.find(product).map((dialect) -> switch (dialect) {
 			case POSTGRESQL -> POSTGRESQL;
 			case MYSQL -> MYSQL;
 			case MARIADB -> MARIADB;
 			case H2 -> H2;
 			case ORACLE, SQLSERVER -> null;
-		}).orElseThrow(() -> new UnsupportedException(product));
+		});
 	}
 
 	SqlDialect sql() {
@@ -127,7 +132,7 @@ public enum FenceDialect {
 		return quote + identifier.replace(quote, quote + quote) + quote;
 	}
 
-	private boolean isMySql() {
+	public boolean isMySql() {
 		return this == MYSQL || this == MARIADB;
 	}
 
@@ -135,7 +140,7 @@ public enum FenceDialect {
 	 * Tells an unsupported database from a failure of its data source.
 	 */
 	@SuppressWarnings("serial")
-	static final class UnsupportedException extends IllegalStateException {
+	public static final class UnsupportedException extends IllegalStateException {
 
 		UnsupportedException(String product) {
 			super("Fencing supports PostgreSQL, MySQL, MariaDB and H2, not " + product);

@@ -64,6 +64,8 @@ final class OpenTransaction {
 
 	private @Nullable Runnable lastWrite;
 
+	private WorkTransactions.@Nullable Check check;
+
 	/**
 	 * Creates a transaction.
 	 * @param watchdogs one for each of its connections
@@ -101,6 +103,14 @@ final class OpenTransaction {
 
 	void endWith(Runnable write) {
 		this.lastWrite = write;
+	}
+
+	WorkTransactions.@Nullable Check check() {
+		return this.check;
+	}
+
+	void checkWith(WorkTransactions.Check check) {
+		this.check = check;
 	}
 
 	void rollBackFor(Reason reason) {

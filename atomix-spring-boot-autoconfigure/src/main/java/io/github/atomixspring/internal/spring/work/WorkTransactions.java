@@ -20,7 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.hold.Hold;
@@ -51,7 +52,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 
 	private final AbstractPlatformTransactionManager manager;
 
-	private final List<Fencing> fencing = new CopyOnWriteArrayList<>();
+	private final Set<Fencing> fencing = new CopyOnWriteArraySet<>();
 
 	private volatile Supplier<List<Hold>> manualLocks = List::of;
 
@@ -161,22 +162,30 @@ public final class WorkTransactions implements TransactionExecutionListener {
 	@Override
 	public void beforeCommit(TransactionExecution execution) {
 		find(execution).ifPresent((transaction) -> {
+			Check check = transaction.check();
+			if (check != null) {
+				beforeTheCommit(check::beforeCommit);
+			}
 			WorkThread.current().beforeCommit(transaction);
 			Runnable lastWrite = transaction.lastWrite();
 			if (lastWrite != null) {
-				finish((TransactionStatus) execution, lastWrite);
+				beforeTheCommit(() -> finish((TransactionStatus) execution, lastWrite));
 			}
 		});
 	}
 
 	private void finish(TransactionStatus status, Runnable lastWrite) {
-		try {
+		requireNoRollback(status);
+		// The callbacks of entities are the application's code too.
+		UnflushedChanges.followWith(this.manager, status, () -> {
 			requireNoRollback(status);
-			// The callbacks of entities are the application's code too.
-			UnflushedChanges.followWith(this.manager, status, () -> {
-				requireNoRollback(status);
-				lastWrite.run();
-			});
+			lastWrite.run();
+		});
+	}
+
+	private static void beforeTheCommit(Runnable step) {
+		try {
+			step.run();
 		}
 		catch (TransactionException ex) {
 			// The manager would take it for a failed commit, and not roll back.
@@ -196,6 +205,13 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		innermost().endWith(write);
 	}
 
+	/**
+	 * Lets a check decide whether the innermost transaction may commit.
+	 */
+	public void checkWith(Check check) {
+		innermost().checkWith(check);
+	}
+
 	public boolean hasLastWrite() {
 		return innermost().lastWrite() != null;
 	}
@@ -206,12 +222,22 @@ public final class WorkTransactions implements TransactionExecutionListener {
 
 	@Override
 	public void afterCommit(TransactionExecution execution, @Nullable Throwable failure) {
-		find(execution).ifPresent((transaction) -> WorkThread.current().completed(transaction, failure == null));
+		completed(execution, failure == null, failure);
 	}
 
 	@Override
 	public void afterRollback(TransactionExecution execution, @Nullable Throwable failure) {
-		find(execution).ifPresent((transaction) -> WorkThread.current().completed(transaction, false));
+		completed(execution, false, failure);
+	}
+
+	private static void completed(TransactionExecution execution, boolean committed, @Nullable Throwable failure) {
+		find(execution).ifPresent((transaction) -> {
+			WorkThread.current().completed(transaction, committed);
+			Check check = transaction.check();
+			if (check != null && !committed) {
+				check.afterFailure(failure);
+			}
+		});
 	}
 
 	private static Optional<OpenTransaction> find(TransactionExecution execution) {
@@ -263,14 +289,35 @@ public final class WorkTransactions implements TransactionExecutionListener {
 	 */
 	public interface Fencing {
 
-		void beforeBegin();
+		default void beforeBegin() {
+		}
 
 		void afterBegin(DefaultTransactionStatus status);
 
 		/**
 		 * Takes the rows that a transaction would need now, and frees them again.
 		 */
-		void probe();
+		default void probe() {
+		}
+
+	}
+
+	/**
+	 * What fencing adds to the end of a transaction.
+	 */
+	public interface Check {
+
+		/**
+		 * Runs after the application's callbacks. If it throws, the transaction is rolled
+		 * back.
+		 */
+		void beforeCommit();
+
+		/**
+		 * Runs if the transaction has not committed. The caller gets what it throws.
+		 * @param failure that of the commit or the rollback itself, or null
+		 */
+		void afterFailure(@Nullable Throwable failure);
 
 	}
 
