@@ -16,10 +16,8 @@
 
 package com.example.library;
 
-import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
-import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 
@@ -29,15 +27,7 @@ import io.github.atomixspring.spring.schedule.ClusterScheduled;
 public class LibraryWork {
 
 	@Locked("library")
-	void locked() {
-	}
-
-	@LeaderOnly("library")
-	void leaderOnly() {
-	}
-
-	@RateLimited(name = "library", limit = 1, period = "1h")
-	void limited() {
+	public void locked() {
 	}
 
 	@TaskListener("library")

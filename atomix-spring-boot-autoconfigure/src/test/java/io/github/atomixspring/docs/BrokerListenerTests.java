@@ -23,15 +23,12 @@ import java.util.stream.IntStream;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.boot.autoconfigure.limit.AtomixLimitsAutoConfiguration;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit;
-import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
 import io.github.atomixspring.spring.annotation.OnLeadershipRevoked;
 import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.annotation.RateLimited;
 import jakarta.jms.ConnectionFactory;
-import jakarta.jms.Message;
-import jakarta.jms.MessageListener;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.broker.BrokerService;
 import org.junit.jupiter.api.Tag;
@@ -62,17 +59,6 @@ import static org.awaitility.Awaitility.await;
 class BrokerListenerTests {
 
 	private final ConnectionFactory connections = new ActiveMQConnectionFactory("vm://shop?create=false");
-
-	@Test
-	void leaderOnlyOnAListenerIsReported(CapturedOutput output) {
-		TestAtomix.create().contextRunner().withBean(Lossy.class).run((context) -> {
-			assertThat(context).hasNotFailed();
-			assertThat(output.getAll().lines().filter((line) -> line.contains("@OnLeadershipGranted")))
-				.satisfiesExactlyInAnyOrder((line) -> assertThat(line).contains("Lossy.single", "@JmsListener"),
-						(line) -> assertThat(line).contains("Lossy.repeated", "@JmsListener"),
-						(line) -> assertThat(line).contains("Lossy.onMessage", "MessageListener"));
-		});
-	}
 
 	@Test
 	void lockOrLimitThatGivesUpSoonIsReported(CapturedOutput output) {
@@ -215,27 +201,6 @@ class BrokerListenerTests {
 		@KafkaListener(topics = "orders")
 		@ClusterConcurrencyLimit(name = "a", limit = 1)
 		void waitingConcurrency(String order) {
-		}
-
-	}
-
-	@LeaderOnly
-	static class Lossy implements MessageListener {
-
-		@JmsListener(destination = "orders")
-		void single(String order) {
-		}
-
-		@JmsListener(destination = "orders")
-		@JmsListener(destination = "returns")
-		void repeated(String order) {
-		}
-
-		@Override
-		public void onMessage(Message message) {
-		}
-
-		void unrelated(String order) {
 		}
 
 	}

@@ -31,10 +31,10 @@ import org.springframework.util.ClassUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The tables of limits are made from constants of the core, and from the first paragraph
- * of their Javadoc. The page names each as {@code net.Connection#MAX_FRAME_BYTES bytes},
- * without a unit for a count or a {@link Duration}. With {@code -Ddocs.update} the test
- * writes the tables.
+ * The tables of limits are made from constants, and from the first paragraph of their
+ * Javadoc. The page names each as {@code net.Connection#MAX_FRAME_BYTES bytes}, without a
+ * unit for a count or a {@link Duration}. With {@code -Ddocs.update} the test writes the
+ * tables.
  */
 @Tag("full-length")
 class LimitsPageTests {
@@ -43,7 +43,9 @@ class LimitsPageTests {
 
 	private static final int MIB = 1 << 20;
 
-	private final FieldComments comments = new FieldComments("atomix-core");
+	private final FieldComments core = new FieldComments("atomix-core");
+
+	private final FieldComments spring = new FieldComments("atomix-spring-boot-autoconfigure");
 
 	@Test
 	void tablesAreThoseOfTheConstants() throws IOException {
@@ -60,7 +62,8 @@ class LimitsPageTests {
 		Class<?> type = ClassUtils.resolveClassName("io.github.atomixspring.internal." + parts[0], null);
 		String field = parts[1];
 		String unit = (parts.length > 2) ? parts[2] : "";
-		String meaning = this.comments.of(type, field).split(" <p> ")[0].replaceAll("\\{@code ([^}]+)}", "`$1`");
+		FieldComments comments = (constant.startsWith("spring.")) ? this.spring : this.core;
+		String meaning = comments.of(type, field).split(" <p> ")[0].replaceAll("\\{@code ([^}]+)}", "`$1`");
 		assertThat(meaning).as("the Javadoc of %s", constant).doesNotContain("{@");
 		return "| " + meaning + " | " + format(ReflectionTestUtils.getField(type, field), unit) + " |";
 	}

@@ -49,7 +49,7 @@ public final class ProxyMethods {
 		return unreachable;
 	}
 
-	public static String warning(String place) {
+	private static String warning(String place) {
 		return place + " cannot be overridden by the proxy of its bean, so it finds null in the bean's fields, and "
 				+ "gets no transaction, lock or other advice. Make it public and not final, which in Kotlin is 'open'. "
 				+ "Its calls of the bean's other methods then bypass the proxy, so give it their @Transactional or "

@@ -96,18 +96,27 @@ final class BrokerListeners {
 	 * Returns the name of the annotation or interface that makes a method a listener.
 	 */
 	static Optional<String> find(Method method) {
-		// A listener annotation on the class applies to methods that can take a message.
-		Stream<AnnotatedElement> places = (method.getParameterCount() > 0)
-				? Stream.of(method, method.getDeclaringClass()) : Stream.of(method);
-		Stream<Class<?>> annotations = places
-			.flatMap((place) -> MergedAnnotations.from(place, SearchStrategy.TYPE_HIERARCHY).stream())
-			.map(MergedAnnotation::getType);
+		// A listener annotation on the class applies to the methods that are marked as
+		// its handlers. If there are none, it can apply to any that takes a message.
+		boolean mayHandle = method.getParameterCount() > 0 && Stream.of(method.getDeclaringClass().getDeclaredMethods())
+			.flatMap(BrokerListeners::annotationsOf)
+			.noneMatch((type) -> isListener(type) && type.getName().endsWith("Handler"));
+		Stream<Class<?>> annotations = Stream.concat(annotationsOf(method),
+				(mayHandle) ? annotationsOf(method.getDeclaringClass()) : Stream.empty());
 		Stream<Class<?>> interfaces = (method.getName().startsWith("onMessage"))
 				? Stream.of(ClassUtils.getAllInterfacesForClass(method.getDeclaringClass())) : Stream.empty();
 		return Stream.concat(annotations, interfaces)
-			.filter((type) -> BROKER_LISTENER.matcher(type.getName()).matches())
+			.filter(BrokerListeners::isListener)
 			.map((type) -> ((type.isAnnotation()) ? "@" : "") + type.getSimpleName())
 			.findFirst();
+	}
+
+	private static Stream<Class<?>> annotationsOf(AnnotatedElement place) {
+		return MergedAnnotations.from(place, SearchStrategy.TYPE_HIERARCHY).stream().map(MergedAnnotation::getType);
+	}
+
+	private static boolean isListener(Class<?> type) {
+		return BROKER_LISTENER.matcher(type.getName()).matches();
 	}
 
 }

@@ -53,7 +53,7 @@ import org.springframework.core.Ordered;
 @SuppressWarnings("serial")
 public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Locked, LockedMethod> {
 
-	private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 2;
+	private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 3;
 
 	private final Supplier<Duration> defaultMaxWait;
 

@@ -22,8 +22,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.guard.GuardAdvisor;
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.GuardedMethods;
 import io.github.atomixspring.internal.spring.guard.LimitBypass;
@@ -33,23 +35,30 @@ import io.github.atomixspring.spring.limit.LimitObserver;
 import io.github.atomixspring.spring.limit.NameBudget;
 import io.github.atomixspring.spring.limit.Rate;
 import io.github.atomixspring.spring.limit.RateLimiter;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.Pointcut;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.Pointcuts;
 import org.springframework.core.Ordered;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Applies {@link RateLimited @RateLimited}. The permit is acquired after locks and
- * concurrency limits, because calls that already had their permits while they waited for
- * those would then run in a burst.
+ * Applies {@link RateLimited @RateLimited}. A call reserves its permit before it waits
+ * for locks and concurrency limits, so that a caller who is over the limit occupies no
+ * thread. It uses the permit behind them, since calls that have waited would otherwise
+ * run in a burst.
  *
  * @since 0.1.0
  */
 @SuppressWarnings("serial")
 public class RateLimitedBeanPostProcessor extends AbstractLimitBeanPostProcessor<RateLimited, RateLimitedMethod> {
 
-	private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 4;
+	private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 2;
 
 	private final Map<LimiterKey, RateLimiter> limiters = new ConcurrentHashMap<>();
 
@@ -68,6 +77,28 @@ public class RateLimitedBeanPostProcessor extends AbstractLimitBeanPostProcessor
 		super(new GuardedMethods<>(RateLimited.class, RateLimited::otherwise, void.class), ORDER);
 		this.atomix = atomix;
 		this.observer = observer;
+	}
+
+	// The guards that a proxy has by now are those of locks and concurrency limits.
+	@Override
+	void insertGuard(Advised advised) {
+		List<GuardAdvisor> waits = Stream.of(advised.getAdvisors())
+			.filter(GuardAdvisor.class::isInstance)
+			.map(GuardAdvisor.class::cast)
+			.toList();
+		if (waits.isEmpty()) {
+			super.insertGuard(advised);
+			return;
+		}
+		Pointcut waiting = waits.stream().map(GuardAdvisor::getPointcut).reduce(Pointcuts::union).orElseThrow();
+		advised.addAdvisor(advised.indexOf(waits.get(waits.size() - 1)) + 1, guard());
+		advised.addAdvisor(advised.indexOf(waits.get(0)), new DefaultPointcutAdvisor(
+				Pointcuts.intersection(guard().getPointcut(), waiting), (MethodInterceptor) this::reserve));
+	}
+
+	private @Nullable Object reserve(MethodInvocation invocation) throws Throwable {
+		List<RateLimitedMethod> chain = chain(invocation);
+		return (chain.isEmpty()) ? invocation.proceed() : chain.get(0).reserve((ProxyMethodInvocation) invocation);
 	}
 
 	@Override

@@ -28,8 +28,18 @@
  * do. Such mistakes include annotations on private, static or final methods, and in final
  * classes such as records. They also include names, durations, parameters and return
  * types that cannot work.
- * <li>A proxy cannot intercept a package-private method that is inherited from another
- * package. An annotation on it has no effect, and logs a warning at startup.
+ * <li>The startup also fails for other methods that the proxy cannot reach: a
+ * package-private method that is inherited from another package, a method that a proxy of
+ * interfaces does not have, and a callback such as {@code @PostConstruct}.
+ * <li>A guard ends when the method has returned, or when its future or reactive type has
+ * ended. The startup fails if the result would do its work after that, as a
+ * {@code Callable}, {@code DeferredResult}, {@code SseEmitter},
+ * {@code StreamingResponseBody}, {@code Stream}, {@code Iterator} or {@code Supplier}
+ * does. That includes such a type, a future or a reactive type inside another result,
+ * such as a {@code ResponseEntity}. Annotate the method that does the work instead.
+ * {@code @RateLimited} only counts calls, so it accepts these results.
+ * <li>An expression sees the names of the parameters in the bean's class. The startup
+ * fails if an interface with the annotation uses such a name for another parameter.
  * <li>A duration without a unit means milliseconds, and logs a warning at startup.
  * <li>Expressions in names also see beans and the environment, as in
  * <code>"reports-#{environment['spring.application.name']}"</code>.
@@ -45,6 +55,9 @@
  * <li>With method security: A denied call does not ask for the lock.
  * <li>{@code @LeaderOnly} and {@code @Locked}: Only the leader asks for the lock. It may
  * have lost the leadership by the time it gets the lock.
+ * <li>{@code @RateLimited} and {@code @Locked} or {@code @ClusterConcurrencyLimit}: A
+ * call that is over the rate limit is rejected before it waits for the others. A call
+ * that the others reject gives its permit back.
  * <li>{@code @Locked} and {@code @Cacheable}: The cache is read under the lock, so even a
  * cache hit waits. A skipped call caches nothing.
  * <li>A limit and {@code @Cacheable}: A cache hit takes a permit too, so the cache cannot

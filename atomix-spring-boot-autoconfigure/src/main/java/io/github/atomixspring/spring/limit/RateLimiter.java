@@ -18,11 +18,11 @@ package io.github.atomixspring.spring.limit;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -67,6 +67,9 @@ public final class RateLimiter {
 	private static final long HEAP_PER_CACHE = 10_000;
 
 	private static final int POLLS_PER_PERIOD = 40;
+
+	/** A permit that has waited for less than this part of the period is not renewed. */
+	private static final int FRESH_PART = 20;
 
 	private static final long MIN_PAUSE = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -164,6 +167,28 @@ public final class RateLimiter {
 	 * Canceling it ends the wait
 	 */
 	public CompletableFuture<RateReservation> reserve(String name, Duration maxWait) {
+		return reserve(name, maxWait, null);
+	}
+
+	/**
+	 * Makes a permit count from now on, for a call that has waited for something else
+	 * since it {@linkplain #reserve reserved} the permit. Without this, calls that have
+	 * waited can run in a burst. A permit that is older than 5% of the period is
+	 * exchanged for a new one, which the limit may refuse.
+	 * @param name the name of the limit that granted the permit
+	 * @param reservation the reservation, which no longer has its permit afterward
+	 * @param maxWait the maximum time to wait while the limit is reached
+	 * @return a future of the new reservation, as from {@link #reserve}
+	 */
+	public CompletableFuture<RateReservation> renew(String name, RateReservation reservation, Duration maxWait) {
+		RateReservation.Permit permit = reservation.take();
+		return (permit != null && this.scheduler.nanoTime() - permit.granted() < this.period / FRESH_PART)
+				? CompletableFuture.completedFuture(new RateReservation(RateDecision.PERMITTED, permit))
+				: reserve(name, maxWait, permit);
+	}
+
+	private CompletableFuture<RateReservation> reserve(String name, Duration maxWait,
+			RateReservation.@Nullable Permit old) {
 		Assert.hasText(name, "'name' must not be blank");
 		Assert.isTrue(!maxWait.isNegative(), "'maxWait' must not be negative");
 		long key = this.window.key(name);
@@ -173,6 +198,9 @@ public final class RateLimiter {
 		synchronized (this.caches) {
 			sweep();
 			cache = this.caches.computeIfAbsent(key, PermitCache::new);
+			if (old != null) {
+				giveBack(cache, old.fetched(), false);
+			}
 			RateReservation permit = (cache.waiters.isEmpty()) ? poll(cache) : null;
 			if (permit != null) {
 				return CompletableFuture.completedFuture(permit);
@@ -180,7 +208,14 @@ public final class RateLimiter {
 			if (maxWait.isZero() && isKnownEmpty(cache)) {
 				return CompletableFuture.completedFuture(new RateReservation(cache.decision, null));
 			}
-			cache.waiters.add(waiter);
+			if (old != null) {
+				// The room that the old permit leaves is for this call.
+				waiter.awaitsNextRefill = cache.refilling;
+				cache.waiters.addFirst(waiter);
+			}
+			else {
+				cache.waiters.add(waiter);
+			}
 			first = !cache.refilling;
 			cache.refilling = true;
 		}
@@ -206,20 +241,20 @@ public final class RateLimiter {
 		synchronized (this.caches) {
 			PermitCache cache = this.caches.get(key);
 			if (cache != null && cache.granted > 0) {
-				giveBack(cache, cache.lastGrantFetched);
+				giveBack(cache, cache.lastGrantFetched, true);
 				cache.lastGrantFetched = cache.oldestGrantFetched;
 			}
 		}
 	}
 
-	private void giveBack(PermitCache cache, long fetched) {
+	private void giveBack(PermitCache cache, long fetched, boolean reusable) {
 		synchronized (this.caches) {
 			if (cache.returned == null) {
 				cache.returned = new ReturnedPermits(this.window, cache.key, this.period, this.blockSize,
 						this.scheduler, () -> forgetRejection(cache));
 			}
 			cache.granted--;
-			if (!cache.returned.add(fetched)) {
+			if (!cache.returned.add(fetched, reusable)) {
 				forgetRejection(cache);
 			}
 		}
@@ -253,7 +288,8 @@ public final class RateLimiter {
 		}
 		cache.granted++;
 		cache.lastGrantFetched = fetched;
-		return new RateReservation(RateDecision.PERMITTED, () -> giveBack(cache, fetched));
+		return new RateReservation(RateDecision.PERMITTED,
+				new RateReservation.Permit(fetched, this.scheduler.nanoTime(), () -> giveBack(cache, fetched, true)));
 	}
 
 	private boolean isKnownEmpty(PermitCache cache) {
@@ -363,9 +399,10 @@ public final class RateLimiter {
 			if (block.permits() == 0) {
 				RateReservation rejection = new RateReservation(block.decision(), null);
 				cache.waiters.stream()
-					.filter((waiter) -> !waiter.keepsWaiting)
+					.filter((waiter) -> !waiter.keepsWaiting && !waiter.awaitsNextRefill)
 					.forEach((waiter) -> answered.put(waiter, rejection));
-				cache.waiters.removeIf((waiter) -> !waiter.keepsWaiting);
+				cache.waiters.removeIf(answered::containsKey);
+				cache.waiters.forEach((waiter) -> waiter.awaitsNextRefill = false);
 			}
 			// Nobody needs the block if its callers are gone, or have got returned
 			// permits.
@@ -413,7 +450,7 @@ public final class RateLimiter {
 	 */
 	private static final class PermitCache {
 
-		private final Queue<Waiter> waiters = new ArrayDeque<>(1);
+		private final Deque<Waiter> waiters = new ArrayDeque<>(1);
 
 		private final long key;
 
@@ -460,6 +497,11 @@ public final class RateLimiter {
 
 		/** Whether it goes on waiting when the cluster has no permit. */
 		private boolean keepsWaiting;
+
+		/**
+		 * Whether the running request may have missed the permit that it has returned.
+		 */
+		private boolean awaitsNextRefill;
 
 		Waiter(boolean keepsWaiting) {
 			this.keepsWaiting = keepsWaiting;

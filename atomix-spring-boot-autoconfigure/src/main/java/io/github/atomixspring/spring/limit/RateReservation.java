@@ -30,11 +30,11 @@ public final class RateReservation {
 
 	private final RateDecision decision;
 
-	private final AtomicReference<@Nullable Runnable> undo;
+	private final AtomicReference<@Nullable Permit> permit;
 
-	RateReservation(RateDecision decision, @Nullable Runnable undo) {
+	RateReservation(RateDecision decision, @Nullable Permit permit) {
 		this.decision = decision;
-		this.undo = new AtomicReference<>(undo);
+		this.permit = new AtomicReference<>(permit);
 	}
 
 	/**
@@ -52,10 +52,27 @@ public final class RateReservation {
 	 * the permit may count as used.
 	 */
 	public void giveBack() {
-		Runnable action = this.undo.getAndSet(null);
-		if (action != null) {
-			action.run();
+		Permit unused = take();
+		if (unused != null) {
+			unused.giveBack().run();
 		}
+	}
+
+	/**
+	 * Takes the permit out of this reservation, if it has one.
+	 */
+	@Nullable Permit take() {
+		return this.permit.getAndSet(null);
+	}
+
+	/**
+	 * A permit that a limiter has granted.
+	 *
+	 * @param fetched when it was requested from the cluster, in monotonic time
+	 * @param granted when the call got it, in monotonic time
+	 */
+	record Permit(long fetched, long granted, Runnable giveBack) {
+
 	}
 
 }

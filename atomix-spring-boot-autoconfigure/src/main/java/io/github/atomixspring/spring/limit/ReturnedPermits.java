@@ -84,11 +84,12 @@ final class ReturnedPermits {
 
 	/**
 	 * Adds a permit.
+	 * @param reusable whether another call may use it here
 	 * @return false if it has to go back to the cluster before a call can use it
 	 */
-	synchronized boolean add(long fetched) {
+	synchronized boolean add(long fetched, boolean reusable) {
 		this.lastAdded = this.scheduler.nanoTime();
-		boolean usable = this.permits.size() < this.blockSize || this.lastAdded - fetched < this.hold;
+		boolean usable = reusable && (this.permits.size() < this.blockSize || this.lastAdded - fetched < this.hold);
 		((usable) ? this.permits : this.surplus).add(fetched);
 		if (!this.scheduled) {
 			this.scheduled = true;

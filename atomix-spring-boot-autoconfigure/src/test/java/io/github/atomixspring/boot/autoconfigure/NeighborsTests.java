@@ -45,7 +45,6 @@ import io.github.atomixspring.spring.testing.OneMember;
 import io.github.atomixspring.transaction.TransactionService;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -173,13 +172,6 @@ class NeighborsTests {
 		await().until(() -> jobs.history("closing").stream().anyMatch((run) -> run.outcome() == JobOutcome.FAILED));
 		assertThat(jobs.history("closing").get(0).message()).contains(Declined.class.getName());
 		assertThat(this.statements.find("closing").size()).isZero();
-	}
-
-	@Test
-	void guardOfABeanMethodGetsAWarning(CapturedOutput output) {
-		assertThat(output.getAll().lines()).filteredOn((line) -> line.contains("only applies while Spring creates"))
-			.singleElement(InstanceOfAssertFactories.STRING)
-			.contains("@Locked", "seed");
 	}
 
 	@Test

@@ -57,7 +57,7 @@ class UnreachableMethodsTests {
 	@Test
 	void eachMethodFromAnotherPackageGetsOneWarning(CapturedOutput output) {
 		this.runner.withBean(Inheriting.class).run((context) -> assertThat(context).hasNotFailed());
-		assertThat(List.of("locked", "leaderOnly", "limited", "task", "granted", "job"))
+		assertThat(List.of("task", "granted", "job"))
 			.allSatisfy((method) -> assertThat(output).containsOnlyOnce("." + method + WARNING));
 		assertThat(output).doesNotContain(".helper");
 	}

@@ -133,7 +133,7 @@ class GuardedTypesTests {
 
 	}
 
-	@Locked("support-#{#id}")
+	@Locked("support-#{#id.payload}")
 	static class LockedSupport extends ApplicationObjectSupport
 			implements ApplicationListener<PayloadApplicationEvent<Integer>> {
 

@@ -20,7 +20,6 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.spring.election.LeaderElections;
@@ -71,7 +70,6 @@ class LeaderOnlyTests {
 			Work work = context.getBean(Work.class);
 			assertThat(work.object()).isNull();
 			assertThat(work.optional()).isEmpty();
-			assertThat(work.stream()).isEmpty();
 			assertThat(work.future()).isCompletedWithValue(null);
 			assertThat(work.mono().blockOptional()).isEmpty();
 			assertThat(work.flux().collectList().block()).isEmpty();
@@ -295,11 +293,6 @@ class LeaderOnlyTests {
 		@LeaderOnly("main")
 		Optional<String> optional() {
 			return Optional.of("done");
-		}
-
-		@LeaderOnly("main")
-		Stream<String> stream() {
-			return Stream.of("done");
 		}
 
 		@LeaderOnly("main")

@@ -113,8 +113,7 @@ class LimitAnnotationsTests {
 	void mistakesThatUsedToStartAreWarnedOf(CapturedOutput output) {
 		this.runner.withBean(Mistakes.class).run((context) -> {
 			context.getBean(Mistakes.class).bareNumber();
-			assertThat(output).containsOnlyOnce("\"60s\"")
-				.contains("means 5 milliseconds", "The name 'reports-#user' of @ClusterConcurrencyLimit");
+			assertThat(output).containsOnlyOnce("\"60s\"").contains("means 5 milliseconds");
 		});
 	}
 
@@ -191,10 +190,6 @@ class LimitAnnotationsTests {
 
 		@RateLimited(name = "${id}", limit = 2, period = "60", maxWait = "5")
 		void bareNumber() {
-		}
-
-		@ClusterConcurrencyLimit(name = "reports-#user", limit = 1)
-		void literalName(String user) {
 		}
 
 	}

@@ -111,6 +111,20 @@ class RateLimiterTests {
 	}
 
 	@Test
+	void renewedPermitTakesThePlaceOfTheOldOneAndCountsFromThen() {
+		RateLimiter limiter = new RateLimiter(SingleMember.atomix(), Rate.of(1, Duration.ofSeconds(1)));
+		RateReservation old = limiter.reserve(this.name, Duration.ZERO).join();
+		long reserved = System.nanoTime();
+		CompletableFuture<Boolean> next = limiter.tryAcquire(this.name, Duration.ofMinutes(1));
+		await().until(() -> System.nanoTime() - reserved > Duration.ofMillis(200).toNanos());
+		long renewed = System.nanoTime();
+		assertThat(limiter.renew(this.name, old, Duration.ZERO).join().decision().isPermitted()).isTrue();
+		old.giveBack();
+		assertThat(next.join()).isTrue();
+		assertThat(Duration.ofNanos(System.nanoTime() - renewed)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+	}
+
+	@Test
 	void returnedPermitServesACallThatWaits() {
 		RateLimiter limiter = new RateLimiter(SingleMember.atomix(), Rate.of(1, Duration.ofHours(1)));
 		limiter.tryAcquire(this.name, Duration.ZERO).join();

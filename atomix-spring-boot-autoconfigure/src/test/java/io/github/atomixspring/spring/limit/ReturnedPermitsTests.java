@@ -54,12 +54,12 @@ class ReturnedPermitsTests {
 		ReturnedPermits permits = new ReturnedPermits(window, -1, Duration.ofSeconds(1).toNanos(), 1, scheduler,
 				mock());
 		for (int i = 0; i < 20; i++) {
-			permits.add(0);
+			permits.add(0, true);
 			advance(30);
 			assertThat(permits.poll()).isZero();
 		}
 		then(window).shouldHaveNoInteractions();
-		permits.add(0);
+		permits.add(0, true);
 		advance(100);
 		then(window).should().giveBack(-1, List.of(0L));
 		assertThat(permits.poll()).isNull();

@@ -22,6 +22,7 @@ import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.spring.PresentAnnotations;
 import io.github.atomixspring.spring.annotation.Otherwise;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +97,13 @@ public record GuardedMethod<A extends Annotation>(Method method, A annotation, O
 	public boolean isCallback() {
 		return (this.method.isDefault() || Modifier.isProtected(this.method.getModifiers()))
 				&& this.method.getDeclaringClass().getName().startsWith("org.springframework.");
+	}
+
+	/**
+	 * Returns whether the annotation is on the method, and not on its type.
+	 */
+	boolean isOnMethod() {
+		return !PresentAnnotations.nearest(this.method, this.annotation.annotationType()).isEmpty();
 	}
 
 	/**

@@ -32,7 +32,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.PresentAnnotations;
-import io.github.atomixspring.internal.spring.ProxyMethods;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.Otherwise;
 
@@ -104,7 +103,7 @@ public final class GuardedMethods<A extends Annotation> {
 			return List.of();
 		}
 		List<A> annotations = annotations(method);
-		if (annotations.isEmpty() && !isHidden(method)) {
+		if (annotations.isEmpty() && !ProxyReach.isHidden(method)) {
 			annotations = annotations(type).stream()
 				.filter((annotation) -> !isLeftOut(method, type, this.otherwise.apply(annotation)))
 				.toList();
@@ -175,24 +174,17 @@ public final class GuardedMethods<A extends Annotation> {
 	private Set<List<GuardedMethod<A>>> select(Class<?> type) {
 		MethodIntrospector.MetadataLookup<List<GuardedMethod<A>>> lookup = (method) -> {
 			List<GuardedMethod<A>> guards = find(method, type);
-			guards.forEach(this::check);
-			// The annotation of a subclass does not mean what its superclass hides.
-			if (!ProxyMethods.isOverridable(method, type) && !find(method, method.getDeclaringClass()).isEmpty()) {
-				guards.forEach((guard) -> this.warnings.once(ProxyMethods.warning(guard.describe())));
+			for (GuardedMethod<A> guard : guards) {
+				ProxyReach.checkMethod(guard, type, !find(method, method.getDeclaringClass()).isEmpty());
+				checkSkip(guard);
 			}
 			return (guards.isEmpty()) ? null : guards;
 		};
 		return Set.copyOf(MethodIntrospector.selectMethods(type, lookup).values());
 	}
 
-	private void check(GuardedMethod<A> guarded) {
+	private void checkSkip(GuardedMethod<A> guarded) {
 		Method method = guarded.method();
-		if (isHidden(method) || Modifier.isFinal(method.getModifiers())) {
-			throw new InvalidAnnotationException(
-					guarded.describe()
-							+ " would have no effect: a private, static or final method cannot be intercepted",
-					"Make the method an overridable instance method that is not private, or move the annotation");
-		}
 		if (guarded.otherwise() == Otherwise.SKIP && !hasEmptyValue(method.getReturnType())) {
 			throw new InvalidAnnotationException(
 					guarded.describe() + " cannot skip it: there is no empty value of the type '"
@@ -211,10 +203,6 @@ public final class GuardedMethods<A extends Annotation> {
 		}
 		ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(type);
 		return adapter != null && adapter.supportsEmpty();
-	}
-
-	private static boolean isHidden(Method method) {
-		return Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers());
 	}
 
 }

@@ -21,6 +21,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import io.github.atomixspring.internal.spring.election.ElectionNames;
 import io.github.atomixspring.internal.spring.guard.NameValues.UnusableValueException;
@@ -123,6 +124,19 @@ public final class NameTemplate {
 		new NameTemplateCheck(parameters).check(place, parsed.parts, beanFactory);
 		parsed.checkTypes(new NameTypes(method.method(), parameters));
 		return parsed;
+	}
+
+	/**
+	 * Checks the name of something that is the same for all calls.
+	 * @param noun what is named, for messages
+	 * @throws InvalidAnnotationException if it is meant to depend on arguments
+	 */
+	public static void refuseParameters(GuardedMethod<?> method, String noun, String name) {
+		if (Pattern.compile("(?:#|(?<![#$])\\{)" + new NameParameters(method).pattern()).matcher(name).find()) {
+			throw new InvalidAnnotationException("The " + noun + " '" + name + "' of " + method.describe()
+					+ " refers to a parameter, but all calls would share it, since it cannot depend on arguments",
+					"Choose a fixed name, or use @Locked or @RateLimited with an expression, as in \"order-#{#id}\"");
+		}
 	}
 
 	private Set<String> variables() {

@@ -88,7 +88,7 @@ final class NameTemplateCheck {
 	 * Returns a text in which the references to parameters are expressions.
 	 * @param whole whether the text is the whole name
 	 */
-	String correctText(String written, boolean whole) {
+	private String correctText(String written, boolean whole) {
 		String text = ROOT_ARGUMENT.matcher(written).replaceAll("#p$1");
 		if (whole && Pattern.compile("#" + this.reference).matcher(text).find()
 				&& text.matches(".*['+\"].*|T\\(.*|[@{].*[(,].*|#.*[(\\[][^)].*")) {

@@ -19,8 +19,11 @@ package io.github.atomixspring.internal.spring.guard;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -33,6 +36,7 @@ import io.github.atomixspring.spring.limit.RateReservation;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 
@@ -47,6 +51,8 @@ public final class RateLimitedMethod {
 	 */
 	private static final Comparator<Limit> ORDER = Comparator.comparing((Limit limit) -> limit.names().isConstant())
 		.thenComparing((limit) -> limit.rate().period());
+
+	private static final String RESERVED = RateLimitedMethod.class.getName();
 
 	private final List<Limit> limits;
 
@@ -66,32 +72,78 @@ public final class RateLimitedMethod {
 		return this.method.invoke(invocation);
 	}
 
+	/**
+	 * Reserves the permits of a call that has to wait for something else before it
+	 * reaches {@link #invoke}. They are given back if it never gets there.
+	 */
+	public @Nullable Object reserve(ProxyMethodInvocation invocation) throws Throwable {
+		// All subscriptions to a reactive result share the attributes. They also share
+		// the
+		// arguments, so each can use the permits of any other.
+		Reserved reserved = new Reserved(new ConcurrentLinkedQueue<>());
+		invocation.setUserAttribute(RESERVED, reserved);
+		return new LimitGuard(this.method.guarded(), this.method.limit(), (call) -> ask(requests(call), reserved::add))
+			.invoke(invocation);
+	}
+
 	private CompletableFuture<LimitAnswer> acquire(MethodInvocation invocation) {
-		List<Request> requests = this.limits.stream()
-			.map((limit) -> new Request(limit, limit.limiter().get(),
-					limit.names().evaluate(invocation.getArguments())))
-			.toList();
-		CompletableFuture<LimitAnswer> answer = new CompletableFuture<>();
-		ask(requests, List.of(), answer);
+		List<PassedLimit> earlier = (invocation instanceof ProxyMethodInvocation proxied
+				&& proxied.getUserAttribute(RESERVED) instanceof Reserved reserved) ? reserved.calls().poll() : null;
+		if (earlier == null) {
+			return ask(requests(invocation), RateLimitedMethod::use);
+		}
+		CompletableFuture<LimitAnswer> answer = ask(earlier.stream().map(PassedLimit::again).toList(),
+				RateLimitedMethod::use);
+		answer.whenComplete((given, ex) -> {
+			if (!(given instanceof LimitAnswer.Permit)) {
+				earlier.forEach(PassedLimit::giveBack);
+			}
+		});
 		return answer;
 	}
 
-	private void ask(List<Request> requests, List<PassedLimit> passed, CompletableFuture<LimitAnswer> answer) {
+	private static LimitAnswer.Permit use(List<PassedLimit> passed) {
+		return new LimitAnswer.Permit(() -> passed.forEach(PassedLimit::report), null);
+	}
+
+	private List<Request> requests(MethodInvocation invocation) {
+		return this.limits.stream()
+			.map((limit) -> new Request(limit, limit.limiter().get(), limit.names().evaluate(invocation.getArguments()),
+					null))
+			.toList();
+	}
+
+	private CompletableFuture<LimitAnswer> ask(List<Request> requests,
+			Function<List<PassedLimit>, LimitAnswer.Permit> permit) {
+		CompletableFuture<LimitAnswer> answer = new CompletableFuture<>();
+		ask(requests, List.of(), answer, permit);
+		return answer;
+	}
+
+	private void ask(List<Request> requests, List<PassedLimit> passed, CompletableFuture<LimitAnswer> answer,
+			Function<List<PassedLimit>, LimitAnswer.Permit> permit) {
 		if (passed.size() == requests.size()) {
-			if (!answer.complete(new LimitAnswer.Permit(() -> passed.forEach(PassedLimit::report), null))) {
-				passed.forEach(PassedLimit::giveBack);
+			LimitAnswer.Permit given = permit.apply(passed);
+			if (!answer.complete(given)) {
+				// The caller is gone, and no other call may find these permits.
+				if (given.release() != null) {
+					given.release().get();
+				}
+				else {
+					passed.forEach(PassedLimit::giveBack);
+				}
 			}
 			return;
 		}
 		Request request = requests.get(passed.size());
 		Consumer<PassedLimit> pass = (passedLimit) -> ask(requests,
-				Stream.concat(passed.stream(), Stream.of(passedLimit)).toList(), answer);
-		LimitAnswer.Permit unasked = request.limit().bypass().beforeRequest();
+				Stream.concat(passed.stream(), Stream.of(passedLimit)).toList(), answer, permit);
+		LimitAnswer.Permit unasked = request.unasked();
 		if (unasked != null) {
 			pass.accept(new PassedLimit(request, null, unasked));
 			return;
 		}
-		CompletableFuture<RateReservation> asked = request.limiter().reserve(request.name(), request.limit().maxWait());
+		CompletableFuture<RateReservation> asked = request.reserve();
 		answer.whenComplete((given, ex) -> asked.cancel(true));
 		asked.whenComplete((reservation, ex) -> {
 			LimitAnswer.Permit bypass = (ex != null) ? request.limit().bypass().afterFailure(ex) : null;
@@ -160,6 +212,10 @@ public final class RateLimitedMethod {
 			}
 		}
 
+		Request again() {
+			return new Request(this.request.limit(), this.request.limiter(), this.request.name(), this);
+		}
+
 		void giveBack() {
 			if (this.reservation != null) {
 				this.reservation.giveBack();
@@ -168,7 +224,41 @@ public final class RateLimitedMethod {
 
 	}
 
-	private record Request(Limit limit, RateLimiter limiter, String name) {
+	/**
+	 * The permits of the calls that wait for something else.
+	 */
+	private record Reserved(Queue<List<PassedLimit>> calls) {
+
+		LimitAnswer.Permit add(List<PassedLimit> passed) {
+			this.calls.add(passed);
+			return new LimitAnswer.Permit(() -> {
+			}, () -> {
+				if (this.calls.remove(passed)) {
+					passed.forEach(PassedLimit::giveBack);
+				}
+				return CompletableFuture.completedFuture(null);
+			});
+		}
+
+	}
+
+	/**
+	 * What a call asks of one limit.
+	 *
+	 * @param earlier how it has passed that limit before it waited, or null
+	 */
+	private record Request(Limit limit, RateLimiter limiter, String name, @Nullable PassedLimit earlier) {
+
+		LimitAnswer.@Nullable Permit unasked() {
+			return (this.earlier != null && this.earlier.bypass() != null) ? this.earlier.bypass()
+					: this.limit.bypass().beforeRequest();
+		}
+
+		CompletableFuture<RateReservation> reserve() {
+			RateReservation reservation = (this.earlier != null) ? this.earlier.reservation() : null;
+			return (reservation != null) ? this.limiter.renew(this.name, reservation, this.limit.maxWait())
+					: this.limiter.reserve(this.name, this.limit.maxWait());
+		}
 
 	}
 

@@ -58,11 +58,14 @@ public enum ResultKind {
 	 */
 	public static boolean isKnown(Class<?> type) {
 		return switch (of(type)) {
-			case VALUE -> !CompletionStage.class.isAssignableFrom(type) && !Future.class.isAssignableFrom(type)
-					&& !isReactive(type);
+			case VALUE -> !isAsynchronous(type);
 			case FUTURE -> type != Future.class;
 			case REACTIVE -> true;
 		};
+	}
+
+	static boolean isAsynchronous(Class<?> type) {
+		return CompletionStage.class.isAssignableFrom(type) || Future.class.isAssignableFrom(type) || isReactive(type);
 	}
 
 	private static boolean isReactive(Class<?> type) {
