@@ -8,7 +8,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 version=${1:-8.4}
 port=${MYSQL_TEST_PORT:-22306}
-tests=${TESTS:-JdbcClusterRegistryTests,MariaDb*Tests,OldSnapshotWarningTests}
+tests=${TESTS:-JdbcClusterRegistryTests,MariaDb*Tests}
 
 fail() {
 	echo "$1" >&2

@@ -94,8 +94,7 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 		}
 		EntityRefresher entities = new EntityRefresher(
 				new LockedEntities(method.describe(), method.annotation().refreshEntities()),
-				(invocation) -> Libraries.TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()),
-				beanFactory());
+				(invocation) -> Libraries.TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()));
 		entities.entities().prepare(beanFactory());
 		return new LockedMethod(method, name, maxWait, lease, this::joinTransactions, entities, this.atomix,
 				this.queue);

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce.Unfinished;
+import io.github.atomixspring.internal.spring.jpa.OldSnapshots;
 
 /**
  * The completion records of one task queue or job, in the fence table. The token of a
@@ -77,6 +78,10 @@ final class CompletionTable {
 	 * @return nothing if it is committed already
 	 */
 	Optional<Completion> begin(Connection connection, String id, long position) throws SQLException {
+		return OldSnapshots.withoutSnapshot(connection, () -> insert(connection, id, position));
+	}
+
+	private Optional<Completion> insert(Connection connection, String id, long position) throws SQLException {
 		try (NetworkTimeout limit = NetworkTimeout.beyond(FenceDatabase.MAX_WAIT_SECONDS, connection)) {
 			String table = this.database.qualifiedNameFor(connection);
 			String row = this.prefix + id;

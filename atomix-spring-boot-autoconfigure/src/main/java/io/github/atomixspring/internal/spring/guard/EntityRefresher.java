@@ -23,16 +23,13 @@ import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.primitive.Registration;
 import org.aopalliance.intercept.MethodInvocation;
 
-import org.springframework.beans.factory.BeanFactory;
-
 /**
  * The JPA entities of those who call one locked method.
  *
  * @param entities keeps them current
  * @param separate tells whether a call suspends the transaction of its caller
- * @param beans has the persistence units
  */
-public record EntityRefresher(LockedEntities entities, Predicate<MethodInvocation> separate, BeanFactory beans) {
+public record EntityRefresher(LockedEntities entities, Predicate<MethodInvocation> separate) {
 
 	Registration beforeWait() {
 		return this.entities.beforeWait();
@@ -43,9 +40,6 @@ public record EntityRefresher(LockedEntities entities, Predicate<MethodInvocatio
 	}
 
 	Registration refresh(MethodInvocation invocation, Grant grant) {
-		if (grant == Grant.FIRST) {
-			this.entities.checkArguments(invocation.getArguments(), this.beans);
-		}
 		return this.entities.refresh(grant, invocation.getArguments(), this.separate.test(invocation));
 	}
 

@@ -94,6 +94,14 @@ public final class HikariPools {
 		return (pool != null && pool.getClass() == HikariDataSource.class) ? pool : null;
 	}
 
+	/**
+	 * Returns whether a data source is known to hand out connections with auto-commit.
+	 */
+	public static boolean hasAutoCommit(DataSource dataSource) {
+		return DataSourceProxies.targetOf(dataSource) instanceof HikariDataSource pool
+				&& pool.getClass() == HikariDataSource.class && pool.isAutoCommit();
+	}
+
 	static boolean isClosed(DataSource pool) {
 		return ((HikariDataSource) pool).isClosed();
 	}

@@ -27,7 +27,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * pools would pass it and its snapshot on to the next borrower, so it is committed on
  * close. A rollback could undo the schema that a wrapper has set for its tenant.
  *
- * @param connection the connection that may have such a transaction
+ * @param connection a connection that has just been borrowed, or that is
+ * {@linkplain TransactionProgress#mayHaveWritten() known to have no writes}
  */
 public record ImplicitTransaction(Connection connection) implements AutoCloseable {
 

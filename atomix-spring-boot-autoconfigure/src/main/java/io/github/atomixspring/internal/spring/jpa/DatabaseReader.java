@@ -62,12 +62,12 @@ final class DatabaseReader implements AutoCloseable {
 	DatabaseReader(SessionImplementor session) {
 		this.session = session;
 		LogicalConnectionImplementor logical = session.getJdbcCoordinator().getLogicalConnection();
+		boolean free = !session.isTransactionInProgress() && !ConnectionOwnership.mayBeOfApplication(session);
 		this.connection = logical.getPhysicalConnection();
 		boolean autoCommit = session.doReturningWork(Connection::getAutoCommit);
 		// PostgreSQL reads large objects only in a transaction. Its end must neither
-		// close a cursor, nor commit the work of another transaction manager.
-		this.ownTransaction = !session.isTransactionInProgress()
-				&& !session.getTransactionCoordinator().getTransactionCoordinatorBuilder().isJta()
+		// close a cursor, nor commit the work of the application or of another manager.
+		this.ownTransaction = free && !session.getTransactionCoordinator().getTransactionCoordinatorBuilder().isJta()
 				&& !logical.getResourceRegistry().hasRegisteredResources()
 				&& (autoCommit || !TransactionSynchronizationManager.isActualTransactionActive());
 		this.copies = openCopies();

@@ -74,6 +74,10 @@ public final class EntitySearch {
 		return search(value, (field) -> true);
 	}
 
+	static List<Field> fieldsOf(Class<?> type) {
+		return FIELDS.get(type);
+	}
+
 	private static boolean search(@Nullable Object value, Predicate<Field> followed) {
 		Set<Class<?>> checked = new HashSet<>();
 		try {

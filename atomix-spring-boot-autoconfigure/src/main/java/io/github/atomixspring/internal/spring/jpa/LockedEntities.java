@@ -31,6 +31,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -54,9 +55,13 @@ public final class LockedEntities {
 	/** Notes whether the refreshes after fencing have found entities. */
 	private static final ThreadLocal<@Nullable AtomicBoolean> found = new ThreadLocal<>();
 
+	private final String user;
+
 	private final boolean enabled;
 
 	private final StaleEntityWarnings warnings;
+
+	private volatile @Nullable BeanFactory units;
 
 	/**
 	 * Creates an instance.
@@ -64,6 +69,7 @@ public final class LockedEntities {
 	 * @param enabled whether to touch persistence contexts at all
 	 */
 	public LockedEntities(String user, boolean enabled) {
+		this.user = user;
 		this.enabled = enabled && JPA;
 		this.warnings = new StaleEntityWarnings(user);
 	}
@@ -73,6 +79,7 @@ public final class LockedEntities {
 	 * @param beans has the persistence units
 	 */
 	public void prepare(BeanFactory beans) {
+		this.units = beans;
 		if (this.enabled && beans instanceof ConfigurableListableBeanFactory listable) {
 			Object bean = listable.getSingleton(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME);
 			BoundEntityManager.keepSnapshots(listable, bean instanceof Environment environment
@@ -95,7 +102,7 @@ public final class LockedEntities {
 
 	/**
 	 * Returns the connections of this thread's persistence contexts to their pools,
-	 * unless they are in a transaction.
+	 * unless they are in a transaction, or may have work of the application.
 	 */
 	public static void releaseConnections() {
 		if (JPA) {
@@ -104,20 +111,29 @@ public final class LockedEntities {
 	}
 
 	/**
-	 * Warns if the calling thread, which has just acquired a lock, cannot see what the
-	 * previous holder has written. That also affects work without entities.
+	 * Refuses a lock that the calling thread has just acquired, if the thread cannot see
+	 * what the previous holder has written. That also affects work without entities.
 	 * @param grant how the lock relates to those that the thread held before
 	 * @param separate tells whether the work suspends the transaction of its caller
+	 * @throws IllegalStateException if the caller is to release the lock
 	 */
 	public void checkSnapshot(Grant grant, BooleanSupplier separate) {
-		if (Libraries.JDBC && grant != Grant.REENTERED && !this.warnings.wasGiven(StaleEntityWarnings.Kind.SNAPSHOT)
-				&& OldSnapshots.exist(JPA, separate)) {
-			this.warnings.oldSnapshot();
+		if (Libraries.JDBC && grant != Grant.REENTERED && OldSnapshots.exist(JPA, separate)) {
+			throw new IllegalStateException(this.user + " is refused, because the database connection of its thread "
+					+ "may read from a snapshot that is older than the lock, and would miss the work of the previous "
+					+ "holder. "
+					+ ((TransactionSynchronizationManager.isActualTransactionActive())
+							? "Its transaction has already run statements, at REPEATABLE_READ or above. Acquire all "
+									+ "locks before the first statement, use @Transactional(isolation = READ_COMMITTED), "
+							: "It has already run statements, without auto-commit and at REPEATABLE_READ or above. Read "
+									+ "in a transaction that ends before the lock, set spring.jpa.open-in-view=false, ")
+					+ "or set spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED");
 		}
 	}
 
 	/**
-	 * Refreshes the entities of the calling thread, which has just acquired a lock.
+	 * Refreshes the entities of the calling thread, which has just acquired a lock. The
+	 * work cannot save those of its arguments that are detached.
 	 * @param grant how the lock relates to those that the thread held before
 	 * @param arguments the arguments of the work
 	 * @param separate whether the work suspends the transaction of its caller
@@ -136,19 +152,17 @@ public final class LockedEntities {
 				}
 			}
 		}
-		return ThreadLocals.bind(innermost,
+		BeanFactory beans = this.units;
+		// Under other locks, the arguments may have been loaded under one of them.
+		Registration detached = (grant == Grant.FIRST && beans != null && Libraries.HIBERNATE)
+				? DetachedArguments.guard(this.user, arguments, beans) : null;
+		Registration scope = ThreadLocals.bind(innermost,
 				(grant == Grant.REENTERED && outer != null) ? outer : new Scope(this.warnings, new HashSet<>()));
-	}
-
-	/**
-	 * Warns of arguments that no persistence context of the thread can refresh.
-	 * @param arguments the arguments of a call
-	 * @param beans has the persistence units
-	 */
-	public void checkArguments(@Nullable Object[] arguments, BeanFactory beans) {
-		if (this.enabled && !this.warnings.wasGiven(StaleEntityWarnings.Kind.DETACHED)) {
-			EntityArguments.findDetached(arguments, beans).ifPresent(this.warnings::detached);
-		}
+		return () -> {
+			try (detached) {
+				scope.close();
+			}
+		};
 	}
 
 	/**

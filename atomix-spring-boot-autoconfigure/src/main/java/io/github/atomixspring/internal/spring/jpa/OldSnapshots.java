@@ -21,26 +21,36 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.function.BooleanSupplier;
 
-import io.github.atomixspring.internal.jdbc.SqlDialect;
+import io.github.atomixspring.internal.spring.jdbc.TransactionProgress;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.ConnectionProxy;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.SimpleConnectionHandle;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Finds the snapshots of MySQL and MariaDB that a thread has begun before it acquired a
- * lock. Their default isolation level hides what the previous holder has written, and
- * lets an update overwrite it.
+ * Finds the snapshots that a thread has begun before it acquired a lock. They hide what
+ * the previous holder has written. PostgreSQL and H2 reject an update of a row that has
+ * changed since, but not an insert that relies on it, nor a write to shared data.
  */
-final class OldSnapshots {
+public final class OldSnapshots {
 
 	private static final Log logger = LogFactory.getLog(OldSnapshots.class);
+
+	/**
+	 * For the transactions that have begun without a snapshot: how many statements their
+	 * connections had run by then. Any later statement or commit outdates an entry.
+	 */
+	private static final Map<Connection, Long> unread = Collections.synchronizedMap(new WeakHashMap<>());
 
 	private OldSnapshots() {
 	}
@@ -83,18 +93,58 @@ final class OldSnapshots {
 		return connections;
 	}
 
+	/**
+	 * Runs statements that only write or lock rows, so that they are no reason to refuse
+	 * the next lock of their transaction. MySQL and MariaDB begin its snapshot with the
+	 * first plain read, but tell only whether it has used a table at all.
+	 */
+	public static <T> T withoutSnapshot(Connection connection, Statements<T> statements) throws SQLException {
+		TransactionProgress progress = new TransactionProgress(connection);
+		boolean isUnread = progress.isInnoDb() && keepsSnapshot(connection, progress) && !hasRead(connection, progress);
+		T result = statements.run();
+		if (isUnread) {
+			unread.put(physical(connection), countStatements(connection));
+		}
+		return result;
+	}
+
 	private static boolean hasSnapshot(Connection connection) throws SQLException {
 		if (isUnfetched(connection) || connection.getAutoCommit()) {
 			return false;
 		}
-		SqlDialect dialect = SqlDialect.find(connection.getMetaData().getDatabaseProductName()).orElse(null);
-		boolean affected = dialect != null && switch (dialect) {
-			// MySQL does not tell an ordinary user whether its transaction has begun.
-			case MYSQL -> true;
-			case MARIADB -> hasBegun(connection);
-			case POSTGRESQL, ORACLE, SQLSERVER, H2 -> false;
-		};
-		return affected && connection.getTransactionIsolation() == Connection.TRANSACTION_REPEATABLE_READ;
+		TransactionProgress progress = new TransactionProgress(connection);
+		// The cheaper question comes first: PostgreSQL's driver asks its server for the
+		// isolation level, and knows the rest.
+		return (progress.isInnoDb()) ? keepsSnapshot(connection, progress) && hasRead(connection, progress)
+				: progress.hasBegun() && keepsSnapshot(connection, progress);
+	}
+
+	// At SERIALIZABLE, MySQL and MariaDB lock and read the current rows.
+	private static boolean keepsSnapshot(Connection connection, TransactionProgress progress) throws SQLException {
+		int level = connection.getTransactionIsolation();
+		return (progress.isInnoDb()) ? level == Connection.TRANSACTION_REPEATABLE_READ
+				: level >= Connection.TRANSACTION_REPEATABLE_READ;
+	}
+
+	private static boolean hasRead(Connection connection, TransactionProgress progress) throws SQLException {
+		if (!progress.hasBegun()) {
+			return false;
+		}
+		Long before = unread.get(physical(connection));
+		return before == null || before != countStatements(connection);
+	}
+
+	// The storage engine is told of the end of each statement that has used its tables.
+	private static long countStatements(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement();
+				ResultSet result = statement.executeQuery("SHOW SESSION STATUS LIKE 'Handler_commit'")) {
+			result.next();
+			return result.getLong(2);
+		}
+	}
+
+	private static Connection physical(Connection connection) throws SQLException {
+		return DataSourceUtils.getTargetConnection(connection).unwrap(Connection.class);
 	}
 
 	// A lazy proxy would choose its database too early, and has no other way to tell.
@@ -103,11 +153,16 @@ final class OldSnapshots {
 				&& connection.unwrap(ConnectionProxy.class).toString().startsWith("Lazy Connection proxy");
 	}
 
-	private static boolean hasBegun(Connection connection) throws SQLException {
-		try (Statement statement = connection.createStatement();
-				ResultSet result = statement.executeQuery("SELECT @@in_transaction")) {
-			return result.next() && result.getBoolean(1);
-		}
+	/**
+	 * Statements with a result.
+	 *
+	 * @param <T> the type of the result
+	 */
+	@FunctionalInterface
+	public interface Statements<T> {
+
+		T run() throws SQLException;
+
 	}
 
 }

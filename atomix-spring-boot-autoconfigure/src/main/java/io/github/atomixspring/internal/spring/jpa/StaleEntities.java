@@ -58,6 +58,9 @@ final class StaleEntities implements SessionEventListener {
 
 	private final Map<Object, List<BooleanSupplier>> formerValues = new IdentityHashMap<>();
 
+	/** The entities that may only be deleted, each with the reason. */
+	private final Map<Object, String> refused = new IdentityHashMap<>();
+
 	/** The snapshot of the entity that Hibernate is checking for changes. */
 	private Object @Nullable [] snapshot;
 
@@ -89,6 +92,13 @@ final class StaleEntities implements SessionEventListener {
 
 	void mark(Object entity, Reason reason) {
 		this.marks.put(entity, new Mark(new LoadedEntity(this.session, entity, context().getEntry(entity)), reason));
+	}
+
+	/**
+	 * Rejects the next flush, unless it deletes the entity.
+	 */
+	void refuse(Object entity, String reason) {
+		this.refused.put(entity, reason);
 	}
 
 	/**
@@ -167,6 +177,10 @@ final class StaleEntities implements SessionEventListener {
 	 * @throws StaleObjectStateException if they are based on a stale state
 	 */
 	void beforeDirtyCheck(Object entity, EntityEntry entry) {
+		String refusal = this.refused.get(entity);
+		if (refusal != null && entry.getStatus() != Status.DELETED) {
+			throw new IllegalStateException(refusal);
+		}
 		if (this.formerValues.getOrDefault(entity, List.of()).stream().anyMatch(BooleanSupplier::getAsBoolean)) {
 			throw rejection(entry, "An object or iterator that was taken from the entity before a lock was acquired "
 					+ "has been changed, but the entity had been refreshed since. Get it from the entity under the lock");

@@ -95,6 +95,7 @@ final class StaleEntityListener implements LoadEventListener, AutoFlushEventList
 
 	@Override
 	public void onPersist(PersistEvent event) {
+		DetachedArguments.beforePersist(event.getObject());
 		EventSource session = event.getSession();
 		StaleEntities.ifPresent(session, (entities) -> {
 			Object entity = event.getObject();
@@ -115,9 +116,10 @@ final class StaleEntityListener implements LoadEventListener, AutoFlushEventList
 
 	@Override
 	public void onMerge(MergeEvent event) {
-		Object entity = event.getOriginal();
-		StaleEntities.beforeMerge(event.getSession(),
-				Hibernate.isInitialized(entity) ? Hibernate.unproxy(entity) : entity);
+		Object original = event.getOriginal();
+		Object entity = Hibernate.isInitialized(original) ? Hibernate.unproxy(original) : original;
+		StaleEntities.beforeMerge(event.getSession(), entity);
+		DetachedArguments.beforeMerge(event.getSession(), event.getEntityName(), entity);
 	}
 
 	@Override

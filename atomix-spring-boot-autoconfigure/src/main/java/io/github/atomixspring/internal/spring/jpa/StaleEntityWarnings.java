@@ -40,10 +40,6 @@ final class StaleEntityWarnings {
 		this.user = user;
 	}
 
-	boolean wasGiven(Kind kind) {
-		return this.given.contains(kind);
-	}
-
 	void unreadable(String entity, RuntimeException failure) {
 		logger.debug(LogMessage.format("%s cannot refresh a JPA entity %s", this.user, entity), failure);
 		// Whoever turned the refresh off because of an outage would lose updates later.
@@ -69,11 +65,6 @@ final class StaleEntityWarnings {
 						+ "tenant before the lock is acquired, as in a servlet filter");
 	}
 
-	void detached(String entity) {
-		warn(Kind.DETACHED, "cannot refresh its argument " + entity + ", a detached JPA entity. Unless it is new, "
-				+ "saving it can overwrite the work of another holder. Pass its ID, and load it under the lock");
-	}
-
 	void unsupported(String what) {
 		warn(Kind.UNSUPPORTED,
 				"cannot refresh " + what + ". JPA entities that were loaded before the lock was acquired may be stale. "
@@ -92,14 +83,6 @@ final class StaleEntityWarnings {
 				+ "such changes, assign a new object, or set " + LockedEntities.DEEP_SNAPSHOTS + "=true");
 	}
 
-	void oldSnapshot() {
-		warn(Kind.SNAPSHOT, "may read from a snapshot that is older than its lock, and overwrite the work of the "
-				+ "previous holder. Its connection to MySQL or MariaDB was already in use, at REPEATABLE_READ and "
-				+ "without auto-commit: by a transaction of the caller, or by the EntityManager of open-in-view. Acquire "
-				+ "the lock before the transaction begins and set spring.jpa.open-in-view=false, or set "
-				+ "spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED");
-	}
-
 	private void warn(Kind kind, String message) {
 		if (this.given.add(kind)) {
 			logger.warn(this.user + " " + message);
@@ -111,7 +94,7 @@ final class StaleEntityWarnings {
 	 */
 	enum Kind {
 
-		UNREADABLE, DATABASE, CALLBACK, DETACHED, UNSUPPORTED, MANY, SNAPSHOT, SHALLOW, TENANT
+		UNREADABLE, DATABASE, CALLBACK, UNSUPPORTED, MANY, SHALLOW, TENANT
 
 	}
 

@@ -24,7 +24,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -74,6 +76,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.data.domain.PageImpl;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.orm.jpa.EntityManagerFactoryUtils;
@@ -89,6 +92,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.BDDMockito.given;
@@ -784,13 +788,85 @@ class LockedEntitiesTests {
 	}
 
 	@Test
-	void detachedArgumentWarnsOnce(CapturedOutput output) {
+	void mergeOfADetachedArgumentIsRefused() {
 		this.request.close();
-		this.work.deposit(new Account());
-		assertThat(output).doesNotContain("a detached JPA entity");
-		this.work.deposit(account(1));
-		this.work.deposit(account(1));
-		assertThat(output).containsOnlyOnce("a detached JPA entity");
+		Account account = account(1);
+		account.deposit(5);
+		// The result looks like no change at all.
+		this.otherHolder.update("UPDATE account SET balance = 5");
+		for (Object argument : List.of(account, List.of("first", account), new Account[] { account },
+				Map.of("to", account), Optional.of(account), new Transfer(account), new PageImpl<>(List.of(account)))) {
+			assertRefused(argument, () -> this.entities.merge(account), "Account with the ID 1");
+		}
+		assertThat(SingleMember.atomix().lock("jpa-a").isLocked()).isFalse();
+	}
+
+	@Test
+	void mergeThatCascadesToADetachedEntityIsRefused() {
+		this.request.close();
+		Account account = new Account();
+		account.id = 7;
+		account.bookings.add(this.entities.find(Booking.class, 1L));
+		assertRefused(account, () -> this.entities.merge(account), "Booking with the ID 1");
+	}
+
+	@Test
+	void newArgumentWithAnAssignedIdIsSavedAgainAndAgain() {
+		this.request.close();
+		Account merged = new Account();
+		merged.id = 7;
+		Account persisted = new Account();
+		persisted.id = 8;
+		this.work.given(List.of(merged, persisted), () -> {
+			this.transaction.executeWithoutResult((status) -> {
+				this.entities.merge(merged);
+				this.entities.persist(persisted);
+			});
+			List.of(merged, persisted).forEach((account) -> {
+				account.deposit(1);
+				this.transaction.executeWithoutResult((status) -> this.entities.merge(account));
+			});
+		});
+		assertThat(List.of(account(7).balance, account(8).balance)).containsExactly(1L, 1L);
+	}
+
+	@Test
+	void detachedArgumentCanBeReadOrDeletedAndOneWithAVersionBeSaved() {
+		this.request.close();
+		Account named = account(1);
+		Account deleted = account(2);
+		Contract contract = this.entities.find(Contract.class, 1L);
+		contract.amount = 3;
+		this.work.given(List.of(named, deleted, contract), () -> this.transaction.executeWithoutResult((status) -> {
+			account(named.id).deposit(1);
+			this.entities.remove(this.entities.merge(deleted));
+			this.entities.merge(contract);
+		}));
+		assertThat(stored("balance")).isEqualTo("1");
+		assertThat(account(2)).isNull();
+		assertThat(this.entities.find(Contract.class, 1L).amount).isEqualTo(3);
+	}
+
+	@Test
+	void entityThatWasLoadedUnderTheSameLockIsMerged() {
+		this.request.close();
+		List<Account> loaded = new ArrayList<>();
+		this.work.given(loaded, () -> {
+			Account account = account(1);
+			loaded.add(account);
+			account.deposit(1);
+			this.work.save(account, () -> this.entities.merge(account));
+			account.deposit(1);
+			this.transaction
+				.executeWithoutResult((status) -> this.work.given(account, () -> this.entities.merge(account)));
+		});
+		assertThat(stored("balance")).isEqualTo("2");
+	}
+
+	private void assertRefused(Object argument, Runnable merge, String entity) {
+		assertThatRuntimeException().isThrownBy(
+				() -> this.work.given(argument, () -> this.transaction.executeWithoutResult((status) -> merge.run())))
+			.withMessageContainingAll("Work.given", entity, "detached", "@Version");
 	}
 
 	@Test
@@ -833,6 +909,9 @@ class LockedEntitiesTests {
 		};
 	}
 
+	record Transfer(Account to) {
+	}
+
 	@EnableTransactionManagement
 	static class Work {
 
@@ -856,6 +935,11 @@ class LockedEntitiesTests {
 		@Locked("jpa-a")
 		@Transactional(propagation = Propagation.REQUIRES_NEW)
 		void save(Account account, Runnable work) {
+			work.run();
+		}
+
+		@Locked("jpa-a")
+		void given(Object argument, Runnable work) {
 			work.run();
 		}
 

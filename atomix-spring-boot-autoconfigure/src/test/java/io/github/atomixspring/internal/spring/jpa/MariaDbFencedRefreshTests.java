@@ -227,9 +227,11 @@ class MariaDbFencedRefreshTests {
 		TransactionTemplate separate = new TransactionTemplate(this.manager);
 		separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 		request(1, true, (buyer) -> new TransactionTemplate(this.manager).executeWithoutResult((status) -> {
-			buyer.tickets = 100;
-			this.entities.flush();
-			this.work.locked(2, () -> inTransaction(() -> this.entities.find(Customer.class, 2).tickets = 10));
+			this.work.locked(2, () -> {
+				buyer.tickets = 100;
+				this.entities.flush();
+				inTransaction(() -> this.entities.find(Customer.class, 2).tickets = 10);
+			});
 			separate.executeWithoutResult((inner) -> this.entities.find(Customer.class, 3).tickets++);
 			status.setRollbackOnly();
 		}));
@@ -239,10 +241,11 @@ class MariaDbFencedRefreshTests {
 	@Test
 	void jdbcTransactionOnTheConnectionOfJpaCommitsNothingEarly() {
 		request(1, true, (buyer) -> new TransactionTemplate(this.manager).executeWithoutResult((status) -> {
-			buyer.tickets++;
-			this.entities.flush();
-			this.work.locked(2, () -> new TransactionTemplate(this.jdbcManager)
-				.executeWithoutResult(TransactionStatus::setRollbackOnly));
+			this.work.locked(2, () -> {
+				buyer.tickets++;
+				this.entities.flush();
+				new TransactionTemplate(this.jdbcManager).executeWithoutResult(TransactionStatus::setRollbackOnly);
+			});
 			status.setRollbackOnly();
 		}));
 		assertThat(tickets()).isZero();

@@ -36,8 +36,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -94,25 +92,6 @@ class MariaDbLockWaitTests {
 	@AfterEach
 	void disconnect() {
 		this.pool.destroy();
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "plain", "wrapped", "routed" })
-	void snapshotOfAPoolWithoutAutoCommitDoesNotOutlastTheWait(String kind) {
-		this.pool.setAutoCommit(false);
-		DataSource source = switch (kind) {
-			case "wrapped" -> new DelegatingDataSource(this.pool);
-			case "routed" -> routed();
-			default -> this.pool;
-		};
-		try (EntityManagerFactory factory = unit(source); Registration view = LockedEntitiesTests.openInView(factory)) {
-			find(factory);
-			this.locked.beforeWait().close();
-			this.observer.update("UPDATE stock SET sold = 5");
-			this.locked.refresh(Grant.FIRST, new Object[0], false).close();
-			sell(factory);
-		}
-		assertThat(sold(this.shared)).isEqualTo(6);
 	}
 
 	@Test
