@@ -119,6 +119,25 @@ class FreedPrimitivesTests {
 	}
 
 	@Test
+	void namesThatAreOnlyReadLeaveNothingInTheCluster() {
+		assertThat(this.node.map("a", MAP).get("k")).isNull();
+		assertThat(this.node.navigableMap("a", MAP).isEmpty()).isTrue();
+		assertThat(this.node.multimap("a", MultimapOptions.of(Codecs.strings(), Codecs.strings())).get("k")).isEmpty();
+		assertThat(this.node.set("a", SetOptions.of(Codecs.strings())).contains("v")).isFalse();
+		assertThat(this.session.submitted()).isEmpty();
+	}
+
+	@Test
+	void readDoesNotOvertakeTheWriteThatCreatesItsPrimitive() {
+		AsyncDistributedMap<String, String> map = this.node.map("a", MAP).async();
+		this.session.unlink();
+		map.put("k", "v");
+		CompletableFuture<String> read = map.get("k");
+		this.session.link();
+		assertThat(read).isCompletedWithValue("v");
+	}
+
+	@Test
 	void listenersAndConsumersKeepTheirPrimitives() throws Exception {
 		register();
 		assertNoneIsFreed();
@@ -243,15 +262,15 @@ class FreedPrimitivesTests {
 
 	@Test
 	void nameThatIsNeededAgainIsCreatedAgainOnlyOnce() {
-		watch(this.node.map("a", MAP)).get("k");
+		watch(this.node.map("a", MAP)).put("k", "v");
 		assertAllAreFreed();
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> this.node.map("a", MAP.withTimeToLive(Duration.ofSeconds(7))))
 			.withMessageContaining("PT7S");
 		this.watched.clear();
-		watch(this.node.map("a", MAP)).get("k");
+		watch(this.node.map("a", MAP)).put("k", "v");
 		assertNoneIsFreed();
-		this.node.map("a", MAP).get("k");
+		this.node.map("a", MAP).put("k", "v");
 		assertThat(this.session.submitted(Command.Create.class)).hasSize(2);
 	}
 
