@@ -146,7 +146,7 @@ class ShapeCheckingCodecTests {
 	void valuesOfEarlierReleasesAreRead(Key value) {
 		Codec<Object> plain = Codecs.forCaches(value.codec());
 		for (String release : List.of("3027a7a", "62243e28", "32aff2fa", "8afa7707", "cfe97a70", "5b8106ba", "eb92ad73",
-				"9169d299", "3063050e", "0428ff06")) {
+				"9169d299", "3063050e", "0428ff06", "be10f07d")) {
 			String json = ReleasedKeys.read(release + "/values.txt", value);
 			if (json.startsWith("{")) {
 				byte[] bytes = json.getBytes(StandardCharsets.UTF_8);

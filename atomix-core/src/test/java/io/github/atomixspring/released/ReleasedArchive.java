@@ -104,6 +104,7 @@ public record ReleasedArchive(Path directory) {
 			Atomix other = AtomixClient.builder()
 				.clusterName(CLUSTER)
 				.nodeId("client")
+				.fenceSharedData(true)
 				.registry(new JdbcClusterRegistry(database))
 				.sessionTimeout(Duration.ofDays(365))
 				.operationTimeout(TIMEOUT)

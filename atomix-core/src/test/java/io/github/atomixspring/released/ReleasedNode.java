@@ -52,7 +52,7 @@ public final class ReleasedNode implements AutoCloseable {
 
 	private static final List<Stored> CONTENT = List.of(new StoredValues(), new StoredMaps(), new StoredCollections(),
 			new StoredClaims(), new StoredMessages(), new StoredTasks(), new StoredOrderedTasks(),
-			new StoredSetAsideTasks(), new StoredPermits());
+			new StoredSetAsideTasks(), new StoredPermits(), new StoredFencedWrites(), new StoredPrivateFields());
 
 	private final AtomixReplica replica;
 
@@ -147,6 +147,7 @@ public final class ReleasedNode implements AutoCloseable {
 		Atomix other = AtomixClient.builder()
 			.clusterName("released")
 			.nodeId("client")
+			.fenceSharedData(true)
 			.members(List.of(this.member))
 			.partitions(this.partitions)
 			.sessionTimeout(Duration.ofDays(365))

@@ -20,7 +20,7 @@ import io.github.atomixspring.Atomix;
 
 /**
  * Some of what is stored: writes it with one release, and reads it with this or a later
- * one. Uses only what all of them have. What is written must not be changed, since data
+ * one. Uses only what the latest release has. What is written must not be changed, since data
  * with it is kept: write something new under another name.
  */
 interface Stored {
@@ -37,5 +37,9 @@ interface Stored {
 	 * @param answers takes what is answered
 	 */
 	void read(Atomix node, Answers answers);
+
+	static boolean exists(Atomix node, String name) {
+		return node.primitives().stream().anyMatch((primitive) -> primitive.name().equals(name));
+	}
 
 }

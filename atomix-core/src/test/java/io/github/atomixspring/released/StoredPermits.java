@@ -41,7 +41,7 @@ final class StoredPermits implements Stored {
 	@Override
 	public void read(Atomix node, Answers answers) {
 		// The first four releases had no such command.
-		if (node.primitives().stream().anyMatch((primitive) -> primitive.name().equals(MAP))) {
+		if (Stored.exists(node, MAP)) {
 			answers.take("permits that are left", () -> take(node, LIMIT));
 		}
 	}

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.storage;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +28,11 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
+import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
+import io.github.atomixspring.internal.protocol.TransactionMessages.Fenced;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.released.ReleasedData;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -34,6 +40,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.util.SizeInBytes;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -75,6 +82,26 @@ class ReleasedLogTests {
 				assertThat(replay(state, group, index, last)).as(snapshot.toString()).isEqualTo(expected[1]);
 			}
 		}
+	}
+
+	// The comparison of the states only covers the commands that the kept logs contain.
+	@Test
+	void aKeptLogHasFencedWritesThatWereAppliedAndOneThatWasRefused() throws IOException {
+		Path node = new ReleasedData(ReleasedData.ROOT.resolve("be10f07d/log")).unpack(this.directory);
+		List<Fenced> fenced = log(group(node, 1, 0)).stream()
+			.filter(LogEntryProto::hasStateMachineLogEntry)
+			.map((entry) -> MessageCodec.LOG_ENTRY.decode(entry.getStateMachineLogEntry().getLogData().toByteArray()))
+			.flatMap((entry) -> entry.items().stream())
+			.flatMap((item) -> (item instanceof LogEntry.Batch batch) ? batch.commands().stream() : Stream.empty())
+			.map((sequenced) -> MessageCodec.COMMAND.decode(sequenced.command()))
+			.filter(Fenced.class::isInstance)
+			.map(Fenced.class::cast)
+			.toList();
+		assertThat(fenced).anyMatch((write) -> write.command() instanceof Commit);
+		assertThat(fenced).filteredOn((write) -> write.command() instanceof MapMessages.Update)
+			.extracting((write) -> ((MapMessages.Update) write.command()).value())
+			.extracting((value) -> new String(value, StandardCharsets.UTF_8))
+			.contains("ann", "bob", "stale");
 	}
 
 	private static Path group(Path node, int partitions, int partition) {
