@@ -31,8 +31,8 @@ package io.github.atomixspring.primitive;
  * configurations. Use a new name for the primitive, or call {@code destroy()}, which
  * deletes its data, once no instance with the old options is left.
  * <p>
- * A map, a set or a multimap without any of these options is only created and
- * compared at the first write or listener of an instance.
+ * A map, a set or a multimap without any of these options is only created and compared at
+ * the first write or listener of an instance.
  * <p>
  * There is one exception: the properties of a Spring application can add a
  * {@code time-to-live} to a map, a set or the metadata store that was created without

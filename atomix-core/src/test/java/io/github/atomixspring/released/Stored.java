@@ -20,8 +20,8 @@ import io.github.atomixspring.Atomix;
 
 /**
  * Some of what is stored: writes it with one release, and reads it with this or a later
- * one. Uses only what the latest release has. What is written must not be changed, since data
- * with it is kept: write something new under another name.
+ * one. Uses only what the latest release has. What is written must not be changed, since
+ * data with it is kept: write something new under another name.
  */
 interface Stored {
 

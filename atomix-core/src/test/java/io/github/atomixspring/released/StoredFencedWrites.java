@@ -59,7 +59,8 @@ final class StoredFencedWrites implements Stored {
 		for (int i = 0; i < ATTEMPTS; i++) {
 			seat.lock();
 			seat.async().forceUnlock(seat.fencingToken());
-			assertThatExceptionOfType(StaleWriteException.class).isThrownBy(() -> seats.put("under two locks", "stale"));
+			assertThatExceptionOfType(StaleWriteException.class)
+				.isThrownBy(() -> seats.put("under two locks", "stale"));
 			assertThatExceptionOfType(LockLostException.class).isThrownBy(seat::unlock);
 		}
 		hall.unlock();

@@ -96,8 +96,8 @@ public final class FaultSuite implements Callable<Integer> {
 			description = "What happens to them, one after the other, each to a new cluster; several joined by '+' "
 					+ "happen to the same; 'fixed', 'registry', 'persistent', 'outage' and 'planned' stand for all rows of their kind; default: all.")
 	private List<String> faults = List.of("fixed", "registry", "persistent", OutboxRound.NAME, OutboxRound.POOLED_NAME,
-			OrderingRound.NAME, ExactlyOnceRound.NAME, LockedCounterRound.NAME, BacklogRound.NAME, StoreRound.GROUP,
-			PlannedRound.GROUP);
+			OrderingRound.NAME, ExactlyOnceRound.NAME, StaleWritesRound.NAME, LockedCounterRound.NAME,
+			BacklogRound.NAME, StoreRound.GROUP, PlannedRound.GROUP);
 
 	@Option(names = "--repeats", defaultValue = "100", paramLabel = "N",
 			description = "How often a row with a registry repeats its fault at most; default: ${DEFAULT-VALUE}.")
@@ -386,6 +386,9 @@ public final class FaultSuite implements Callable<Integer> {
 		}
 		if (name.equals(ExactlyOnceRound.NAME)) {
 			return new ExactlyOnceRound(hasOnlyBug(name, ExactlyOnceRound.BUG), this.seed);
+		}
+		if (name.equals(StaleWritesRound.NAME)) {
+			return new StaleWritesRound(hasOnlyBug(name, LockedCounterRound.BUG), this.seed);
 		}
 		if (name.equals(LockedCounterRound.NAME)) {
 			return new LockedCounterRound(hasOnlyBug(name, LockedCounterRound.BUG), this.seed);

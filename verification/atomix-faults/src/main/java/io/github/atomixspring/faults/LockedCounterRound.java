@@ -18,30 +18,29 @@ package io.github.atomixspring.faults;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.faults.host.DirectoryDisk;
-import io.github.atomixspring.faults.host.NamespaceNetwork;
+import io.github.atomixspring.faults.counter.Counter;
+import io.github.atomixspring.faults.counter.CounterApplication;
 import io.github.atomixspring.faults.host.Network;
-import io.github.atomixspring.faults.node.LockedCounter;
-import io.github.atomixspring.faults.node.LogSize;
-import io.github.atomixspring.faults.node.NodeConfig;
-import io.github.atomixspring.faults.node.NodeProcess;
+import io.github.atomixspring.faults.host.Postgres;
+import io.github.atomixspring.faults.node.CounterProcess;
 
 /**
- * The row in which the holder of a lock loses it between reading and writing a counter.
+ * The row in which an application counts in its database and in a map, by each way to
+ * lock, while the holders are frozen and killed.
  *
- * @param bug whether shared data is not fenced, so that each cell has to fail
- * @param seed decides which followers hold the lock
+ * @param bug whether fencing is turned off, so that each cell has to fail
+ * @param seed decides which followers hold the locks
  */
-record LockedCounterRound(boolean bug, long seed) implements Row {
+record LockedCounterRound(boolean bug, long seed) implements TaskRow {
 
 	static final String NAME = "locked-counter";
 
 	static final String BUG = "unfenced";
+
+	private static final String[] UNFENCED = { "-Datomix.fencing.enabled=false", "-Datomix.fencing.shared-data=false" };
 
 	@Override
 	public String name() {
@@ -50,40 +49,20 @@ record LockedCounterRound(boolean bug, long seed) implements Row {
 
 	@Override
 	public List<String> cells() {
-		return StaleHolders.CELLS;
-	}
-
-	@Override
-	public int members() {
-		return 3;
-	}
-
-	@Override
-	public List<String> nodes() {
-		return Cluster.names(members());
-	}
-
-	@Override
-	public String skipReason(boolean loopback) {
-		return (loopback) ? "it needs a network namespace for each node" : NamespaceNetwork.skipReason();
+		return Counter.ALL.stream().map(Counter::name).toList();
 	}
 
 	@Override
 	public RoundResult play(Network network, Path directory, List<String> options) throws IOException {
-		List<String> javaOptions = new ArrayList<>(ClassArchive.options(directory.resolveSibling("classes"), options));
-		javaOptions.add("-D" + LockedCounter.FENCED + "=" + !this.bug);
-		List<String> names = Cluster.memberNames(members());
-		List<Member> list = names.stream().map(network::member).toList();
 		Figures figures = new Figures(1);
-		try (Cluster cluster = new Cluster(network, directory, NodeProcess.class, javaOptions,
-				(node) -> new NodeConfig(node, 0, null, list, directory.toString(), Round.SESSION.toMillis(),
-						LogSize.USUAL, null, null))) {
-			for (String node : names) {
-				cluster.add(cluster.host(node, new DirectoryDisk(directory.resolve(node))));
-			}
-			cluster.start();
-			try (Play play = new Play(this, cluster, 1)) {
-				return play.end(new StaleHolders(play, cluster, figures, new Random(this.seed)).run()).with(figures);
+		try (Postgres database = new Postgres(network, directory)) {
+			database.create();
+			database.runScript(CounterApplication.SCHEMA);
+			try (Cluster cluster = cluster(CounterProcess.class, network, database.url(), directory,
+					(this.bug) ? UNFENCED : new String[0]); Play play = new Play(this, cluster, 1)) {
+				return play
+					.end(new StoppedCounters(play, cluster, start(cluster), figures, new Random(this.seed)).run())
+					.with(figures);
 			}
 		}
 	}

@@ -55,7 +55,7 @@ final class RedGate {
 				round(Bug.STALE_READS, List.of(Workload.REGISTER), Fault.ISOLATE_LEADER, 20, Math.max(MANY, members),
 						seed),
 				killAll(ArchiveUse.NO_ARCHIVE, 1, seed), killAll(ArchiveUse.EARLY_ANSWERS, 3, seed),
-				new ExactlyOnceRound(true, seed), new LockedCounterRound(true, seed));
+				new ExactlyOnceRound(true, seed), new StaleWritesRound(true, seed), new LockedCounterRound(true, seed));
 	}
 
 	private static Row killAll(ArchiveUse bug, int kills, long seed) {

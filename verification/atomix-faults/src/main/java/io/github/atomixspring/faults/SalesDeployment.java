@@ -46,7 +46,6 @@ final class SalesDeployment {
 			atomix.persistence.enabled=true
 			atomix.registry.jdbc.initialize-schema=never
 			atomix.outbox.submit-after-commit=true
-			atomix.fencing.enabled=true
 			atomix.work.start=ready
 			management.endpoints.web.exposure.include=health,atomix
 			management.endpoint.atomix.access=unrestricted""";

@@ -36,7 +36,7 @@ import io.github.atomixspring.faults.workload.Outcome;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The script of the {@link LockedCounterRound}. A holder reads a counter and loses its
+ * The script of the {@link StaleWritesRound}. A holder reads a counter and loses its
  * lock, the other nodes count on, and then its write arrives. Each fault has a counter of
  * its own, so that each is judged alone.
  */

@@ -31,8 +31,8 @@ import io.github.atomixspring.faults.node.RegistryConfig;
 import io.github.atomixspring.registry.RegistryOptions;
 
 /**
- * A row with instances of a Spring Boot application on PostgreSQL, whose tasks are judged
- * by what they leave in its tables.
+ * A row with instances of a Spring Boot application on PostgreSQL, whose work is judged
+ * by what it leaves in its tables.
  */
 interface TaskRow extends Row {
 

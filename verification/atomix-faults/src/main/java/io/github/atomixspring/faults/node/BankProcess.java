@@ -47,7 +47,7 @@ public final class BankProcess implements Conversation.Program {
 		int prefetch = config.id().matches(".*[13579]") ? 8 : 0;
 		this.context = new SpringApplicationBuilder(BankApplication.class).web(WebApplicationType.NONE)
 			.properties(ShopProcess.properties(config))
-			.properties("atomix.fencing.enabled=true", "atomix.outbox.submit-after-commit=false")
+			.properties("atomix.outbox.submit-after-commit=false")
 			.properties("bank.prefetch=" + prefetch)
 			.run();
 		this.atomix = this.context.getBean(AtomixReplica.class);

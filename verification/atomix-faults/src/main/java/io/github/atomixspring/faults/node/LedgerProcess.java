@@ -53,8 +53,8 @@ public final class LedgerProcess implements Conversation.Program {
 	private LedgerProcess(NodeConfig config) {
 		this.context = new SpringApplicationBuilder(LedgerApplication.class).web(WebApplicationType.NONE)
 			.properties(ShopProcess.properties(config))
-			.properties("atomix.fencing.enabled=true", "atomix.jobs.history-size=10000",
-					"spring.data.jpa.repositories.enabled=false", "spring.datasource.hikari.maximum-pool-size=16",
+			.properties("atomix.jobs.history-size=10000", "spring.data.jpa.repositories.enabled=false",
+					"spring.datasource.hikari.maximum-pool-size=16",
 					"spring.jpa.properties.hibernate.cache.region.factory_class=" + LocalRegions.class.getName(),
 					"logging.level." + ExactlyOnce.class.getName() + "=info")
 			.run();

@@ -45,9 +45,9 @@ import org.jspecify.annotations.Nullable;
 public final class LockedCounter {
 
 	/**
-	 * The system property that turns on the fencing of shared data.
+	 * The system property that turns off fencing.
 	 */
-	public static final String FENCED = "faults.fenced";
+	public static final String UNFENCED = "faults.unfenced";
 
 	/**
 	 * How the commands of its requests begin.
@@ -161,7 +161,7 @@ public final class LockedCounter {
 		return retry(() -> counts().getOrDefault(name, 0L));
 	}
 
-	private static long retry(Callable<Long> call) throws Exception {
+	static long retry(Callable<Long> call) throws Exception {
 		long begin = System.nanoTime();
 		while (true) {
 			try {

@@ -124,7 +124,7 @@ final class Node implements AutoCloseable {
 			.clusterName(CLUSTER)
 			.nodeId(id)
 			.secret(SharedCertificate.secret())
-			.fenceSharedData(Boolean.getBoolean(LockedCounter.FENCED))
+			.fenceSharedData(!Boolean.getBoolean(LockedCounter.UNFENCED))
 			.sessionTimeout(sessionTimeout)
 			.operationTimeout(operationTimeout);
 		SharedCertificate.tls().ifPresent(builder::tls);
@@ -138,7 +138,7 @@ final class Node implements AutoCloseable {
 			.nodeId(config.id())
 			.secret(SharedCertificate.secret())
 			.storageDirectory(Path.of(data))
-			.fenceSharedData(Boolean.getBoolean(LockedCounter.FENCED))
+			.fenceSharedData(!Boolean.getBoolean(LockedCounter.UNFENCED))
 			.sessionTimeout(session(config))
 			.operationTimeout(OPERATION);
 		RegistryConfig found = config.registry();
