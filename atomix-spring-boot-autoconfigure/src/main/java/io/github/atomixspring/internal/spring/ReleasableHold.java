@@ -29,4 +29,10 @@ public interface ReleasableHold extends BooleanSupplier {
 	 */
 	boolean isReleased();
 
+	/**
+	 * Returns the ID of the work. Its transactions may still commit when other work has
+	 * been granted the same fence, but not when it has been granted again itself.
+	 */
+	long work();
+
 }

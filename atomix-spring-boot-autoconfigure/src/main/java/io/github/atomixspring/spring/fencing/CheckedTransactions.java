@@ -47,6 +47,14 @@ record CheckedTransactions(AbstractPlatformTransactionManager manager,
 		}
 	}
 
+	/**
+	 * Returns whether a fence that joins now is checked at the commit of a transaction.
+	 */
+	static boolean checksJoined(DefaultTransactionStatus status) {
+		Check check = current.get();
+		return check != null && check.status == status;
+	}
+
 	@Override
 	public void afterBegin(DefaultTransactionStatus status) {
 		if (status.isReadOnly()) {

@@ -135,6 +135,10 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 		return fences;
 	}
 
+	boolean isElection() {
+		return "election".equals(this.kind);
+	}
+
 	boolean isReleased() {
 		return this.held instanceof ReleasableHold hold && hold.isReleased();
 	}

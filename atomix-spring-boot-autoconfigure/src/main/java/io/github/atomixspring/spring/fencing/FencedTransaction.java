@@ -17,10 +17,10 @@
 package io.github.atomixspring.spring.fencing;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,7 +49,10 @@ final class FencedTransaction {
 	private final Map<Fence, FencedTransaction> borrowed = new LinkedHashMap<>();
 
 	/** The fences whose rows wait for the first statement of the application. */
-	private final List<Fence> deferred = new ArrayList<>();
+	private final Map<Fence, Boolean> deferred = new LinkedHashMap<>();
+
+	/** The fences whose rows wait for the commit. */
+	private final Set<Fence> late = new LinkedHashSet<>();
 
 	private final Rows database;
 
@@ -61,10 +64,21 @@ final class FencedTransaction {
 
 	private @Nullable RuntimeException failure;
 
-	FencedTransaction(List<Fence> enclosing, Rows database) {
+	private FencedTransaction(List<Fence> enclosing, Rows database) {
 		this.enclosing = enclosing;
 		this.database = database;
 		this.connected = database.routing() == null;
+	}
+
+	static FencedTransaction open(List<Fence> enclosing, Rows database) {
+		FencedTransaction transaction = new FencedTransaction(enclosing, database);
+		innermost.set(transaction);
+		return transaction;
+	}
+
+	static @Nullable FencedTransaction find(Object status) {
+		FencedTransaction open = innermost.get();
+		return (open != null && open.database.status() == status) ? open : null;
 	}
 
 	static void join(Fence fence) {
@@ -75,7 +89,7 @@ final class FencedTransaction {
 				active.push(open);
 			}
 		}
-		active.forEach((open) -> open.enter(fence));
+		active.forEach((open) -> open.enter(fence, open.database.checksJoined()));
 	}
 
 	static void beforeStatement(Object routing) {
@@ -95,32 +109,33 @@ final class FencedTransaction {
 	}
 
 	void begin() {
-		innermost.set(this);
-		this.enclosing.forEach(this::enter);
+		if (this.failure != null) {
+			throw this.failure;
+		}
+		this.enclosing.forEach((fence) -> enter(fence, true));
 	}
 
-	/**
-	 * Lets the application's own first read begin the snapshot, since it may wait for the
-	 * lock of a row before. Call it before the application has used the transaction.
-	 */
-	void forgetReads() {
-		// The committed tokens keep former holders out until the rows are locked again.
-		if ((!this.rows.isEmpty() || !this.borrowed.isEmpty()) && this.database.endSnapshot()) {
-			this.enclosing.forEach(this::enter);
-		}
+	boolean hasRows() {
+		return !this.rows.isEmpty() || !this.borrowed.isEmpty();
 	}
 
 	// Also if the row was taken before: a rollback to a savepoint may have freed it.
-	private void enter(Fence fence) {
+	private void enter(Fence fence, boolean checked) {
 		if (fence.isReleased()) {
 			return;
 		}
 		try {
 			if (!this.connected) {
-				this.deferred.add(fence);
+				this.deferred.merge(fence, checked, Boolean::logicalOr);
 			}
-			else if (hasTable() && !borrow(fence)) {
-				take(fence);
+			else if (hasTable()) {
+				this.database.announce(fence, checked);
+				if (this.database.canWaitForCommit(fence)) {
+					this.late.add(fence);
+				}
+				else {
+					borrowOrTake(fence);
+				}
 			}
 			// Only with the row locked: whoever comes after this look waits for the end
 			// of the transaction, even if the row had been deleted.
@@ -130,6 +145,12 @@ final class FencedTransaction {
 			// The owner of the transaction may catch it.
 			this.failure = ex;
 			throw ex;
+		}
+	}
+
+	private void borrowOrTake(Fence fence) {
+		if (!borrow(fence)) {
+			take(fence);
 		}
 	}
 
@@ -207,10 +228,12 @@ final class FencedTransaction {
 			throw (this.failure instanceof StaleTokenException) ? this.failure : new AtomixException(
 					"The transaction is rolled back: its fencing token could not be checked", this.failure);
 		}
-		if (!this.borrowed.isEmpty()) {
-			// The lenders speak last, so that an idle timeout ends this one first.
+		if (!this.borrowed.isEmpty() || !this.late.isEmpty()) {
+			// The lenders speak last, so that an idle timeout ends this one first. And
+			// whoever has a late row must not wait for one of the application.
 			this.database.flush();
 		}
+		this.late.forEach(this::borrowOrTake);
 		this.borrowed.forEach((fence, lender) -> {
 			if (!lender.stillLocks(fence)) {
 				throw fence.stale("the suspended transaction that blocked later holders has failed");
@@ -237,6 +260,8 @@ final class FencedTransaction {
 	interface Rows {
 
 		Object source();
+
+		Object status();
 
 		/**
 		 * Returns what reports the statements of the transaction, if the first of them
@@ -271,10 +296,20 @@ final class FencedTransaction {
 		long take(Fence fence);
 
 		/**
-		 * Commits the work so far if its reads have fixed what the transaction sees.
-		 * @return whether it has committed, which frees the rows
+		 * Prepares the taking or the borrowing of a row.
+		 * @param checked whether the transaction cannot commit without the fence
 		 */
-		boolean endSnapshot();
+		void announce(Fence fence, boolean checked);
+
+		/**
+		 * Returns whether the transaction checks at its commit a fence that joins now.
+		 */
+		boolean checksJoined();
+
+		/**
+		 * Returns whether it is enough to lock the row of a fence at the commit.
+		 */
+		boolean canWaitForCommit(Fence fence);
 
 		/**
 		 * Tells why a fence is rejected.

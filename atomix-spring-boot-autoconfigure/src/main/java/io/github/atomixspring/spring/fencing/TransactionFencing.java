@@ -16,17 +16,28 @@
 
 package io.github.atomixspring.spring.fencing;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
+import io.github.atomixspring.internal.spring.fencing.FenceDialect;
+import io.github.atomixspring.internal.spring.fencing.TransactionMarks;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.spring.jpa.TenantConnections;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -43,22 +54,91 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 record TransactionFencing(FenceTable table, WorkTransactions transactions, boolean mayUseJpa,
 		@Nullable LazyRouting routing, @Nullable ForeignTokens foreignTokens) implements WorkTransactions.Fencing {
 
+	private static final Log logger = LogFactory.getLog(TransactionFencing.class);
+
+	@Override
+	public void beforeBegin(TransactionExecution execution) {
+		// Before the transaction takes what may be the last connection of the pool.
+		if (!execution.isReadOnly()) {
+			Fence.current().stream().filter(Fence::isElection).forEach(this.table.terms()::store);
+		}
+	}
+
+	/**
+	 * Lets the rows be taken before the application's listeners if their reads could
+	 * begin a snapshot. Everything else comes after them, since they may set a tenant.
+	 */
+	void precedeOtherListeners(AbstractPlatformTransactionManager manager) {
+		List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+		if (listeners.get(0) != this.transactions) {
+			listeners.add(0, new TransactionExecutionListener() {
+
+				@Override
+				public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
+					if (failure == null && execution.isNewTransaction() && !execution.isReadOnly()) {
+						beginEarly((DefaultTransactionStatus) execution);
+					}
+				}
+
+			});
+			manager.setTransactionExecutionListeners(listeners);
+		}
+	}
+
+	private void beginEarly(DefaultTransactionStatus status) {
+		List<Fence> fences = Fence.currentWith(this.transactions.manualLocks());
+		try {
+			if (!fences.isEmpty() && snapshot() != null) {
+				open(status, fences).begin();
+			}
+		}
+		catch (RuntimeException ex) {
+			logger.debug("The transaction fails after the other listeners, where it can be rolled back", ex);
+		}
+	}
+
 	@Override
 	public void afterBegin(DefaultTransactionStatus status) {
 		if (status.isReadOnly()) {
 			return;
 		}
 		List<Hold> manualLocks = this.transactions.manualLocks();
-		FencedTransaction transaction = new FencedTransaction(Fence.currentWith(manualLocks),
-				new JdbcRows(this.table, this.routing, this.foreignTokens, status,
-						TransactionSynchronizationManager.getResource(this.table.dataSource())));
-		TransactionSynchronizationManager.registerSynchronization(new Completion(transaction));
-		transaction.begin();
-		boolean refreshed = LockedEntities.refreshAfterFencing(() -> manualLocks.forEach(Hold::fenced));
+		List<Fence> fences = Fence.currentWith(manualLocks);
+		FencedTransaction early = FencedTransaction.find(status);
+		FencedTransaction transaction = (early != null) ? early : open(status, fences);
 		// A manager of plain JDBC may share the connection of an outer JPA transaction.
-		if (refreshed && this.mayUseJpa) {
-			transaction.forgetReads();
+		InnoDbSnapshot snapshot = (early == null && !fences.isEmpty() && this.mayUseJpa
+				&& LockedEntities.mayHaveEntitiesInTransaction()) ? snapshot() : null;
+		boolean empty = snapshot != null && snapshot.isTransactionEmpty();
+		transaction.begin();
+		BooleanSupplier refresh = () -> LockedEntities.refreshAfterFencing(() -> manualLocks.forEach(Hold::fenced));
+		if (snapshot == null || !empty || !transaction.hasRows()) {
+			refresh.getAsBoolean();
 		}
+		else if (snapshot.discardAfter(refresh)) {
+			// The application's own first read is to begin the snapshot, since it may
+			// wait
+			// for the lock of a row before. The committed tokens keep former holders out
+			// until the rows are locked again.
+			transaction.begin();
+		}
+	}
+
+	private FencedTransaction open(DefaultTransactionStatus status, List<Fence> fences) {
+		FencedTransaction transaction = FencedTransaction.open(fences,
+				new JdbcRows(this.table, this.routing, this.foreignTokens, status, resource(), this.table.newMarks()));
+		TransactionSynchronizationManager.registerSynchronization(new Completion(transaction));
+		return transaction;
+	}
+
+	private @Nullable Object resource() {
+		return TransactionSynchronizationManager.getResource(this.table.dataSource());
+	}
+
+	// With lazy routing, the rows are taken just before the first statement anyway.
+	private @Nullable InnoDbSnapshot snapshot() {
+		return (this.routing == null && resource() instanceof ConnectionHolder holder)
+				? InnoDbSnapshot.of(holder.getConnection()) : null;
 	}
 
 	@Override
@@ -67,7 +147,8 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 	}
 
 	private record JdbcRows(FenceTable table, @Nullable LazyRouting routing, @Nullable ForeignTokens foreignTokens,
-			DefaultTransactionStatus status, @Nullable Object resource) implements FencedTransaction.Rows {
+			DefaultTransactionStatus status, @Nullable Object resource,
+			TransactionMarks marks) implements FencedTransaction.Rows {
 
 		@Override
 		public Object source() {
@@ -105,7 +186,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 			// A suspended transaction keeps its row beyond its timeout.
 			int timeout = (holder.hasTimeout() && !isSuspended()) ? holder.getTimeToLiveInSeconds()
 					: FenceDatabase.MAX_WAIT_SECONDS;
-			long greatest = this.table.take(holder.getConnection(), timeout, fence);
+			long greatest = this.table.take(holder.getConnection(), this.marks, timeout, fence);
 			if (this.foreignTokens != null && greatest <= fence.token()) {
 				this.foreignTokens.accepted(this.table, fence);
 			}
@@ -113,8 +194,40 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		}
 
 		@Override
-		public boolean endSnapshot() {
-			return this.table.endSnapshot(holder().getConnection());
+		public void announce(Fence fence, boolean checked) {
+			if (fence.isElection()) {
+				if (this.table.terms().isNew(fence) && hasPostgresSnapshot()) {
+					// It would fail on a row that has changed since its snapshot.
+					this.table.terms().skip(fence);
+				}
+				this.table.terms().store(fence);
+			}
+			if (checked) {
+				this.table.show(holder().getConnection(), this.marks, fence);
+			}
+		}
+
+		private boolean hasPostgresSnapshot() {
+			try {
+				return this.table.dialect() == FenceDialect.POSTGRESQL
+						&& holder().getConnection().getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
+			}
+			catch (SQLException ex) {
+				throw FenceDatabase.translate("Reading the isolation level", ex);
+			}
+		}
+
+		@Override
+		public boolean checksJoined() {
+			return CheckedTransactions.checksJoined(this.status);
+		}
+
+		// H2 has no shared locks. A successor commits its term before it reads, so a
+		// former leader either has committed by then, or finds that term.
+		@Override
+		public boolean canWaitForCommit(Fence fence) {
+			return fence.isElection() && this.table.dialect() == FenceDialect.H2
+					&& this.table.read(holder().getConnection(), fence) == fence.token();
 		}
 
 		private ConnectionHolder holder() {

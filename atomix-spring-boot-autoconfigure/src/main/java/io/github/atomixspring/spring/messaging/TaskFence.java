@@ -68,6 +68,11 @@ final class TaskFence implements ReleasableHold {
 	}
 
 	@Override
+	public long work() {
+		return this.task.id();
+	}
+
+	@Override
 	public boolean getAsBoolean() {
 		if (this.task.isHeld() || this.task.wasSettledWhileHeld() || (this.task.isSettled() && mayBeAccepted())) {
 			return true;

@@ -54,12 +54,15 @@ import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
@@ -144,6 +147,87 @@ class FenceTableTests {
 		});
 		successor.get(0).get(1, TimeUnit.MINUTES);
 		assertThat(amount()).isEqualTo(3);
+	}
+
+	@Test
+	void transactionsOfALeaderRunAtOnceFromTheFirst() {
+		leading("first", 1,
+				() -> inNewTransaction(() -> assertThat(
+						this.threads.submit(() -> leading("first", 1, () -> inNewTransaction(this::increment))))
+					.succeedsWithin(Duration.ofSeconds(30))));
+		inNewTransaction(() -> leading("first", 2, () -> {
+			Fence.joinTransactions();
+			assertThat(this.threads.submit(() -> leading("first", 2, () -> inNewTransaction(this::increment))))
+				.succeedsWithin(Duration.ofSeconds(30));
+		}));
+		assertThat(amount()).isEqualTo(2);
+		assertThatExceptionOfType(StaleTokenException.class)
+			.isThrownBy(() -> leading("first", 1, () -> inNewTransaction(Assertions::fail)));
+	}
+
+	@Test
+	void formerLeaderDoesNotOverwriteItsSuccessor() throws Exception {
+		List<Future<?>> successor = new ArrayList<>();
+		Throwable former = catchThrowable(() -> leading("second", 1, () -> inNewTransaction(() -> {
+			int read = amount();
+			successor.add(this.threads.submit(() -> leading("second", 2, () -> inNewTransaction(this::increment))));
+			await().pollInterval(Duration.ofMillis(150))
+				.until(() -> successor.get(0).isDone() || this.jdbc.queryForObject(countWaiting(), Integer.class) > 0);
+			this.jdbc.update("UPDATE tally SET amount = ?", read + 1);
+		})));
+		successor.get(0).get(1, TimeUnit.MINUTES);
+		assertThat(amount()).isEqualTo((former instanceof StaleTokenException) ? 1 : 2);
+	}
+
+	@Test
+	void listenerThatReadsFirstDoesNotHideTheCommitOfAFormerHolder() throws Exception {
+		AbstractPlatformTransactionManager listening = new JdbcTransactionManager(this.pool);
+		listening.addListener(new TransactionExecutionListener() {
+
+			@Override
+			public void afterBegin(TransactionExecution transaction, Throwable failure) {
+				amount();
+			}
+
+		});
+		this.table.fence(listening);
+		List<Future<Integer>> successor = new ArrayList<>();
+		fenced(1, this::increment);
+		fenced(1, () -> {
+			increment();
+			successor.add(this.threads.submit(() -> {
+				try (Registration next = new Fence(Fence.LOCK, "a", 2, () -> true).bind()) {
+					return new TransactionTemplate(listening).execute((status) -> amount());
+				}
+			}));
+			await().pollInterval(Duration.ofMillis(150))
+				.until(() -> this.jdbc.queryForObject(countWaiting(), Integer.class) > 0);
+		});
+		assertThat(successor.get(0).get(1, TimeUnit.MINUTES)).isEqualTo(2);
+	}
+
+	@Test
+	void tableThatIsNotRequiredIsUsedOnceItExists() {
+		AbstractPlatformTransactionManager other = createManager(this.pool);
+		FenceTable optional = new FenceTable(this.pool, "LATE_FENCE", "test", () -> true);
+		optional.setRequired(() -> false);
+		optional.fence(other);
+		Runnable work = () -> new TransactionTemplate(other).executeWithoutResult((status) -> increment());
+		under("a", 2, work);
+		under("a", 1, work);
+		new FenceTable(this.pool, "LATE_FENCE", "test", () -> true).prepare();
+		under("a", 2, work);
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> under("a", 1, work));
+	}
+
+	@Test
+	void missingTableFailsTheFirstFencedTransaction() {
+		AbstractPlatformTransactionManager other = createManager(this.pool);
+		new FenceTable(this.pool, "NO_FENCE", "test", () -> false).fence(other);
+		Runnable work = () -> new TransactionTemplate(other).executeWithoutResult((status) -> increment());
+		work.run();
+		assertThatIllegalStateException().isThrownBy(() -> under("a", 1, work))
+			.withMessageContainingAll("CREATE TABLE IF NOT EXISTS NO_FENCE", "atomix.fencing.enabled: false");
 	}
 
 	@Test
@@ -421,6 +505,12 @@ class FenceTableTests {
 		JdbcTransactionManager manager = new JdbcTransactionManager(dataSource);
 		new FenceTable(dataSource, "ATOMIX_FENCE", "test", () -> true).fence(manager);
 		return new TransactionTemplate(manager);
+	}
+
+	private static void leading(String election, long term, Runnable work) {
+		try (Registration fence = new Fence("election", election, term, () -> true).bind()) {
+			work.run();
+		}
 	}
 
 	static void under(String name, long token, Runnable work) {

@@ -18,13 +18,18 @@ package io.github.atomixspring.spring.fencing;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.primitive.Registration;
 import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
+import jakarta.persistence.PreUpdate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
@@ -32,6 +37,10 @@ import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests fences with Hibernate, which writes when the transaction commits.
@@ -52,6 +61,23 @@ class JpaFenceTableTests extends FenceTableTests {
 		return new JpaTransactionManager(factory.getObject());
 	}
 
+	@Test
+	void holdThatIsLostDuringTheFlushRollsBack() {
+		AtomicBoolean held = new AtomicBoolean(true);
+		EntityManagerFactory factory = this.factories.get(0).getObject();
+		JpaTransactionManager manager = new JpaTransactionManager(factory);
+		CommitCheck.install(manager);
+		try (Registration fence = new Fence(Fence.LOCK, "a", 1, held::get).bind()) {
+			assertThatExceptionOfType(StaleTokenException.class)
+				.isThrownBy(() -> new TransactionTemplate(manager).executeWithoutResult((status) -> {
+					increment();
+					SharedEntityManagerCreator.createSharedEntityManager(factory)
+						.find(Tally.class, 1).beforeUpdate = () -> held.set(false);
+				}));
+		}
+		assertThat(amount()).isZero();
+	}
+
 	@Override
 	void increment() {
 		SharedEntityManagerCreator.createSharedEntityManager(this.factories.get(0).getObject())
@@ -70,6 +96,15 @@ class JpaFenceTableTests extends FenceTableTests {
 		int id;
 
 		int amount;
+
+		transient Runnable beforeUpdate;
+
+		@PreUpdate
+		void updating() {
+			if (this.beforeUpdate != null) {
+				this.beforeUpdate.run();
+			}
+		}
 
 	}
 

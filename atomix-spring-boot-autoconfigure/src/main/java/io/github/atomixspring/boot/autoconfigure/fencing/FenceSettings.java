@@ -24,6 +24,7 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixConnectionDetails;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
@@ -92,6 +93,19 @@ record FenceSettings(AtomixFencingProperties properties, BeanFactory beans) {
 		Atomix node = this.beans.getBeanProvider(Atomix.class).getIfUnique();
 		return this.beans.getBean(AtomixProperties.class).getCluster().getRegistry() == RegistryProperties.Type.JDBC
 				&& node != null && node.registryStatus().isPresent();
+	}
+
+	/**
+	 * Returns whether this instance shares nothing with others, and is not configured as
+	 * the one server of its application.
+	 */
+	boolean isAlone() {
+		AtomixProperties node = this.beans.getBean(AtomixProperties.class);
+		boolean server = node.getCluster().getRegistry() != RegistryProperties.Type.NONE
+				&& node.getCluster().isSingle();
+		return !server && this.beans.getBean(AtomixConnectionDetails.class).getMembers().isEmpty()
+				&& this.beans.getBeanProvider(Atomix.class).getIfUnique() instanceof AtomixReplica replica
+				&& replica.registryStatus().isEmpty() && replica.status().members().size() <= 1;
 	}
 
 	Duration retention() {

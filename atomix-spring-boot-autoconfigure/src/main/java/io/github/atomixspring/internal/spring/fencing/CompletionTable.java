@@ -26,6 +26,8 @@ import java.util.OptionalLong;
 
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce.Unfinished;
 import io.github.atomixspring.internal.spring.jpa.OldSnapshots;
+import io.github.atomixspring.internal.spring.work.WorkScope;
+import io.github.atomixspring.primitive.Registration;
 
 /**
  * The completion records of one task queue or job, in the fence table. The token of a
@@ -59,6 +61,8 @@ final class CompletionTable {
 
 	private final FenceDatabase database;
 
+	private final String kind;
+
 	private final String prefix;
 
 	private final String lowWatermark;
@@ -68,6 +72,7 @@ final class CompletionTable {
 	CompletionTable(FenceDatabase database, String kind, String name) {
 		String source = kind + ":" + database.digest(kind + ":" + name);
 		this.database = database;
+		this.kind = kind;
 		this.prefix = "done:" + source + ":";
 		this.lowWatermark = "horizon:" + source;
 		this.holdPrefix = "oldest:" + source + ":";
@@ -87,13 +92,29 @@ final class CompletionTable {
 			String row = this.prefix + id;
 			return this.database.awaitRow(row, false, FenceDatabase.MAX_WAIT_SECONDS,
 					(timeout) -> switch (this.database.dialect()) {
-						case POSTGRESQL ->
-							PostgresCompletion.begin(this.database, connection, table, timeout, row, position)
-								.map(this.pipeline::of);
+						case POSTGRESQL -> {
+							try (Registration watch = claim(connection, row, timeout)) {
+								yield PostgresCompletion.begin(this.database, connection, table, timeout, row, position)
+									.map(this.pipeline::of);
+							}
+						}
 						case MYSQL, MARIADB, H2 -> this.database.insert(connection, table, timeout, row, BEGUN)
 								? Optional.of(update(table, row)) : Optional.empty();
 					});
 		}
+	}
+
+	// A later attempt may end this one, since it does the same work instead.
+	private Registration claim(Connection connection, String row, int timeout) throws SQLException {
+		WorkScope work = WorkScope.current(this.kind);
+		if (work == null) {
+			return () -> {
+			};
+		}
+		Claim claim = new Claim(row, false, work.grant().token(), work.grant().held());
+		TransactionMarks marks = new TransactionMarks(this.database);
+		marks.show(connection, claim);
+		return marks.watch(connection, claim, timeout);
 	}
 
 	private Completion update(String table, String row) {

@@ -123,7 +123,7 @@ public enum FenceDialect {
 	}
 
 	// On MySQL, a plain read could see a snapshot from before the row that an insert met.
-	String readLatest() {
+	public String readLatest() {
 		return isMySql() ? " LOCK IN SHARE MODE" : "";
 	}
 
@@ -132,7 +132,7 @@ public enum FenceDialect {
 		return quote + identifier.replace(quote, quote + quote) + quote;
 	}
 
-	public boolean isMySql() {
+	private boolean isMySql() {
 		return this == MYSQL || this == MARIADB;
 	}
 

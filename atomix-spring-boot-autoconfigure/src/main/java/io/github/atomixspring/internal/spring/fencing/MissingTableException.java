@@ -32,4 +32,13 @@ public final class MissingTableException extends IllegalStateException {
 				+ dialect.createTable(table), cause);
 	}
 
+	/**
+	 * Returns the message with what to do, if the table is missing for fencing.
+	 */
+	public String withRemedy() {
+		return getMessage() + ". Add that statement to your migrations, and let the user of the application read and "
+				+ "write the table. The other way is atomix.fencing.enabled: false, which lets a paused instance "
+				+ "overwrite the work of others";
+	}
+
 }

@@ -107,9 +107,17 @@ public final class HikariPools {
 	}
 
 	public static Copy copyForOutbox(DataSource dataSource) {
+		return copyOfOne(dataSource, "atomix-outbox");
+	}
+
+	public static Copy copyForFencing(DataSource dataSource) {
+		return copyOfOne(dataSource, "atomix-fencing");
+	}
+
+	private static Copy copyOfOne(DataSource dataSource, String name) {
 		Copy copy = copy(dataSource, null, null);
 		HikariDataSource pool = (HikariDataSource) copy.dataSource;
-		pool.setPoolName("atomix-outbox");
+		pool.setPoolName(name);
 		pool.setMaximumPoolSize(1);
 		pool.setKeepaliveTime(0);
 		return copy;

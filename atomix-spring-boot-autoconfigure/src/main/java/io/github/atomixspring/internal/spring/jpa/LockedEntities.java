@@ -166,6 +166,15 @@ public final class LockedEntities {
 	}
 
 	/**
+	 * Returns whether a refresh after fencing may read from the database.
+	 */
+	public static boolean mayHaveEntitiesInTransaction() {
+		return JPA && BoundEntityManager.all()
+			.stream()
+			.anyMatch((manager) -> manager.isInTransaction() && manager.mayHaveEntities());
+	}
+
+	/**
 	 * Refreshes the entities of a transaction that has just locked its fence rows. A
 	 * former holder may have committed between the grant of the lock and now.
 	 * @param ofOtherLocks runs the results of {@link #newRefreshAfterFencing}

@@ -366,6 +366,10 @@ public final class WorkScope {
 		this.lastAttempt = last;
 	}
 
+	public Grant grant() {
+		return this.grant;
+	}
+
 	public boolean canBePostponed() {
 		return !(this.entered && this.lastAttempt);
 	}

@@ -115,7 +115,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 
 	@Override
 	public void beforeBegin(TransactionExecution execution) {
-		this.fencing.forEach(Fencing::beforeBegin);
+		this.fencing.forEach((step) -> step.beforeBegin(execution));
 	}
 
 	@Override
@@ -289,7 +289,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 	 */
 	public interface Fencing {
 
-		default void beforeBegin() {
+		default void beforeBegin(TransactionExecution execution) {
 		}
 
 		void afterBegin(DefaultTransactionStatus status);

@@ -129,7 +129,7 @@ class UnknownPropertiesTests {
 
 	@ParameterizedTest
 	@CsvSource(quoteCharacter = '"',
-			value = { "fencing.enabled, yes, exactly 'true' or 'false'", "cache.local.enabled, ture, exactly 'true'",
+			value = { "cache.enabled, yes, exactly 'true' or 'false'", "cache.local.enabled, ture, exactly 'true'",
 					"cache.time-to-live, 60, '60s' for seconds", "cache.caches.prices.time-to-live, 60, '60ms'",
 					"storage.min-free-space, 64, '64MB'", "cluster.name, shop-${unset}, placeholder",
 					"storage.directory, data/${unset}, placeholder" })

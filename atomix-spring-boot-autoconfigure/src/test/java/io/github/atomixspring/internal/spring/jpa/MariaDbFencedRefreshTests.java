@@ -70,6 +70,8 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -219,6 +221,39 @@ class MariaDbFencedRefreshTests {
 			this.entities.flush();
 			throw new IllegalStateException("expected by the test");
 		})));
+		assertThat(tickets()).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void writeAtTheBeginIsRolledBack(boolean byListener) {
+		DataSource dataSource = this.manager.getDataSource();
+		Runnable write = () -> new JdbcTemplate(dataSource).update("UPDATE customer SET tickets = 1 WHERE id = 2");
+		@SuppressWarnings("serial")
+		JpaTransactionManager writing = new JpaTransactionManager(this.factory) {
+
+			@Override
+			protected void doBegin(Object transaction, TransactionDefinition definition) {
+				super.doBegin(transaction, definition);
+				if (!byListener) {
+					write.run();
+				}
+			}
+
+		};
+		if (byListener) {
+			writing.addListener(new TransactionExecutionListener() {
+
+				@Override
+				public void afterBegin(TransactionExecution transaction, Throwable failure) {
+					write.run();
+				}
+
+			});
+		}
+		new FenceTable(dataSource, "ATOMIX_FENCE", "test", () -> false).fence(writing);
+		request(1, true,
+				(buyer) -> new TransactionTemplate(writing).executeWithoutResult(TransactionStatus::setRollbackOnly));
 		assertThat(tickets()).isZero();
 	}
 
