@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.internal.protocol.KeyValue;
@@ -35,6 +35,8 @@ import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.OperationChannel;
+import io.github.atomixspring.internal.proxy.Wait;
+import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -132,15 +134,13 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 			return offer(element);
 		}
 		byte[] encoded = encode(element);
-		return addOrWait(encoded, true,
-				() -> this.waits.exposePut(this.waits.put(this.operations, encoded, timeout), Optional::isPresent));
+		return addOrWait(encoded, true, (gate) -> this.waits.put(gate, encoded, timeout), Optional::isPresent);
 	}
 
 	@Override
 	public CompletableFuture<Void> put(E element) {
 		byte[] encoded = encode(element);
-		return addOrWait(encoded, null,
-				() -> this.waits.exposePut(this.waits.put(this.operations, encoded), (put) -> null));
+		return addOrWait(encoded, null, (gate) -> this.waits.put(gate, encoded), (put) -> null);
 	}
 
 	/**
@@ -148,9 +148,19 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	 * capacity tries a plain offer first. It still waits if that is refused, since
 	 * another node may have configured one.
 	 */
-	private <R> CompletableFuture<R> addOrWait(byte[] element, @Nullable R added, Supplier<CompletableFuture<R>> wait) {
-		return isBounded() ? wait.get() : this.operations.expose(offer(List.of(element))
-			.thenCompose((accepted) -> accepted ? CompletableFuture.completedFuture(added) : wait.get()));
+	private <R> CompletableFuture<R> addOrWait(byte[] element, @Nullable R added,
+			Function<WaitList.Gate, Wait<Boolean>> wait, Function<Optional<Boolean>, R> mapping) {
+		if (isBounded()) {
+			return this.waits.exposePut(begin(wait), mapping);
+		}
+		// The locks of the caller wait for the offer, but not for room.
+		return this.operations.session()
+			.expose(offer(element).thenCompose((accepted) -> accepted ? CompletableFuture.completedFuture(added)
+					: this.waits.exposePut(wait.apply(this.operations), mapping)));
+	}
+
+	private <T> Wait<T> begin(Function<WaitList.Gate, Wait<T>> wait) {
+		return this.operations.beginFenced(this.operations, wait);
 	}
 
 	@Override
@@ -179,13 +189,13 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 		if (!Durations.allowsWaiting(timeout)) {
 			return poll();
 		}
-		return this.waits.exposeTake(this.waits.take(this.operations, timeout),
+		return this.waits.exposeTake(begin((gate) -> this.waits.take(gate, timeout)),
 				(taken) -> taken.map(this::decodeTaken).orElse(null));
 	}
 
 	@Override
 	public CompletableFuture<E> take() {
-		return this.waits.exposeTake(this.waits.take(this.operations), (taken) -> decodeTaken(taken.orElseThrow()));
+		return this.waits.exposeTake(begin(this.waits::take), (taken) -> decodeTaken(taken.orElseThrow()));
 	}
 
 	@Override

@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.Wait;
+import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
@@ -101,7 +102,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 		checkInterrupt();
 		// Another node may have configured a capacity.
 		if (this.calls.isBounded() || !await(this.calls.offer(encoded))) {
-			this.waits.awaitPut(this.waits.put(operations().fencedGate(), encoded));
+			this.waits.awaitPut(this.waits.put(fencedGate(), encoded));
 		}
 	}
 
@@ -119,14 +120,17 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 			return await(this.calls.offer(encoded));
 		}
 		return (!this.calls.isBounded() && await(this.calls.offer(encoded)))
-				|| this.waits.awaitPut(this.waits.put(operations().fencedGate(), encoded, timeout));
+				|| this.waits.awaitPut(this.waits.put(fencedGate(), encoded, timeout));
 	}
 
 	@Override
 	public E take() throws InterruptedException {
 		checkInterrupt();
-		return Objects.requireNonNull(awaitElement(this.waits.take(operations().fencedGate())),
-				"A take that waits was refused");
+		return Objects.requireNonNull(awaitElement(this.waits.take(fencedGate())), "A take that waits was refused");
+	}
+
+	private WaitList.Gate fencedGate() {
+		return operations().fenced(operations());
 	}
 
 	@Override
@@ -138,8 +142,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	public @Nullable E poll(Duration timeout) throws InterruptedException {
 		Objects.requireNonNull(timeout, "'timeout' must not be null");
 		checkInterrupt();
-		return Durations.allowsWaiting(timeout) ? awaitElement(this.waits.take(operations().fencedGate(), timeout))
-				: poll();
+		return Durations.allowsWaiting(timeout) ? awaitElement(this.waits.take(fencedGate(), timeout)) : poll();
 	}
 
 	private @Nullable E awaitElement(Wait<byte[]> wait) throws InterruptedException {

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.bridge.TermAwareElection;
+import io.github.atomixspring.internal.hold.PendingWrites;
 import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.Event;
@@ -162,7 +163,7 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 
 	@Override
 	public WriteGuard guard(long term, BooleanSupplier held) {
-		return new WriteGuard(fencing(), PrimitiveType.ELECTION, name(), term, held);
+		return new WriteGuard(fencing(), PrimitiveType.ELECTION, name(), term, held, new PendingWrites());
 	}
 
 	@Override

@@ -34,7 +34,6 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
-import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
@@ -205,7 +204,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 			if (((LockMessages.Released) result).status() != LockMessages.Released.RELEASED) {
 				this.lossHandler.accept(grant);
 				throw new LockLostException("Lock '" + this.id.name() + "', fencing token " + grant.token()
-						+ ": the cluster had already revoked it" + advice());
+						+ ": the cluster had already revoked it");
 			}
 		});
 	}
@@ -225,12 +224,8 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	LockLostException lost(Grant grant) {
 		String reason = grant.reason().isEmpty() ? reasonByTheClock(grant) : grant.reason();
-		return new LockLostException("Lock '" + this.id.name() + "', fencing token " + grant.token()
-				+ ": was lost because " + reason + advice());
-	}
-
-	private String advice() {
-		return CallerContext.of(this.session).fencing().adviceAfterLoss();
+		return new LockLostException(
+				"Lock '" + this.id.name() + "', fencing token " + grant.token() + ": was lost because " + reason);
 	}
 
 	@Override

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.lock;
 
+import io.github.atomixspring.internal.hold.PendingWrites;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class Grant {
 
 	private final long token;
+
+	private final PendingWrites pendingWrites = new PendingWrites();
 
 	private long number;
 
@@ -73,6 +76,10 @@ final class Grant {
 
 	long token() {
 		return this.token;
+	}
+
+	PendingWrites pendingWrites() {
+		return this.pendingWrites;
 	}
 
 	long session() {

@@ -30,6 +30,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.bridge.ManagedLock;
+import io.github.atomixspring.internal.hold.GrantUsers;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.protocol.Event;
@@ -42,6 +43,7 @@ import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link DistributedLock} over the session of its node. Each thread has an acquisition
@@ -51,6 +53,9 @@ import io.github.atomixspring.session.SessionState;
 final class LockProxy extends AbstractPrimitive implements DistributedLock, ManagedLock, WriteGuard.Source {
 
 	private final Map<Thread, ThreadHold> holds = new ConcurrentHashMap<>();
+
+	/** What threads have unlocked, but their transactions still keep. */
+	private final Map<Thread, ThreadHold> kept = new ConcurrentHashMap<>();
 
 	private final Acquisitions acquisitions;
 
@@ -84,20 +89,20 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 	@Override
 	public void lock() {
 		if (!reenter()) {
-			enter(this.acquisitions.waits().await(begin(true, 0)));
+			enter(this.acquisitions.waits().await(beginForThread(() -> begin(true, 0))));
 		}
 	}
 
 	@Override
 	public void lockInterruptibly() throws InterruptedException {
 		if (!reenterInterruptibly()) {
-			enter(this.acquisitions.waits().awaitInterruptibly(begin(true, 0)));
+			enter(this.acquisitions.waits().awaitInterruptibly(beginForThread(() -> begin(true, 0))));
 		}
 	}
 
 	@Override
 	public boolean tryLock() {
-		return reenter() || enter(this.acquisitions.waits().await(begin(false, 0)));
+		return reenter() || enter(this.acquisitions.waits().await(beginForThread(() -> begin(false, 0))));
 	}
 
 	@Override
@@ -117,7 +122,13 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 
 	private boolean tryLock(Duration timeout, long lease) throws InterruptedException {
 		Objects.requireNonNull(timeout, "'timeout' must not be null");
-		return reenterInterruptibly() || enter(this.acquisitions.waits().awaitInterruptibly(begin(timeout, lease)));
+		return reenterInterruptibly()
+				|| enter(this.acquisitions.waits().awaitInterruptibly(beginForThread(() -> begin(timeout, lease))));
+	}
+
+	private Wait<Grant> beginForThread(Supplier<Wait<Grant>> acquisition) {
+		fencing().hooks().beforeWait();
+		return acquisition.get();
 	}
 
 	/**
@@ -146,7 +157,10 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 	}
 
 	CompletableFuture<Void> release(Grant grant) {
-		return this.acquisitions.unlock(grant);
+		// A lost lock has nothing to wait for.
+		return (this.acquisitions.isHeld(grant))
+				? grant.pendingWrites().whenEnded().thenCompose((ended) -> this.acquisitions.unlock(grant))
+				: this.acquisitions.unlock(grant);
 	}
 
 	private boolean reenterInterruptibly() throws InterruptedException {
@@ -157,26 +171,51 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 	private boolean reenter() {
 		checkOpen();
 		ThreadHold hold = this.holds.get(Thread.currentThread());
-		if (hold == null || this.acquisitions.checkLost(hold.grant())) {
+		if (hold != null && !this.acquisitions.checkLost(hold.grant())) {
+			hold.enter();
+			track(hold, true);
+			return true;
+		}
+		ThreadHold unlocked = this.kept.remove(Thread.currentThread());
+		if (unlocked == null || this.acquisitions.checkLost(unlocked.grant()) || !unlocked.users().join()) {
 			return false;
 		}
-		hold.enter();
-		track(hold.grant());
+		track(hold(unlocked.grant(), unlocked.users()), true);
 		return true;
 	}
 
 	private boolean enter(Optional<Grant> granted) {
-		granted.ifPresent((grant) -> this.holds.compute(Thread.currentThread(),
-				(thread, lost) -> new ThreadHold(grant, (lost != null) ? lost.asRemainder() : null)));
-		granted.ifPresent(this::track);
+		granted.ifPresent((grant) -> track(hold(grant, usersOf(grant)), false));
 		return granted.isPresent();
 	}
 
-	private void track(Grant grant) {
-		if (fencing().isTracked()) {
-			WriteGuard guard = guard(grant);
-			fencing().acquired(name(), Hold.manual(name(), grant.token(), guard.held(), guard, null));
-		}
+	private ThreadHold hold(Grant grant, GrantUsers users) {
+		return this.holds.compute(Thread.currentThread(),
+				(thread, lost) -> new ThreadHold(grant, users, (lost != null) ? lost.asRemainder() : null));
+	}
+
+	// The record of a lost lock stays with its thread, and must not keep this object in
+	// memory.
+	private GrantUsers usersOf(Grant grant) {
+		WeakReference<LockProxy> reference = new WeakReference<>(this);
+		Thread thread = Thread.currentThread();
+		String name = name();
+		return new GrantUsers(() -> {
+			LockProxy lock = reference.get();
+			if (lock == null) {
+				return CompletableFuture.failedFuture(new LockLostException("Lock '" + name + "', fencing token "
+						+ grant.token() + ": was lost because " + grant.reason()));
+			}
+			lock.kept.computeIfPresent(thread, (same, hold) -> (hold.grant() != grant) ? hold : null);
+			return lock.release(grant);
+		});
+	}
+
+	private void track(ThreadHold hold, boolean reentry) {
+		WriteGuard guard = guard(hold.grant());
+		Hold recorded = fencing().acquired(name(),
+				Hold.manual(name(), guard.token(), guard.held(), guard, hold.users()));
+		fencing().hooks().acquired(recorded, reentry, this::unlock);
 	}
 
 	@Override
@@ -185,13 +224,12 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 	}
 
 	WriteGuard guard(Grant grant) {
-		// The record of a lost lock stays with its thread, and must not keep this object
-		// in memory.
+		// It is weak for the same reason as in usersOf.
 		WeakReference<Acquisitions> reference = new WeakReference<>(this.acquisitions);
 		return new WriteGuard(fencing(), PrimitiveType.LOCK, name(), grant.token(), () -> {
 			Acquisitions present = reference.get();
 			return present != null && present.isHeld(grant);
-		});
+		}, grant.pendingWrites());
 	}
 
 	@Override
@@ -204,7 +242,8 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 		}
 		if (hold.leave()) {
 			this.holds.compute(Thread.currentThread(), (thread, ended) -> hold.remainder());
-			await(release(hold.grant()));
+			this.kept.put(Thread.currentThread(), hold);
+			await(hold.users().leave());
 		}
 	}
 
@@ -229,17 +268,16 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 
 	@Override
 	public boolean isHeldByCurrentThread() {
-		boolean held = isHeld();
-		if (!held) {
-			fencing().forgetIfLost(name());
-			checkOpen();
-		}
-		return held;
+		checkOpen();
+		return isHeld(this.holds.get(Thread.currentThread()));
 	}
 
 	@Override
-	public boolean isHeld() {
-		ThreadHold hold = this.holds.get(Thread.currentThread());
+	public boolean canReenter() {
+		return isHeld(this.holds.get(Thread.currentThread())) || isHeld(this.kept.get(Thread.currentThread()));
+	}
+
+	private boolean isHeld(@Nullable ThreadHold hold) {
 		return hold != null && this.acquisitions.isHeld(hold.grant());
 	}
 
@@ -307,6 +345,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock, Mana
 		this.acquisitions.close(reason);
 		this.listeners.clear();
 		this.holds.clear();
+		this.kept.clear();
 	}
 
 }

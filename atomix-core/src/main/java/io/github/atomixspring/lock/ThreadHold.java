@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.lock;
 
+import io.github.atomixspring.internal.hold.GrantUsers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,8 @@ final class ThreadHold {
 
 	private final Grant grant;
 
+	private final GrantUsers users;
+
 	private final @Nullable ThreadHold lost;
 
 	private int entries = 1;
@@ -34,13 +37,18 @@ final class ThreadHold {
 	 * Creates a hold that was entered once.
 	 * @param lost an older hold of the thread, lost and not yet told so, or null
 	 */
-	ThreadHold(Grant grant, @Nullable ThreadHold lost) {
+	ThreadHold(Grant grant, GrantUsers users, @Nullable ThreadHold lost) {
 		this.grant = grant;
+		this.users = users;
 		this.lost = lost;
 	}
 
 	Grant grant() {
 		return this.grant;
+	}
+
+	GrantUsers users() {
+		return this.users;
 	}
 
 	/**
@@ -74,7 +82,7 @@ final class ThreadHold {
 	 * @return the hold without older ones
 	 */
 	ThreadHold asRemainder() {
-		return new ThreadHold(this.grant, null);
+		return new ThreadHold(this.grant, this.users, null);
 	}
 
 }

@@ -580,7 +580,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		return this.operations
 			.expose(this.updates.run(encoded.identity(), () -> encoded.size() + this.values.sizeOf(argument),
 					() -> findInCluster(key, encoded, ReadConsistency.LINEARIZABLE).thenApply(StoredValue::of),
-					(old) -> attempt(encoded, old, function)));
+					this.operations.asCaller((old) -> attempt(encoded, old, function))));
 	}
 
 	final @Nullable V retryBlocking(K key, EncodedKey encoded, Updated conflict, MapFunction<V> function) {

@@ -21,9 +21,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.github.atomixspring.internal.hold.NodeFencing;
+import io.github.atomixspring.internal.hold.PendingWrites;
+import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Assignment;
 import io.github.atomixspring.internal.protocol.TaskMessages;
+import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +59,10 @@ final class Delivery {
 	private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
 	private volatile boolean prefetched;
+
+	private final PendingWrites pendingWrites = new PendingWrites();
+
+	private volatile boolean settledWhileHeld;
 
 	private volatile boolean revoked;
 
@@ -116,7 +124,9 @@ final class Delivery {
 	 */
 	CompletableFuture<Boolean> settle(Command command, @Nullable Runnable fallback) {
 		if (this.settling.compareAndSet(false, true)) {
-			this.localConsumer.settle(this, command, fallback, Duration.ZERO);
+			this.settledWhileHeld = isHeld();
+			this.pendingWrites.whenEnded()
+				.thenRun(() -> this.localConsumer.settle(this, command, fallback, Duration.ZERO));
 			this.ended.complete(null);
 		}
 		return this.settled;
@@ -199,6 +209,11 @@ final class Delivery {
 	 */
 	boolean isHeld() {
 		return !this.revoked && !this.settled.isDone() && this.localConsumer.isLive(this.session);
+	}
+
+	WriteGuard guard(NodeFencing node, String queue) {
+		return new WriteGuard(node, PrimitiveType.TASK_QUEUE, queue, this.assignment.token(), this::isHeld,
+				() -> this.settledWhileHeld, this.pendingWrites);
 	}
 
 	void revoke() {

@@ -17,9 +17,11 @@
 package io.github.atomixspring.messaging;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -31,6 +33,7 @@ import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Mailbox;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -122,7 +125,24 @@ final class Requests<E> {
 	<R> CompletableFuture<R> start(LongFunction<Command> command, @Nullable Duration timeout,
 			Function<Optional<E>, R> result) {
 		Question question = new Question(command, this.operations);
-		Wait<E> wait = begin(question, timeout);
+		return expose(begin(question, timeout), question, result);
+	}
+
+	/**
+	 * Does the same for a request that depends on the holds of the calling thread.
+	 */
+	<R> CompletableFuture<R> startFenced(OperationChannel channel, LongFunction<Command> command,
+			@Nullable Duration timeout, Function<Optional<E>, R> result) {
+		AtomicReference<@Nullable Question> question = new AtomicReference<>();
+		Wait<E> wait = channel.beginFenced((request, wanted) -> this.operations.apply(request), (gate) -> {
+			Question asked = new Question(command, (request) -> gate.submit(request, () -> true));
+			question.set(asked);
+			return begin(asked, timeout);
+		});
+		return expose(wait, Objects.requireNonNull(question.get()), result);
+	}
+
+	private <R> CompletableFuture<R> expose(Wait<E> wait, Question question, Function<Optional<E>, R> result) {
 		CompletableFuture<R> exposed = this.session
 			.expose(outcome(wait, question).thenApplyAsync(result, this.session.callbackExecutor()));
 		exposed.whenComplete((value, ex) -> {

@@ -149,7 +149,7 @@ final class LongCalls implements AsyncDistributedLong {
 	private CompletableFuture<Long> update(LongUnaryOperator function, Function<Updated, Long> result) {
 		Objects.requireNonNull(function, "'function' must not be null");
 		CompletableFuture<Updated> change = this.updates.run(this, () -> Long.BYTES,
-				() -> read(ReadConsistency.LINEARIZABLE), (old) -> attempt(old, function));
+				() -> read(ReadConsistency.LINEARIZABLE), this.operations.asCaller((old) -> attempt(old, function)));
 		return this.operations.expose(change.thenApply(result));
 	}
 

@@ -191,7 +191,8 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 			Function<Change<V>, @Nullable V> result) {
 		Objects.requireNonNull(function, "'function' must not be null");
 		CompletableFuture<Change<V>> change = this.updates.run(this, () -> this.encoding.sizeOf(argument),
-				() -> find(ReadConsistency.LINEARIZABLE).thenApply(StoredValue::of), (old) -> attempt(old, function));
+				() -> find(ReadConsistency.LINEARIZABLE).thenApply(StoredValue::of),
+				this.operations.asCaller((old) -> attempt(old, function)));
 		return this.operations.expose(change.thenApply(result));
 	}
 

@@ -23,9 +23,9 @@ package io.github.atomixspring.internal.bridge;
 public interface ManagedLock {
 
 	/**
-	 * Returns whether the calling thread holds the lock. Unlike the public method, this
-	 * one does not count as telling the application of a loss.
+	 * Returns whether the calling thread would get the lock without asking the cluster,
+	 * because it holds the lock, or one of its transactions keeps it.
 	 */
-	boolean isHeld();
+	boolean canReenter();
 
 }

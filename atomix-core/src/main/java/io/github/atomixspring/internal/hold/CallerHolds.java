@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * fencing read it.
  * <p>
  * Annotations and jobs <em>bind</em> a hold for the time of a call. A <em>manual</em>
- * lock is on record from its acquisition, if its node {@linkplain NodeFencing#isTracked()
- * asks for that}. A lost one stays on record until its thread learns of the loss, because
- * whatever the thread writes until then is to be rejected.
+ * lock is on record from its acquisition. A lost one stays on record until its thread
+ * unlocks it or leaves its {@linkplain #scope() scope}, because whatever the thread
+ * writes until then is to be rejected.
  */
 public final class CallerHolds {
 
@@ -44,7 +44,9 @@ public final class CallerHolds {
 
 	private final List<Hold> bound = new ArrayList<>(2);
 
-	private final Map<Key, Hold> locks = new LinkedHashMap<>();
+	private final List<Hold> boundForSharedData = new ArrayList<>(0);
+
+	private final Map<Key, Acquisition> locks = new LinkedHashMap<>();
 
 	private CallerHolds() {
 	}
@@ -59,7 +61,8 @@ public final class CallerHolds {
 	}
 
 	private void closeIfEmpty() {
-		if (this.bound.isEmpty() && this.locks.isEmpty() && current.get() == this) {
+		if (this.bound.isEmpty() && this.boundForSharedData.isEmpty() && this.locks.isEmpty()
+				&& current.get() == this) {
 			current.remove();
 		}
 	}
@@ -70,16 +73,28 @@ public final class CallerHolds {
 	 */
 	public static Registration bind(Hold hold) {
 		CallerHolds own = open();
-		if (own.bound.contains(hold)) {
+		return own.add(hold, own.bound);
+	}
+
+	/**
+	 * Like {@link #bind}, for a hold that does not fence database transactions.
+	 */
+	public static Registration bindForSharedData(Hold hold) {
+		CallerHolds own = open();
+		return own.add(hold, own.boundForSharedData);
+	}
+
+	private Registration add(Hold hold, List<Hold> holds) {
+		if (holds.contains(hold)) {
 			return () -> {
 			};
 		}
-		own.bound.add(hold);
+		holds.add(hold);
 		AtomicBoolean closed = new AtomicBoolean();
 		return () -> {
 			if (!closed.getAndSet(true)) {
-				own.bound.remove(hold);
-				own.closeIfEmpty();
+				holds.remove(hold);
+				closeIfEmpty();
 			}
 		};
 	}
@@ -101,6 +116,41 @@ public final class CallerHolds {
 	}
 
 	/**
+	 * Returns the manual locks that the calling thread has from any node.
+	 */
+	public static List<Hold> manual() {
+		return manual(null);
+	}
+
+	static List<Hold> manual(@Nullable NodeFencing node) {
+		CallerHolds own = current.get();
+		if (own == null) {
+			return List.of();
+		}
+		List<Hold> holds = new ArrayList<>();
+		own.locks.forEach((key, acquisition) -> {
+			if (node == null || key.node == node) {
+				acquisition.addTo(holds);
+			}
+		});
+		return holds;
+	}
+
+	/**
+	 * Returns all holds of the calling thread, the bound ones first.
+	 */
+	static List<Hold> all() {
+		CallerHolds own = current.get();
+		if (own == null) {
+			return List.of();
+		}
+		List<Hold> holds = new ArrayList<>(own.boundForSharedData);
+		holds.addAll(own.bound);
+		own.locks.values().forEach((acquisition) -> acquisition.addTo(holds));
+		return holds;
+	}
+
+	/**
 	 * Begins a piece of work on a thread that will do other work later, such as a
 	 * request. The locks that it takes by hand and never unlocks do not fence that later
 	 * work.
@@ -118,43 +168,68 @@ public final class CallerHolds {
 		};
 	}
 
-	static void acquired(NodeFencing node, Object lock, Hold hold) {
+	static Hold acquired(NodeFencing node, Object lock, Hold hold) {
 		CallerHolds own = open();
 		if (own.locks.size() % MAX_LOST_LOCKS == 0) {
-			own.locks.values().removeIf((earlier) -> !earlier.isIntact());
+			own.locks.values().removeIf((earlier) -> !earlier.hold.held().getAsBoolean());
 		}
-		own.locks.merge(new Key(node, lock), hold, Hold::followedBy);
+		return own.locks.merge(new Key(node, lock), new Acquisition(hold), Acquisition::followedBy).hold;
 	}
 
 	static @Nullable Hold find(NodeFencing node, Object lock) {
 		CallerHolds own = current.get();
-		return (own != null) ? own.locks.get(new Key(node, lock)) : null;
+		Acquisition found = (own != null) ? own.locks.get(new Key(node, lock)) : null;
+		return (found != null) ? found.hold : null;
 	}
 
-	static void leave(NodeFencing node, Object lock, boolean onlyIfLost) {
+	static void leave(NodeFencing node, Object lock) {
 		CallerHolds own = current.get();
 		if (own != null) {
-			own.locks.computeIfPresent(new Key(node, lock),
-					(key, hold) -> (onlyIfLost && hold.isIntact()) ? hold : hold.leave());
+			own.locks.computeIfPresent(new Key(node, lock), (key, acquisition) -> acquisition.leave());
 			own.closeIfEmpty();
 		}
 	}
 
-	static List<Hold> manual(NodeFencing node) {
-		CallerHolds own = current.get();
-		if (own == null) {
-			return List.of();
-		}
-		List<Hold> holds = new ArrayList<>();
-		own.locks.forEach((key, hold) -> {
-			if (key.node == node) {
-				hold.addTo(holds);
-			}
-		});
-		return holds;
+	private record Key(NodeFencing node, Object lock) {
 	}
 
-	private record Key(NodeFencing node, Object lock) {
+	/**
+	 * One grant of a manual lock, and how often the thread has yet to unlock it.
+	 */
+	private static final class Acquisition {
+
+		private final Hold hold;
+
+		private long entries = 1;
+
+		/** An earlier grant that the thread has lost, and has yet to unlock. */
+		private @Nullable Acquisition lost;
+
+		Acquisition(Hold hold) {
+			this.hold = hold;
+		}
+
+		void addTo(List<Hold> holds) {
+			if (this.lost != null) {
+				holds.add(this.lost.hold);
+			}
+			holds.add(this.hold);
+		}
+
+		Acquisition followedBy(Acquisition next) {
+			if (next.hold.token() == this.hold.token()) {
+				this.entries++;
+				return this;
+			}
+			this.entries += (this.lost != null) ? this.lost.entries : 0;
+			this.lost = null;
+			next.lost = this;
+			return next;
+		}
+
+		@Nullable Acquisition leave() {
+			return (--this.entries > 0) ? this : this.lost;
+		}
 
 	}
 

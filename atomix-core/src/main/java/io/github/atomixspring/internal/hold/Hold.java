@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.hold;
 
-import java.util.List;
 import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
@@ -30,6 +29,11 @@ public final class Hold {
 	 * The kind for locks.
 	 */
 	public static final String LOCK = "lock";
+
+	/**
+	 * The kind for tasks.
+	 */
+	public static final String TASK = "task";
 
 	/**
 	 * Tells why a lock that was taken by hand still rejects writes.
@@ -48,29 +52,19 @@ public final class Hold {
 
 	private final @Nullable WriteGuard guard;
 
-	private final boolean manual;
+	private final @Nullable GrantUsers users;
 
-	private final @Nullable Runnable afterFencing;
+	/** Only used by the thread that has acquired a lock. */
+	private @Nullable Runnable refresh;
 
-	/** Like {@link #lost}, only used by the thread that has acquired a lock. */
-	private long entries = 1;
-
-	private boolean released;
-
-	private volatile boolean abandoned;
-
-	/** An earlier grant that the thread has lost, and has yet to unlock. */
-	private @Nullable Hold lost;
-
-	private Hold(String kind, String name, long token, BooleanSupplier held, @Nullable WriteGuard guard, boolean manual,
-			@Nullable Runnable afterFencing) {
+	private Hold(String kind, String name, long token, BooleanSupplier held, @Nullable WriteGuard guard,
+			@Nullable GrantUsers users) {
 		this.kind = kind;
 		this.name = name;
 		this.token = token;
 		this.held = held;
 		this.guard = guard;
-		this.manual = manual;
-		this.afterFencing = afterFencing;
+		this.users = users;
 	}
 
 	/**
@@ -79,16 +73,15 @@ public final class Hold {
 	 * @param guard fences the writes to shared data, or null if nothing does
 	 */
 	public static Hold bound(String kind, String name, long token, BooleanSupplier held, @Nullable WriteGuard guard) {
-		return new Hold(kind, name, token, held, guard, false, null);
+		return new Hold(kind, name, token, held, guard, null);
 	}
 
 	/**
 	 * Creates the hold of a lock that lasts until its thread unlocks it.
-	 * @param afterFencing is called when a transaction has locked the row of the lock
 	 */
 	public static Hold manual(String name, long token, BooleanSupplier held, @Nullable WriteGuard guard,
-			@Nullable Runnable afterFencing) {
-		return new Hold(LOCK, name, token, held, guard, true, afterFencing);
+			GrantUsers users) {
+		return new Hold(LOCK, name, token, held, guard, users);
 	}
 
 	public String kind() {
@@ -112,58 +105,34 @@ public final class Hold {
 	}
 
 	public boolean isManual() {
-		return this.manual;
+		return this.users != null;
 	}
 
 	/**
-	 * Returns whether the lock is held, or was held until its thread unlocked it. An open
-	 * transaction may still commit then, since the next holder waits for its row.
+	 * Returns how a transaction keeps a manual lock, or null for another hold.
 	 */
-	public boolean isIntact() {
-		return this.released || this.held.getAsBoolean();
+	public @Nullable GrantUsers users() {
+		return this.users;
+	}
+
+	/**
+	 * Sets what keeps the JPA entities of the thread current under this lock.
+	 */
+	public void refreshEntitiesWith(@Nullable Runnable newRefresh) {
+		this.refresh = newRefresh;
+	}
+
+	public boolean refreshesEntities() {
+		return this.refresh != null;
 	}
 
 	/**
 	 * Called when a transaction has locked the row of this lock.
 	 */
 	public void fenced() {
-		if (this.afterFencing != null) {
-			this.afterFencing.run();
+		if (this.refresh != null) {
+			this.refresh.run();
 		}
-	}
-
-	void abandon() {
-		this.abandoned = true;
-	}
-
-	void addTo(List<Hold> holds) {
-		if (this.lost != null) {
-			this.lost.addTo(holds);
-		}
-		if (!this.abandoned) {
-			holds.add(this);
-		}
-	}
-
-	Hold followedBy(Hold next) {
-		if (next.token == this.token) {
-			this.entries++;
-			return this;
-		}
-		if (!this.abandoned) {
-			this.entries += (this.lost != null) ? this.lost.entries : 0;
-			this.lost = null;
-			next.lost = this;
-		}
-		return next;
-	}
-
-	@Nullable Hold leave() {
-		if (--this.entries > 0) {
-			return this;
-		}
-		this.released = this.held.getAsBoolean();
-		return this.lost;
 	}
 
 	@Override

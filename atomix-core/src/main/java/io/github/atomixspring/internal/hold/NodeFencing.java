@@ -19,10 +19,13 @@ package io.github.atomixspring.internal.hold;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
+import io.github.atomixspring.primitive.StaleWriteException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeFencing {
 
 	/**
-	 * The property that turns on the fencing of shared data.
+	 * The property that switches the fencing of shared data.
 	 */
 	public static final String PROPERTY = "atomix.fencing.shared-data";
 
@@ -48,6 +51,8 @@ public final class NodeFencing {
 	private volatile boolean sharedData = true;
 
 	private volatile boolean transactions;
+
+	private volatile LockHooks hooks = LockHooks.NONE;
 
 	/**
 	 * Describes the node, before it is handed out.
@@ -71,8 +76,12 @@ public final class NodeFencing {
 		return this.transactions;
 	}
 
-	public boolean isTracked() {
-		return true;
+	public LockHooks hooks() {
+		return this.hooks;
+	}
+
+	public void setHooks(LockHooks hooks) {
+		this.hooks = hooks;
 	}
 
 	public void fenceSharedData(boolean enabled) {
@@ -86,33 +95,24 @@ public final class NodeFencing {
 	/**
 	 * Records an acquisition of the calling thread, which may be a reentrant one.
 	 * @param lock is equal for all objects through which the thread can unlock
+	 * @return the hold that is on record for its grant
 	 */
-	public void acquired(Object lock, Hold hold) {
-		CallerHolds.acquired(this, lock, hold);
+	public Hold acquired(Object lock, Hold hold) {
+		return CallerHolds.acquired(this, lock, hold);
 	}
 
 	/**
 	 * Ends one acquisition of the calling thread. Called before the lock is given back.
 	 */
 	public void unlocking(Object lock) {
-		CallerHolds.leave(this, lock, false);
+		CallerHolds.leave(this, lock);
 	}
 
 	/**
-	 * Ends one acquisition of the calling thread if it is lost. A thread that only
-	 * unlocks what it still holds would otherwise have all its later writes rejected.
+	 * Returns the latest grant of a lock that the calling thread has on record, or null.
 	 */
-	public void forgetIfLost(Object lock) {
-		CallerHolds.leave(this, lock, true);
-	}
-
-	/**
-	 * Returns what another thread runs if the calling thread will never unlock a lock.
-	 */
-	public Runnable abandonment(Object lock) {
-		Hold hold = CallerHolds.find(this, lock);
-		return (hold != null) ? hold::abandon : () -> {
-		};
+	public @Nullable Hold find(Object lock) {
+		return CallerHolds.find(this, lock);
 	}
 
 	/**
@@ -129,17 +129,58 @@ public final class NodeFencing {
 	 * that is both bound and manual, as that of {@code @Locked} is, counts as bound.
 	 */
 	public List<Hold> guardedHolds() {
+		List<Hold> all = CallerHolds.all();
+		if (all.isEmpty()) {
+			return all;
+		}
 		// A cluster takes all tokens and terms of a partition from one counter.
 		Map<Map.Entry<String, Long>, Hold> holds = new LinkedHashMap<>();
-		for (List<Hold> some : List.of(CallerHolds.bound(), manualLocks())) {
-			for (Hold hold : some) {
-				WriteGuard guard = hold.guard();
-				if (guard != null && guard.node() == this) {
-					holds.putIfAbsent(Map.entry(guard.name(), guard.token()), hold);
-				}
+		for (Hold hold : all) {
+			WriteGuard guard = hold.guard();
+			if (guard != null && guard.node() == this && !guard.waived().getAsBoolean()) {
+				holds.putIfAbsent(Map.entry(guard.name(), guard.token()), hold);
 			}
 		}
 		return List.copyOf(holds.values());
+	}
+
+	/**
+	 * Returns a hold of the calling thread that is known to be lost, or null if the
+	 * thread may write to shared data.
+	 */
+	public @Nullable Hold findLost() {
+		return (this.sharedData) ? findLost(guardedHolds()) : null;
+	}
+
+	public static @Nullable Hold findLost(List<Hold> guarded) {
+		for (Hold hold : guarded) {
+			if (!Objects.requireNonNull(hold.guard()).held().getAsBoolean()) {
+				return hold;
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Checks the holds of the calling thread before a write that cannot carry them.
+	 * @param target names what is written to
+	 * @throws StaleWriteException if one is known to be lost
+	 */
+	public void requireHolds(String target) {
+		Hold lost = findLost();
+		if (lost != null) {
+			throw refuse(target, lost);
+		}
+	}
+
+	/**
+	 * Counts a refused write, and returns its exception.
+	 */
+	public StaleWriteException refuse(String target, Hold lost) {
+		countRefusal();
+		return new StaleWriteException(
+				"The write to the " + target + " was refused, and nothing was written, because its thread has lost the "
+						+ lost + ". " + ((lost.isManual()) ? Hold.UNLOCK_ADVICE : "Stop the work that depends on it"));
 	}
 
 	public void countRefusal() {
@@ -155,17 +196,9 @@ public final class NodeFencing {
 	 */
 	public void warnOnce(String limitation) {
 		if (this.warnings.add(limitation)) {
-			logger.warn("{} is on, but a write that is on its way when its lock or leadership is lost can still be "
-					+ "applied. {}", PROPERTY, limitation);
+			logger.warn("A write that is on its way when its lock, leadership or task is lost can still be applied. {}",
+					limitation);
 		}
-	}
-
-	/**
-	 * Returns the end of a message about a lost lock, which may be empty.
-	 */
-	public String adviceAfterLoss() {
-		return (fencesSharedData()) ? ""
-				: ". Set " + PROPERTY + "=true to have writes to shared data refused after such a loss";
 	}
 
 }

@@ -22,33 +22,41 @@ import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock or leadership as the cluster knows it, on which a write to shared data can
- * depend. Only the primitive that received a grant creates its guard.
+ * A lock, a leadership or the delivery of a task as the cluster knows it, on which a
+ * write to shared data can depend. Only the primitive that received a grant creates its
+ * guard.
  *
  * @param node the node to which it was granted
  * @param name the name of the primitive
  * @param token the fencing token or the term
  * @param held tells any thread whether the node is certain to still have it
+ * @param waived tells whether the work has ended the grant in order and goes on without
+ * it, as a handler does that acknowledges its own task
+ * @param pending the calls for which the release of the grant waits
  */
-public record WriteGuard(NodeFencing node, PrimitiveType type, String name, long token, BooleanSupplier held) {
+public record WriteGuard(NodeFencing node, PrimitiveType type, String name, long token, BooleanSupplier held,
+		BooleanSupplier waived, PendingWrites pending) {
+
+	public WriteGuard(NodeFencing node, PrimitiveType type, String name, long token, BooleanSupplier held,
+			PendingWrites pending) {
+		this(node, type, name, token, held, () -> false, pending);
+	}
 
 	/**
-	 * Returns the guard of a handle, or of a lock that the calling thread holds.
+	 * Returns the guard of a handle, of a task, or of a lock that the calling thread
+	 * holds.
 	 * @return the guard, or null for a mock
 	 */
 	public static @Nullable WriteGuard of(Object grant) {
 		return (grant instanceof Source source) ? source.guard() : null;
 	}
 
-	/**
-	 * Returns the end of a message about the loss of a guard, which may be empty.
-	 */
-	public static String adviceFor(@Nullable WriteGuard guard) {
-		return (guard != null) ? guard.node.adviceAfterLoss() : "";
+	public WriteGuard withHeld(BooleanSupplier newHeld) {
+		return new WriteGuard(this.node, this.type, this.name, this.token, newHeld, this.waived, this.pending);
 	}
 
 	/**
-	 * A lock or one of its handles.
+	 * A lock, one of its handles, or a delivered task.
 	 */
 	public interface Source {
 

@@ -183,9 +183,14 @@ public final class FeatureLevel {
 	public static final int FENCED_WRITES = 8;
 
 	/**
+	 * A command can depend on the delivery of a task.
+	 */
+	public static final int TASK_GUARDS = 9;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
-	public static final int LATEST = FENCED_WRITES;
+	public static final int LATEST = TASK_GUARDS;
 
 	private FeatureLevel() {
 	}

@@ -80,15 +80,21 @@ public final class TransactionMessages {
 	 * Otherwise it does nothing, and answers an {@link Outcome} with
 	 * {@link Outcome#STALE_GUARD}.
 	 *
-	 * @param guards the locks and leaderships, with their tokens and terms
+	 * @param guards the locks, leaderships and task queues, with their tokens and terms
 	 * @param command any other command
 	 */
 	@Kind(244)
 	public record Fenced(List<Expectation> guards, Command command) implements Command {
 
 		/**
+		 * The most locks, leaderships and tasks under which a thread can write to shared
+		 * data. Each write carries all of them into the log.
+		 */
+		public static final int MAX_GUARDS = 1_024;
+
+		/**
 		 * The most bytes that the guards of a write may add to it, which is enough for
-		 * thousands of locks. Further ones are only checked by the instance.
+		 * the most guards with names of 200 bytes.
 		 */
 		public static final int MAX_GUARD_BYTES = 256 << 10;
 

@@ -35,6 +35,8 @@ import io.github.atomixspring.internal.protocol.TransactionMessages.Fenced;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Outcome;
 import io.github.atomixspring.internal.runtime.ThreadLocals;
 import io.github.atomixspring.internal.session.Placement;
+import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.StaleWriteException;
@@ -42,12 +44,12 @@ import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks and leaderships on which the writes of one blocking call depend.
+ * The locks, leaderships and tasks on which the writes of one call depend.
  * <p>
  * The instance checks all of them before it sends a write. That alone leaves a gap, since
  * the write may be delayed on its way. The write therefore also carries them as guards,
- * which the state machine checks when it applies it. That takes
- * {@link FeatureLevel#FENCED_WRITES}, and a lock in the partition of the data.
+ * which the state machine checks when it applies it. That takes a feature level that
+ * knows the guard, and a guard in the partition of the data.
  */
 public final class FencedCall {
 
@@ -56,20 +58,16 @@ public final class FencedCall {
 	 */
 	public static final FencedCall NONE = new FencedCall(new NodeFencing(), List.of());
 
-	private static final String LOW_LEVEL = "Only this instance checks its writes until the cluster has the feature level "
-			+ FeatureLevel.FENCED_WRITES + ". It gets there once all members are upgraded, unless "
-			+ "atomix.cluster.max-feature-level holds it";
+	private static final String LOW_LEVEL = "Only this instance checks such a write until the cluster has the feature "
+			+ "level %d. It gets there once all members are upgraded, unless atomix.cluster.max-feature-level holds it";
 
-	private static final String PARTITIONS = "With atomix.partitions, the cluster only checks the locks and elections in "
+	private static final String PARTITIONS = "With atomix.partitions, the cluster only checks the locks, elections and task queues in "
 			+ "the partition of the data, and this instance checks the others. Give names that belong together the "
 			+ "same tag in braces, such as 'lock{orders}' and 'totals{orders}'";
 
-	private static final String MANY_LOCKS = "A thread holds too many locks to send them all with a write, so only this "
-			+ "instance checks the latest ones. Hold fewer locks at a time";
-
 	private static final Set<PrimitiveType> SHARED_DATA = EnumSet.of(PrimitiveType.MAP, PrimitiveType.NAVIGABLE_MAP,
 			PrimitiveType.COUNTER_MAP, PrimitiveType.MULTIMAP, PrimitiveType.SET, PrimitiveType.QUEUE,
-			PrimitiveType.TREE, PrimitiveType.VALUE, PrimitiveType.LONG);
+			PrimitiveType.TREE, PrimitiveType.VALUE, PrimitiveType.LONG, PrimitiveType.TASK_QUEUE);
 
 	private static final byte[] NO_KEY = {};
 
@@ -118,12 +116,36 @@ public final class FencedCall {
 	}
 
 	/**
-	 * Returns the exception for a write if a hold is known to be lost, so that the call
-	 * need not wait for a cluster that it may not reach.
+	 * Keeps the holds from being given back before an asynchronous call has ended.
 	 */
-	@Nullable StaleWriteException refusal(PrimitiveId target) {
-		Hold lost = findLost();
-		return (lost != null) ? refuse(target, lost) : null;
+	public <T> CompletableFuture<T> keepUntil(CompletableFuture<T> call) {
+		if (!call.isDone()) {
+			this.holds.forEach((hold) -> guardOf(hold).pending().add(call));
+		}
+		return call;
+	}
+
+	/**
+	 * Returns the exception for a write if a hold is known to be lost, so that the call
+	 * need not wait for a cluster that it may not reach, or if there are too many holds.
+	 */
+	@Nullable AtomixException refusal(PrimitiveId target) {
+		Hold lost = NodeFencing.findLost(this.holds);
+		return (lost != null) ? this.node.refuse(target.describe(), lost) : excess(target);
+	}
+
+	private @Nullable LimitExceededException excess(PrimitiveId target) {
+		int bytes = 0;
+		for (Hold hold : this.holds) {
+			bytes += Fenced.bytesOf(idOf(hold));
+		}
+		if (this.holds.size() <= Fenced.MAX_GUARDS && bytes <= Fenced.MAX_GUARD_BYTES) {
+			return null;
+		}
+		return new LimitExceededException("The write to the " + target.describe()
+				+ " was refused, and nothing was written, because it cannot carry all locks of its thread. These are "
+				+ this.holds.size() + " with " + bytes + " bytes, and the limits are " + Fenced.MAX_GUARDS + " and "
+				+ Fenced.MAX_GUARD_BYTES + ". Hold fewer locks at a time");
 	}
 
 	/**
@@ -135,12 +157,12 @@ public final class FencedCall {
 			return sender.apply(write);
 		}
 		PrimitiveId target = write.command().target();
-		StaleWriteException refusal = refusal(target);
+		AtomixException refusal = refusal(target);
 		return (refusal != null) ? CompletableFuture.failedFuture(refusal)
 				: sender.apply(withGuards(session, write)).thenApply((result) -> {
 					Hold lost = findRefused(result);
 					if (lost != null) {
-						throw refuse(target, lost);
+						throw this.node.refuse(target.describe(), lost);
 					}
 					return result;
 				});
@@ -151,22 +173,17 @@ public final class FencedCall {
 	 * lost.
 	 */
 	public Outcome commit(PrimitiveSession session, KeyedCommand commit, Function<KeyedCommand, Outcome> sender) {
-		Hold lost = findLost();
+		LimitExceededException excess = excess(commit.command().target());
+		if (excess != null) {
+			throw excess;
+		}
+		Hold lost = NodeFencing.findLost(this.holds);
 		Outcome outcome = (lost != null) ? new Outcome(Outcome.STALE_GUARD, idOf(lost))
 				: sender.apply(withGuards(session, commit));
 		if (findRefused(outcome) != null) {
 			this.node.countRefusal();
 		}
 		return outcome;
-	}
-
-	private @Nullable Hold findLost() {
-		for (Hold hold : this.holds) {
-			if (!guardOf(hold).held().getAsBoolean()) {
-				return hold;
-			}
-		}
-		return null;
 	}
 
 	private @Nullable Hold findRefused(Result result) {
@@ -176,45 +193,28 @@ public final class FencedCall {
 	}
 
 	private KeyedCommand withGuards(PrimitiveSession session, KeyedCommand write) {
-		if (this.holds.isEmpty()) {
-			return write;
-		}
-		if (session.featureLevel() < FeatureLevel.FENCED_WRITES) {
-			this.node.warnOnce(LOW_LEVEL);
-			return write;
-		}
-		List<Expectation> guards = guardsIn(partitionOf(write.command().target()));
-		return (guards.isEmpty()) ? write : new KeyedCommand(new Fenced(guards, write.latest()), null);
-	}
-
-	private List<Expectation> guardsIn(int partition) {
+		int partition = partitionOf(write.command().target());
 		List<Expectation> guards = new ArrayList<>(this.holds.size());
-		int bytes = 0;
 		for (Hold hold : this.holds) {
+			WriteGuard guard = guardOf(hold);
 			PrimitiveId id = idOf(hold);
-			if (partitionOf(id) == partition) {
-				bytes += Fenced.bytesOf(id);
-				if (bytes > Fenced.MAX_GUARD_BYTES) {
-					this.node.warnOnce(MANY_LOCKS);
-					break;
-				}
-				guards.add(new Expectation(id, NO_KEY, guardOf(hold).token()));
+			int level = (guard.type() == PrimitiveType.TASK_QUEUE) ? FeatureLevel.TASK_GUARDS
+					: FeatureLevel.FENCED_WRITES;
+			if (session.featureLevel() < level) {
+				this.node.warnOnce(LOW_LEVEL.formatted(level));
+			}
+			else if (partitionOf(id) != partition) {
+				this.node.warnOnce(PARTITIONS);
+			}
+			else {
+				guards.add(new Expectation(id, NO_KEY, guard.token()));
 			}
 		}
-		return guards;
+		return (guards.isEmpty()) ? write : new KeyedCommand(new Fenced(guards, write.latest()), null);
 	}
 
 	private int partitionOf(PrimitiveId primitive) {
 		return Placement.partitionOf(primitive.name(), this.node.partitions());
-	}
-
-	private StaleWriteException refuse(PrimitiveId target, Hold lost) {
-		this.node.countRefusal();
-		return new StaleWriteException("The write to the " + target.describe()
-				+ " was refused, and nothing was written, " + "because this thread has lost the " + lost + ". "
-				+ ((lost.isManual()) ? "With " + NodeFencing.PROPERTY + "=true, all its writes to shared data are "
-						+ "refused until it calls unlock(), even if it has let a lease run out on purpose, or takes the "
-						+ "lock again" : "Stop the work that depends on it"));
 	}
 
 	private static WriteGuard guardOf(Hold hold) {

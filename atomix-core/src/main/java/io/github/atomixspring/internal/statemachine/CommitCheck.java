@@ -21,6 +21,7 @@ import java.util.function.Function;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
@@ -89,6 +90,13 @@ final class CommitCheck {
 			Function<PrimitiveId, Service> services, Context context) {
 		for (Expectation expectation : expectations) {
 			Service service = services.apply(expectation.primitive());
+			if (status == Outcome.STALE_GUARD && service instanceof TaskService tasks
+					&& context.level() >= FeatureLevel.TASK_GUARDS) {
+				if (!tasks.isRunning(expectation.number())) {
+					return new Outcome(status, expectation.primitive());
+				}
+				continue;
+			}
 			Long version = service.version(service.resolve(context.asked(expectation.forms(), 0, expectation.key())));
 			if (version == null) {
 				return ErrorCode.ILLEGAL.failure("A transaction cannot depend on " + service.describe());

@@ -442,6 +442,13 @@ final class TaskService extends Service {
 		return Objects.requireNonNull(this.running.get(token));
 	}
 
+	/**
+	 * Returns whether the assignment with a token is in force.
+	 */
+	boolean isRunning(long token) {
+		return this.running.containsKey(token);
+	}
+
 	private boolean isAssigned(long token, long session) {
 		Running assigned = this.running.get(token);
 		return assigned != null && assigned.consumer().session() == session;

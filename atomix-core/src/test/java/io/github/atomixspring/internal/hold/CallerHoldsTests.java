@@ -18,11 +18,13 @@ package io.github.atomixspring.internal.hold;
 
 import java.lang.reflect.Field;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
+import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import org.junit.jupiter.api.Test;
 
@@ -56,16 +58,13 @@ class CallerHoldsTests {
 	}
 
 	@Test
-	void lockIsOnRecordUntilItsLastUnlockAndStaysIntactAfterIt() {
+	void lockIsOnRecordUntilItsLastUnlock() {
 		Hold hold = acquire("a", 1);
-		acquire("a", 1);
-		this.node.forgetIfLost("a");
+		assertThat(acquire("a", 1)).isSameAs(hold);
 		this.node.unlocking("a");
 		assertThat(this.node.manualLocks()).containsExactly(hold);
 		this.node.unlocking("a");
 		assertThat(this.node.manualLocks()).isEmpty();
-		this.held.set(false);
-		assertThat(hold.isIntact()).isTrue();
 	}
 
 	@Test
@@ -78,35 +77,48 @@ class CallerHoldsTests {
 		this.node.unlocking("a");
 		this.node.unlocking("a");
 		assertThat(this.node.manualLocks()).containsExactly(second);
-		this.node.forgetIfLost("a");
-		assertThat(this.node.manualLocks()).isEmpty();
-		assertThat(second.isIntact()).isFalse();
-	}
-
-	@Test
-	void abandonedLockLeavesNothingBehind() {
-		acquire("a", 1);
-		this.node.abandonment("unknown").run();
-		this.node.abandonment("a").run();
-		assertThat(this.node.manualLocks()).isEmpty();
-		Hold next = acquire("a", 2);
-		assertThat(this.node.manualLocks()).containsExactly(next);
 		this.node.unlocking("a");
 		assertThat(this.node.manualLocks()).isEmpty();
 	}
 
 	@Test
+	void scopeEndsOnlyTheLocksThatWereTakenInIt() {
+		try (Registration request = CallerHolds.scope()) {
+			Hold outer = acquire("outer", 1);
+			try (Registration task = CallerHolds.scope()) {
+				acquire("inner", 2);
+			}
+			assertThat(this.node.manualLocks()).containsExactly(outer);
+		}
+		assertThat(this.node.manualLocks()).isEmpty();
+	}
+
+	@Test
+	void holdForSharedDataDoesNotFenceTransactions() {
+		WriteGuard guard = new WriteGuard(this.node, PrimitiveType.TASK_QUEUE, "mails", 7, this.held::get,
+				new PendingWrites());
+		Hold hold = Hold.bound(Hold.TASK, "mails/1", 7, this.held::get, guard);
+		try (Registration bound = CallerHolds.bindForSharedData(hold)) {
+			assertThat(CallerHolds.bound()).isEmpty();
+			assertThat(this.node.guardedHolds()).containsExactly(hold);
+		}
+		assertThat(this.node.guardedHolds()).isEmpty();
+	}
+
+	@Test
 	void transactionTellsALockThatItHasItsRow() {
 		AtomicInteger calls = new AtomicInteger();
-		Hold.manual("a", 1, this.held::get, null, calls::incrementAndGet).fenced();
-		Hold.manual("b", 2, this.held::get, null, null).fenced();
+		Hold hold = Hold.manual("a", 1, this.held::get, null, users());
+		hold.fenced();
+		hold.refreshEntitiesWith(calls::incrementAndGet);
+		hold.fenced();
 		assertThat(calls).hasValue(1);
 	}
 
 	@Test
 	void recordOfAThreadThatNeverUnlocksIsLimited() throws Exception {
 		FutureTask<?> work = new FutureTask<>(() -> {
-			Hold intact = Hold.manual("intact", 1, () -> true, null, null);
+			Hold intact = Hold.manual("intact", 1, () -> true, null, users());
 			this.node.acquired("intact", intact);
 			this.held.set(false);
 			IntStream.range(1, 10_000).forEach((i) -> acquire("lease-" + i, 1 + i));
@@ -136,9 +148,11 @@ class CallerHoldsTests {
 	}
 
 	private Hold acquire(String name, long token) {
-		Hold hold = Hold.manual(name, token, this.held::get, null, null);
-		this.node.acquired(name, hold);
-		return hold;
+		return this.node.acquired(name, Hold.manual(name, token, this.held::get, null, users()));
+	}
+
+	private static GrantUsers users() {
+		return new GrantUsers(() -> CompletableFuture.completedFuture(null));
 	}
 
 }

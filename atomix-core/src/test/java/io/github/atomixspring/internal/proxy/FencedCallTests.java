@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -48,14 +49,17 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Expectation;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Fenced;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.session.Placement;
 import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.lock.Locks;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
 import io.github.atomixspring.primitive.CommandRejectedException;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
@@ -86,6 +90,8 @@ class FencedCallTests {
 	private static final Runnable NOTHING = () -> {
 	};
 
+	private static final List<Thread.State> WAITING = List.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
+
 	private final FakeCluster cluster = new FakeCluster(FeatureLevel.FENCED_WRITES - 1);
 
 	private final FakeSession session = this.cluster.connect("own").withScheduler(new VirtualTime(1).newProcess("own"));
@@ -102,14 +108,23 @@ class FencedCallTests {
 
 	private final ExecutorService threads = Executors.newSingleThreadExecutor();
 
+	private final ExecutorService callbacks = Executors.newCachedThreadPool();
+
 	private List<Object> before;
+
+	private Registration scope;
 
 	static Stream<Named<SharedData.Write>> writes() {
 		return SharedData.writes();
 	}
 
+	static Stream<Named<Function<SharedData, CompletableFuture<?>>>> asyncCalls() {
+		return SharedData.asyncCalls();
+	}
+
 	@BeforeEach
 	void fill() {
+		this.scope = CallerHolds.scope();
 		this.other.fill();
 		this.before = this.other.content();
 	}
@@ -117,7 +132,8 @@ class FencedCallTests {
 	@AfterEach
 	void forgetLocks() {
 		this.threads.shutdownNow();
-		this.fencing.manualLocks().forEach((hold) -> this.fencing.abandonment(hold.name()).run());
+		this.callbacks.shutdownNow();
+		this.scope.close();
 	}
 
 	@ParameterizedTest
@@ -264,28 +280,125 @@ class FencedCallTests {
 		assertRefused((own) -> own.map.put("a", "x"));
 		this.lock.unlock();
 		assertThatExceptionOfType(StaleWriteException.class).isThrownBy(() -> this.data.map.put("a", "x"))
-			.withMessageContainingAll("unlock()", "lease", NodeFencing.PROPERTY);
-		assertThatExceptionOfType(LockLostException.class).isThrownBy(this.lock::unlock)
-			.withMessageNotContaining(NodeFencing.PROPERTY);
+			.withMessageContainingAll("unlock()", "lease");
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(this.lock::unlock);
 		this.data.map.put("a", "x");
 		assertThat(this.other.map).containsEntry("a", "x");
 	}
 
 	@Test
-	void threadThatHasLearnedOfTheLossMayWriteAgain() {
+	void askingForTheLockDoesNotEndTheFence() {
 		this.lock.lock();
 		force();
 		assertThat(this.lock.isHeldByCurrentThread()).isFalse();
-		assertThat(this.data.number.incrementAndGet()).isEqualTo(2);
+		assertRefused((own) -> own.number.incrementAndGet());
+	}
+
+	@ParameterizedTest
+	@MethodSource("asyncCalls")
+	void releaseWaitsForAWriteForWhichNobodyWaits(Function<SharedData, CompletableFuture<?>> call) throws Exception {
+		raise();
+		LockHandle handle = this.lock.async().lock().join();
+		WriteGuard guard = WriteGuard.of(handle);
+		this.session.unlink();
+		CompletableFuture<?> write;
+		try (Registration bound = CallerHolds
+			.bind(Hold.bound(Hold.LOCK, "visits", guard.token(), guard.held(), guard))) {
+			write = call.apply(this.data);
+		}
+		CompletableFuture<Void> release = handle.unlock();
+		this.session.link();
+		release.get();
+		assertThat(this.other.content()).isNotEqualTo(this.before);
+		write.get();
 	}
 
 	@Test
-	void withoutTheSwitchALossNamesTheProperty() {
-		this.fencing.fenceSharedData(false);
+	void releaseWaitsForAnAsynchronousTransaction() throws Exception {
+		this.session.withCallbackExecutor(this.callbacks);
+		raise();
+		this.threads.submit(this.lock::lock).get();
+		this.session.unlink();
+		CompletableFuture<TransactionResult<Object>> write = this.threads
+			.submit(() -> this.data.transactions.async().execute(this::putInto))
+			.get();
+		Future<?> release = this.threads.submit(this.lock::unlock);
+		this.session.link();
+		release.get();
+		assertThat(write.get().isCommitted()).isTrue();
+	}
+
+	@Test
+	void asynchronousWaitOutlastsTheLockUnderWhichItHasBegun() throws Exception {
+		raise();
 		this.lock.lock();
-		force();
-		assertThatExceptionOfType(LockLostException.class).isThrownBy(this.lock::unlock)
-			.withMessageContaining(NodeFencing.PROPERTY + "=true");
+		CompletableFuture<String> taken = this.data.bounded.async().take();
+		CompletableFuture<Void> done = this.data.tasks.async().submitAndAwait("x");
+		this.lock.unlock();
+		this.session.resync();
+		this.other.bounded.add("x");
+		this.other.tasks.consume((task) -> {
+		});
+		assertThat(taken.get()).isEqualTo("x");
+		done.get();
+	}
+
+	@Test
+	void taskForWhichItsSubmitterWaitsIsRefused() {
+		raise();
+		this.lock.lock();
+		loseUnnoticed();
+		assertRefused((own) -> own.tasks.submitAndAwait("x"));
+		assertRefused((own) -> Waits.uninterruptibly(own.tasks.async().submitAndAwait("x")));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void handlerThatHasLostItsTaskIsRefused(boolean noticed) throws Exception {
+		this.session.withCallbackExecutor(this.callbacks);
+		this.cluster.raise(FeatureLevel.FENCED_WRITES);
+		if (!noticed) {
+			this.cluster.raise(FeatureLevel.TASK_GUARDS);
+		}
+		CompletableFuture<Throwable> failure = new CompletableFuture<>();
+		this.data.tasks.consume((task) -> {
+			this.data.number.set(2);
+			if (noticed) {
+				this.session.expire();
+			}
+			else {
+				this.session.dropEvents();
+				this.other.tasks.destroy();
+			}
+			failure.complete(catchThrowable(() -> this.data.number.set(3)));
+		});
+		assertThat(failure.get()).isInstanceOf(StaleWriteException.class).hasMessageContaining("task 'tasks/");
+		assertThat(this.other.number.get()).isEqualTo(2);
+		assertThat(this.session.submitted(Fenced.class)).hasSize(noticed ? 0 : 2);
+	}
+
+	@Test
+	void handlerWritesBeforeAndAfterItsOwnAcknowledgment() {
+		this.session.withCallbackExecutor(this.callbacks);
+		raise();
+		this.cluster.raise(FeatureLevel.TASK_GUARDS);
+		this.data.tasks.consume((task) -> {
+			this.data.map.async().merge("a", "x", String::concat);
+			task.complete().join();
+			this.data.number.set(2);
+		});
+		await().until(() -> this.other.number.get() == 2);
+		assertThat(this.other.map).containsEntry("a", "1x");
+		assertThat(this.fencing.refusals()).isZero();
+	}
+
+	@Test
+	void taskIsNoGuardBelowItsLevel() {
+		raise();
+		Expectation task = new Expectation(PrimitiveId.of(PrimitiveType.TASK_QUEUE, "tasks"), new byte[0], 1);
+		assertThat(catchThrowable(this.session.submit(new Fenced(List.of(task), add()))::join)).cause()
+			.isInstanceOfSatisfying(CommandRejectedException.class,
+					(ex) -> assertThat(ex.code()).isEqualTo(ErrorCode.ILLEGAL.code()));
 	}
 
 	@Test
@@ -363,7 +476,7 @@ class FencedCallTests {
 	}
 
 	@Test
-	void readsAsyncCallsAndOtherThreadsGoOnAfterALoss() throws Exception {
+	void readsAndOtherThreadsGoOnAfterALoss() throws Exception {
 		raise();
 		this.lock.lock();
 		force();
@@ -371,10 +484,10 @@ class FencedCallTests {
 		assertThat(this.data.transactions
 			.execute((transaction) -> transaction.map(this.data.map).get("a") + transaction.map(this.data.map).get("b"))
 			.orElseThrow()).isEqualTo("12");
-		assertThat(this.data.transactions.async().execute(this::putInto).join().isCommitted()).isTrue();
-		assertThat(this.data.number.async().addAndGet(1).join()).isEqualTo(2);
-		assertThat(this.data.queue.async().take().join()).isEqualTo("a");
-		assertThat(this.threads.submit(() -> this.data.number.addAndGet(1)).get()).isEqualTo(3);
+		assertThat(this.data.number.async().get().join()).isOne();
+		assertThat(this.data.transactions.async().execute(this::putInto).join().status())
+			.isEqualTo(TransactionResult.Status.STALE_GUARD);
+		assertThat(this.threads.submit(() -> this.data.number.addAndGet(1)).get()).isEqualTo(2);
 	}
 
 	@Test
@@ -429,7 +542,7 @@ class FencedCallTests {
 	}
 
 	@Test
-	void guardsBeyondTheLimitAreOnlyCheckedByTheInstance() {
+	void writeWhoseGuardsHaveTooManyBytesIsRefused() {
 		raise();
 		// The 512 guards of this size fill the limit exactly.
 		int overhead = Fenced.bytesOf(PrimitiveId.of(PrimitiveType.LOCK, "000"));
@@ -438,18 +551,30 @@ class FencedCallTests {
 			.mapToObj((i) -> Locks.create(this.session, i + suffix, NOTHING))
 			.toList();
 		locks.forEach(DistributedLock::lock);
-		this.lock.lock();
-		try (LogWatch log = new LogWatch()) {
-			this.data.number.set(1);
-			this.data.number.set(1);
-			assertThat(log.warnings()).singleElement().asString().contains(NodeFencing.PROPERTY, "too many locks");
-		}
+		this.data.number.set(1);
 		Fenced sent = this.session.submitted(Fenced.class).get(0);
 		assertThat(sent.guards()).hasSize(locks.size());
 		assertThat(MessageCodec.COMMAND.encode(sent).length - MessageCodec.COMMAND.encode(sent.command()).length)
 			.isLessThanOrEqualTo(sent.guardBytes());
-		force();
-		assertRefused((own) -> own.number.set(2));
+		assertOneMoreLockIsTooMany();
+	}
+
+	@Test
+	void writeWithTooManyGuardsIsRefused() {
+		raise();
+		IntStream.range(0, Fenced.MAX_GUARDS).forEach((i) -> Locks.create(this.session, "lock-" + i, NOTHING).lock());
+		this.data.number.set(1);
+		assertThat(this.session.submitted(Fenced.class).get(0).guards()).hasSize(Fenced.MAX_GUARDS);
+		assertOneMoreLockIsTooMany();
+	}
+
+	private void assertOneMoreLockIsTooMany() {
+		this.lock.lock();
+		assertThatExceptionOfType(LimitExceededException.class).isThrownBy(() -> this.data.number.set(2))
+			.withMessageContainingAll("'number'", "fewer locks", String.valueOf(Fenced.MAX_GUARDS));
+		assertThatExceptionOfType(LimitExceededException.class)
+			.isThrownBy(() -> this.data.transactions.execute(this::putInto));
+		assertThat(this.other.content()).isEqualTo(this.before);
 	}
 
 	@Test
@@ -460,7 +585,7 @@ class FencedCallTests {
 			this.lock.lock();
 			this.data.number.set(1);
 			this.data.number.set(1);
-			assertThat(log.warnings()).singleElement().asString().contains(NodeFencing.PROPERTY, "feature level 8");
+			assertThat(log.warnings()).singleElement().asString().contains("feature level 8");
 		}
 	}
 
@@ -562,7 +687,7 @@ class FencedCallTests {
 	private void answerOnceTheCallerWaits() {
 		Thread caller = Thread.currentThread();
 		this.session.withTransport((delivery) -> this.threads.execute(() -> {
-			while (caller.getState() != Thread.State.TIMED_WAITING && !this.threads.isShutdown()) {
+			while (!WAITING.contains(caller.getState()) && !this.threads.isShutdown()) {
 				Thread.yield();
 			}
 			delivery.run();
@@ -583,7 +708,7 @@ class FencedCallTests {
 		return this.session.submitted()
 			.stream()
 			.filter((command) -> FencedCall.isSharedData(command.target()) && !(command instanceof Command.Create)
-					&& !Releasing.givesBack(command))
+					&& !Releasing.givesBack(command) && !(command instanceof Command.Limit))
 			.toList();
 	}
 

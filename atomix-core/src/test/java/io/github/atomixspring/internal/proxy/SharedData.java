@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -36,6 +37,7 @@ import io.github.atomixspring.collection.DistributedSet;
 import io.github.atomixspring.collection.MultimapOptions;
 import io.github.atomixspring.collection.QueueOptions;
 import io.github.atomixspring.collection.SetOptions;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.map.CounterMapOptions;
 import io.github.atomixspring.map.DistributedCounterMap;
 import io.github.atomixspring.map.DistributedMap;
@@ -44,6 +46,10 @@ import io.github.atomixspring.map.DistributedTree;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
 import io.github.atomixspring.map.TreeOptions;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
+import io.github.atomixspring.messaging.Messaging;
+import io.github.atomixspring.messaging.TaskOptions;
+import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.session.Sessions;
 import io.github.atomixspring.transaction.TransactionService;
 import io.github.atomixspring.transaction.Transactions;
@@ -84,6 +90,8 @@ final class SharedData {
 
 	final DistributedLong number;
 
+	final DistributedTaskQueue<String> tasks;
+
 	final TransactionService transactions;
 
 	SharedData(FakeSession session) {
@@ -100,6 +108,7 @@ final class SharedData {
 		this.tree = Maps.createTree(session, "tree", TreeOptions.of(padded), NOTHING);
 		this.value = Values.createValue(session, "value", ValueOptions.of(padded), NOTHING);
 		this.number = Values.createLong(session, "number", LongOptions.defaults(), NOTHING);
+		this.tasks = Messaging.createTaskQueue(session, "tasks", TaskQueueOptions.of(Codecs.strings()), NOTHING);
 		this.transactions = Transactions.create(Sessions.single(session));
 	}
 
@@ -113,19 +122,20 @@ final class SharedData {
 		this.tree.create("/a", "1");
 		this.value.set("1");
 		this.number.set(1);
+		this.tasks.submit("1", TaskOptions.now().withKey("a"));
 	}
 
 	List<Object> content() {
 		return List.of(Map.copyOf(this.map), Map.copyOf(this.sorted), this.counters.get("a"), this.multimap.get("a"),
 				Set.copyOf(this.set), List.copyOf(this.queue), List.copyOf(this.bounded), this.tree.getChildren("/"),
-				Optional.ofNullable(this.value.get()), this.number.get());
+				Optional.ofNullable(this.value.get()), this.number.get(), this.tasks.statistics().pending());
 	}
 
 	/**
 	 * Returns writes that each change the content of {@link #fill()}.
 	 */
 	static Stream<Named<Write>> writes() {
-		return Stream.of(mapWrites(), collectionWrites(), otherWrites()).flatMap(Function.identity());
+		return Stream.of(mapWrites(), collectionWrites(), otherWrites(), asyncWrites()).flatMap(Function.identity());
 	}
 
 	private static Stream<Named<Write>> mapWrites() {
@@ -182,7 +192,50 @@ final class SharedData {
 				write("update a value", (data) -> data.value.updateAndGet((old) -> "x")),
 				write("increment", (data) -> data.number.incrementAndGet()),
 				write("set a number", (data) -> data.number.set(2)),
-				write("update a number", (data) -> data.number.updateAndGet((old) -> 2)));
+				write("update a number", (data) -> data.number.updateAndGet((old) -> 2)),
+				write("submit a task", (data) -> data.tasks.submit("x")),
+				write("submit a task if absent",
+						(data) -> data.tasks.submitIfAbsent("x", TaskOptions.now().withKey("b"))),
+				write("submit a task in order", (data) -> data.tasks.inOrder("k").submit("x", TaskOptions.now())),
+				write("cancel a task", (data) -> data.tasks.cancel("a")));
+	}
+
+	private static Stream<Named<Write>> asyncWrites() {
+		return asyncCalls().map((call) -> write("async " + call.getName(),
+				(data) -> Waits.uninterruptibly(call.getPayload().apply(data))));
+	}
+
+	/**
+	 * Returns calls of the async API that each change the content of {@link #fill()}.
+	 */
+	static Stream<Named<Function<SharedData, CompletableFuture<?>>>> asyncCalls() {
+		return Stream.of(call("put", (data) -> data.map.async().put("a", "x")),
+				call("putAll", (data) -> data.map.async().putAll(Map.of("c", "x"))),
+				call("replace a value", (data) -> data.map.async().replace("a", "1", "x")),
+				call("merge", (data) -> data.map.async().merge("a", "x", String::concat)),
+				call("clear", (data) -> data.map.async().clear()),
+				call("poll a navigable map", (data) -> data.sorted.async().pollFirstEntry()),
+				call("increment in a counter map", (data) -> data.counters.async().incrementAndGet("a")),
+				call("replace many values", (data) -> data.multimap.async().replaceValues("a", large())),
+				call("retain many elements", (data) -> data.set.async().retainAll(large())),
+				call("add many elements", (data) -> data.queue.async().addAll(large())),
+				call("poll", (data) -> data.queue.async().poll()),
+				call("poll with a timeout", (data) -> data.queue.async().poll(HOUR)),
+				call("take", (data) -> data.queue.async().take()), call("drain", (data) -> data.queue.async().drain(5)),
+				call("put into a queue", (data) -> data.queue.async().put("x")),
+				call("put into a bounded queue", (data) -> data.bounded.async().put("x")),
+				call("remove a node", (data) -> data.tree.async().remove("/a")),
+				call("update a value", (data) -> data.value.async().updateAndGet((old) -> "x")),
+				call("update a number", (data) -> data.number.async().updateAndGet((old) -> 2)),
+				call("submit a task", (data) -> data.tasks.async().submit("x")),
+				call("submit a task if absent",
+						(data) -> data.tasks.async().submitIfAbsent("x", TaskOptions.now().withKey("b"))),
+				call("cancel a task", (data) -> data.tasks.async().cancel("a")));
+	}
+
+	private static Named<Function<SharedData, CompletableFuture<?>>> call(String name,
+			Function<SharedData, CompletableFuture<?>> call) {
+		return Named.of(name, call);
 	}
 
 	private static Named<Write> write(String name, Write write) {
@@ -203,7 +256,7 @@ final class SharedData {
 	}
 
 	/**
-	 * A blocking call that changes the data.
+	 * A call that changes the data, and waits for that.
 	 */
 	interface Write {
 

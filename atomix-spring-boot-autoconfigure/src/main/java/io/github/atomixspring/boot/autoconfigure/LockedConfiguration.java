@@ -19,15 +19,12 @@ package io.github.atomixspring.boot.autoconfigure;
 import java.util.List;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.spring.jpa.ManualLockWarning;
 import io.github.atomixspring.internal.spring.work.WorkTransactionsRegistrar;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimitBeanPostProcessor;
 import io.github.atomixspring.spring.annotation.LockedBeanPostProcessor;
 import io.github.atomixspring.spring.annotation.RateLimitedBeanPostProcessor;
 import io.github.atomixspring.spring.limit.LimitObserver;
-import jakarta.persistence.EntityManagerFactory;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -35,10 +32,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
-import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -111,21 +106,6 @@ class LockedConfiguration {
 		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 		static WorkTransactionsRegistrar atomixWorkTransactionsRegistrar() {
 			return new WorkTransactionsRegistrar();
-		}
-
-	}
-
-	/**
-	 * What locks need with JPA.
-	 */
-	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass({ EntityManagerFactory.class, EntityManagerHolder.class })
-	static class JpaConfiguration {
-
-		@Bean
-		@Lazy(false)
-		ManualLockWarning atomixManualLockWarning(BeanFactory beans) {
-			return new ManualLockWarning(beans);
 		}
 
 	}

@@ -26,13 +26,10 @@ import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.guard.EntityRefresher;
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.GuardedMethods;
-import io.github.atomixspring.internal.spring.guard.LockGuard;
 import io.github.atomixspring.internal.spring.guard.LockQueue;
 import io.github.atomixspring.internal.spring.guard.LockedMethod;
 import io.github.atomixspring.internal.spring.guard.LockedTransaction;
 import io.github.atomixspring.internal.spring.guard.NameTemplate;
-import io.github.atomixspring.internal.spring.guard.ReactiveLockedTransaction;
-import io.github.atomixspring.internal.spring.guard.ResultKind;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.spring.lock.HeldLock;
@@ -96,28 +93,12 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 				new LockedEntities(method.describe(), method.annotation().refreshEntities()),
 				(invocation) -> Libraries.TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()));
 		entities.entities().prepare(beanFactory());
-		return new LockedMethod(method, name, maxWait, lease, this::joinTransactions, entities, this.atomix,
-				this.queue);
+		return new LockedMethod(method, name, maxWait, lease, entities, this.atomix, this.queue);
 	}
 
 	@Override
-	@Nullable Object invoke(MethodInvocation invocation, LockedMethod prepared) throws Throwable {
-		String name = prepared.name().evaluate(invocation.getArguments());
-		LockedMethod method = prepared.forCall(invocation, name);
-		GuardedMethod<Locked> guarded = method.guarded();
-		if (guarded.resultKind() == ResultKind.REACTIVE) {
-			return (Libraries.TRANSACTIONS && !LockedTransaction.isSeparate(invocation, guard()))
-					? ReactiveLockedTransaction.invoke(invocation, method, name)
-					: new LockGuard(method, name).invoke(invocation);
-		}
-		if (Libraries.TRANSACTIONS) {
-			LockedTransaction transaction = LockedTransaction.find(invocation, guard(), this.atomix);
-			if (transaction != null) {
-				return transaction.invoke(invocation, method, name);
-			}
-		}
-		return (guarded.resultKind() == ResultKind.FUTURE) ? new LockGuard(method, name).invoke(invocation)
-				: method.invoke(invocation, this.atomix.get().lock(name));
+	@Nullable Object invoke(MethodInvocation invocation, LockedMethod method) throws Throwable {
+		return method.invoke(invocation);
 	}
 
 }

@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.CodecException;
+import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -35,6 +36,7 @@ import io.github.atomixspring.internal.spring.cache.CacheStore.PendingPut;
 import io.github.atomixspring.internal.spring.cache.PendingChanges;
 import io.github.atomixspring.internal.spring.cache.PendingChanges.Change;
 import io.github.atomixspring.internal.spring.jpa.EntitySearch;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.spring.cache.CacheLoads.Call;
 import io.github.atomixspring.spring.cache.CacheLoads.LoaderException;
@@ -57,6 +59,7 @@ import org.springframework.cache.Cache.ValueWrapper;
  * <li>After a commit, no older value stays. What the transaction has put is cached unless
  * somebody else has touched that key, or it is a saved JPA entity.
  * <li>A load is stored only through a claim from before it, which an eviction takes away.
+ * <li>A put under a lost lock, leadership or task is an eviction.
  * <li>A value that cannot be stored neither fails the call nor runs the method twice.
  * </ol>
  * <p>
@@ -84,10 +87,13 @@ final class CacheRules<K, E> {
 
 	private final NodeProblem uncached;
 
+	private final NodeFencing fencing;
+
 	CacheRules(Atomix atomix, String name, CacheStore<K, E> store, CachePolicy policy) {
 		this.name = name;
 		this.store = store;
 		this.policy = policy;
+		this.fencing = CallerContext.of(atomix.session()).fencing();
 		this.transactions = new CacheTransactions<>(name, store, policy);
 		this.loads = new CacheLoads<>(Schedulers.of(atomix), name, this.transactions, store, policy.loadTimeout());
 		this.uncached = new NodeProblem(atomix, logger, Duration.ofMinutes(10));
@@ -281,6 +287,24 @@ final class CacheRules<K, E> {
 	}
 
 	void put(K key, @Nullable Object value, Caller caller) {
+		if (this.fencing.findLost() == null) {
+			putUnderHolds(key, value, caller);
+		}
+		// The process may also have paused between the first check and its put.
+		if (this.fencing.findLost() != null) {
+			evict(key, false, caller);
+		}
+	}
+
+	/**
+	 * Checks the holds of a caller whose write decides a race, and so cannot be an
+	 * eviction.
+	 */
+	void requireHolds() {
+		this.fencing.requireHolds("cache '" + this.name + "'");
+	}
+
+	private void putUnderHolds(K key, @Nullable Object value, Caller caller) {
 		PendingChanges<K, E> pending = transaction(false);
 		// A saved entity still changes in the flush, and may lack what a finder fetches.
 		if (pending != null && !caller.direct() && CacheTransactions.isWriting() && !this.policy.keepOnRollback()

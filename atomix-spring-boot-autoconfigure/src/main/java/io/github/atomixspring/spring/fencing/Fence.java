@@ -163,7 +163,7 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 
 		@Override
 		public boolean getAsBoolean() {
-			return this.lock.isIntact();
+			return this.lock.held().getAsBoolean();
 		}
 
 	}

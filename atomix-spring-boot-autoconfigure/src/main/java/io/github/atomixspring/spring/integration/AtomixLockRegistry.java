@@ -47,8 +47,9 @@ import org.springframework.util.Assert;
  * out, whether the time to live is shorter or longer. A reentrant acquisition extends the
  * time to live if necessary, and never shortens it.
  * <p>
- * The JPA entities of a thread are refreshed when it acquires a lock, as with
- * {@code @Locked}.
+ * As with {@code @Locked}, a lock refreshes the JPA entities of its thread, fences the
+ * writes of that thread, and is only released after the transaction of that thread has
+ * ended.
  * <p>
  * The registry keeps no state for a lock that is unlocked, and for which no thread of
  * this instance waits. A lock object that was obtained earlier remains usable.
@@ -82,6 +83,9 @@ public class AtomixLockRegistry
 
 	/** What the threads of this node hold. */
 	private final Map<RegistryLock.Owner, LockHold> holds = new ConcurrentHashMap<>();
+
+	/** What they have unlocked, but their transactions still keep. */
+	private final Map<RegistryLock.Owner, LockHold> kept = new ConcurrentHashMap<>();
 
 	private final LockedEntities entities = new LockedEntities("The lock registry", true);
 
@@ -202,6 +206,10 @@ public class AtomixLockRegistry
 
 	Map<RegistryLock.Owner, LockHold> holds() {
 		return this.holds;
+	}
+
+	Map<RegistryLock.Owner, LockHold> kept() {
+		return this.kept;
 	}
 
 	@Override

@@ -19,7 +19,9 @@ package io.github.atomixspring.spring.integration;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.hold.GrantUsers;
 import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
@@ -54,6 +56,8 @@ final class LockHold {
 
 	private long entries = 1;
 
+	private final GrantUsers users;
+
 	private @Nullable Duration timeToLive;
 
 	private long deadline;
@@ -73,7 +77,12 @@ final class LockHold {
 	 */
 	private @Nullable LockHold replaced;
 
-	private LockHold(Scheduler scheduler, LockHandle handle, @Nullable TaskScheduler renewals) {
+	private LockHold(Scheduler scheduler, LockHandle handle, @Nullable TaskScheduler renewals,
+			Consumer<LockHold> onRelease) {
+		this.users = new GrantUsers(() -> {
+			onRelease.accept(this);
+			return release();
+		});
 		this.scheduler = scheduler;
 		this.handle = handle;
 		this.renewals = renewals;
@@ -83,10 +92,11 @@ final class LockHold {
 	 * Begins a hold of the calling thread.
 	 * @param timeToLive the time to live, or null
 	 * @param renewals renews the time to live, or null
+	 * @param onRelease is told when neither the thread nor a transaction needs the hold
 	 */
 	static LockHold begin(Scheduler scheduler, LockHandle handle, @Nullable Duration timeToLive,
-			@Nullable TaskScheduler renewals) {
-		LockHold hold = new LockHold(scheduler, handle, renewals);
+			@Nullable TaskScheduler renewals, Consumer<LockHold> onRelease) {
+		LockHold hold = new LockHold(scheduler, handle, renewals, onRelease);
 		boolean begun = false;
 		try {
 			hold.renew(timeToLive);
@@ -113,6 +123,10 @@ final class LockHold {
 
 	long fencingToken() {
 		return this.handle.fencingToken();
+	}
+
+	GrantUsers users() {
+		return this.users;
 	}
 
 	@Nullable WriteGuard guard() {
@@ -174,8 +188,13 @@ final class LockHold {
 		return this;
 	}
 
-	@Nullable LockHold replaced() {
-		return this.replaced;
+	/**
+	 * Returns the lost hold that this one has replaced, and forgets it.
+	 */
+	@Nullable LockHold removeReplaced() {
+		LockHold lost = this.replaced;
+		this.replaced = null;
+		return lost;
 	}
 
 	/**
@@ -199,7 +218,7 @@ final class LockHold {
 	 * @return completes when the cluster has taken it; fails with
 	 * {@link LockLostException} if it was lost before
 	 */
-	synchronized CompletableFuture<Void> release() {
+	private synchronized CompletableFuture<Void> release() {
 		if (this.ended) {
 			return CompletableFuture.failedFuture(reportLoss());
 		}
@@ -234,11 +253,8 @@ final class LockHold {
 
 	synchronized LockLostException reportLoss() {
 		this.lossReported = true;
-		return new LockLostException(
-				this.handle
-						+ ((this.expired) ? ": its time to live has expired"
-								: ": this instance can no longer be sure that it holds it")
-						+ WriteGuard.adviceFor(guard()));
+		return new LockLostException(this.handle + ((this.expired) ? ": its time to live has expired"
+				: ": this instance can no longer be sure that it holds it"));
 	}
 
 	private void count(Duration chosen) {

@@ -16,6 +16,10 @@
 
 package io.github.atomixspring.spring.lock;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -31,9 +35,11 @@ import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 /**
- * One acquisition of one lock. Code that runs under the lock uses it to check that the
- * lock is still held.
+ * One acquisition of a lock, or of all the locks of one call. Code that runs under the
+ * lock uses it to check that the lock is still held.
  * <p>
  * If a {@link io.github.atomixspring.spring.annotation.Locked @Locked} method has a
  * parameter of this type, the argument is supplied automatically, whatever the caller
@@ -57,11 +63,16 @@ public final class HeldLock {
 
 	private final @Nullable WriteGuard guard;
 
-	private HeldLock(String name, long fencingToken, BooleanSupplier hold, @Nullable WriteGuard guard) {
+	/** The single locks if there are several, and otherwise empty. */
+	private final List<HeldLock> parts;
+
+	private HeldLock(String name, long fencingToken, BooleanSupplier hold, @Nullable WriteGuard guard,
+			List<HeldLock> parts) {
 		this.name = name;
 		this.fencingToken = fencingToken;
 		this.hold = hold;
 		this.guard = guard;
+		this.parts = parts;
 	}
 
 	/**
@@ -71,7 +82,7 @@ public final class HeldLock {
 	 * @throws LockLostException if it was lost in the meantime
 	 */
 	public static HeldLock of(DistributedLock lock) {
-		return new HeldLock(lock.name(), lock.fencingToken(), Locks.hold(lock), WriteGuard.of(lock));
+		return new HeldLock(lock.name(), lock.fencingToken(), Locks.hold(lock), WriteGuard.of(lock), List.of());
 	}
 
 	/**
@@ -81,9 +92,26 @@ public final class HeldLock {
 	 * @throws LockLostException if it was lost in the meantime
 	 */
 	public static HeldLock of(String name, LockHandle handle) {
-		HeldLock held = new HeldLock(name, handle.fencingToken(), handle::isHeld, WriteGuard.of(handle));
+		HeldLock held = new HeldLock(name, handle.fencingToken(), handle::isHeld, WriteGuard.of(handle), List.of());
 		held.ensureHeld();
 		return held;
+	}
+
+	/**
+	 * Combines acquisitions into one that is held as long as all of them are. It has the
+	 * name and the token of the lock whose token is the greatest.
+	 * @param locks at least one acquisition
+	 * @return the held locks
+	 */
+	public static HeldLock allOf(List<HeldLock> locks) {
+		Assert.notEmpty(locks, "'locks' must not be empty");
+		if (locks.size() == 1) {
+			return locks.get(0);
+		}
+		List<HeldLock> parts = locks.stream().flatMap((lock) -> lock.locks().stream()).toList();
+		HeldLock latest = Collections.max(parts, Comparator.comparingLong(HeldLock::fencingToken));
+		return new HeldLock(latest.name, latest.fencingToken, () -> parts.stream().allMatch(HeldLock::isHeld), null,
+				parts);
 	}
 
 	/**
@@ -100,6 +128,15 @@ public final class HeldLock {
 	 */
 	public String name() {
 		return this.name;
+	}
+
+	/**
+	 * Returns the single locks, each with its own name and token. There are several if
+	 * the name in {@code @Locked} has a collection.
+	 * @return the locks, in the order of their acquisition
+	 */
+	public List<HeldLock> locks() {
+		return (this.parts.isEmpty()) ? List.of(this) : this.parts;
 	}
 
 	/**
@@ -126,27 +163,31 @@ public final class HeldLock {
 	 * @throws LockLostException if it was lost or released
 	 */
 	public void ensureHeld() {
-		if (!isHeld()) {
-			throw new LockLostException("Lock '" + this.name + "', fencing token " + this.fencingToken
-					+ ": is no longer held; stop the work that depends on it" + WriteGuard.adviceFor(this.guard));
+		for (HeldLock lock : locks()) {
+			if (!lock.isHeld()) {
+				throw new LockLostException("Lock '" + lock.name + "', fencing token " + lock.fencingToken
+						+ ": is no longer held; stop the work that depends on it");
+			}
 		}
 	}
 
 	/**
 	 * Makes this the {@linkplain #current() current} lock of the calling thread, for
 	 * example of a worker thread to which the work was handed. This does not extend how
-	 * long the lock is held. It also becomes the {@link Fence} of the transactions that
-	 * the thread begins afterwards, and {@code atomix.fencing.shared-data} applies to the
-	 * thread's writes.
+	 * long the lock is held. It also {@linkplain Fence fences} the transactions that the
+	 * thread begins afterwards, and the thread's writes to shared data.
 	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	public Registration bind() {
 		Registration bound = ThreadLocals.bind(current, this);
-		Registration fence = new WorkScope(
-				new Grant(Fence.LOCK, this.name, this.fencingToken, this.hold, true, false, this.guard))
-			.bind();
+		List<Registration> fences = new ArrayList<>();
+		for (HeldLock lock : locks()) {
+			fences.add(new WorkScope(
+					new Grant(Fence.LOCK, lock.name, lock.fencingToken, lock.hold, true, false, lock.guard))
+				.bind());
+		}
 		return () -> {
-			fence.close();
+			fences.forEach(Registration::close);
 			bound.close();
 		};
 	}

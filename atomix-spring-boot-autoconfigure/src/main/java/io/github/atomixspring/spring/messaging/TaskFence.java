@@ -19,11 +19,13 @@ package io.github.atomixspring.spring.messaging;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.ReleasableHold;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.work.Grant;
 import io.github.atomixspring.spring.fencing.Fence;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether one attempt still holds its task, and names its fence. The tasks of an
@@ -51,11 +53,24 @@ final class TaskFence implements ReleasableHold {
 		TaskLimits limits = setup.limits();
 		// Other tasks run side by side anyway, and keep the speed of the cache.
 		boolean exclusive = key != null || limits.clusterConcurrency() == 1 || limits.records() != null;
-		return new Grant(Fence.TASK, name, this.task.fencingToken(), this, setup.context().fenced(), exclusive);
+		return new Grant(Fence.TASK, name, this.task.fencingToken(), this, setup.context().fenced(), exclusive,
+				guard());
+	}
+
+	private @Nullable WriteGuard guard() {
+		WriteGuard guard = WriteGuard.of(this.task.delivery());
+		return (guard != null) ? guard.withHeld(() -> noteRefusalUnless(guard.held().getAsBoolean())) : null;
+	}
+
+	private boolean noteRefusalUnless(boolean held) {
+		if (!held) {
+			this.refused = true;
+		}
+		return held;
 	}
 
 	/**
-	 * Returns whether a transaction was rolled back because the task was not held.
+	 * Returns whether a transaction or a write was refused because the task was not held.
 	 */
 	boolean hasRefused() {
 		return this.refused;
@@ -74,11 +89,8 @@ final class TaskFence implements ReleasableHold {
 
 	@Override
 	public boolean getAsBoolean() {
-		if (this.task.isHeld() || this.task.wasSettledWhileHeld() || (this.task.isSettled() && mayBeAccepted())) {
-			return true;
-		}
-		this.refused = true;
-		return false;
+		return noteRefusalUnless(
+				this.task.isHeld() || this.task.wasSettledWhileHeld() || (this.task.isSettled() && mayBeAccepted()));
 	}
 
 	// The method has acknowledged the task while this node was out of contact. If the

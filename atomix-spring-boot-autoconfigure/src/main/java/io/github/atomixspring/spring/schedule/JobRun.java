@@ -19,7 +19,6 @@ package io.github.atomixspring.spring.schedule;
 import java.time.Instant;
 import java.util.Optional;
 
-import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.Registration;
 
@@ -78,8 +77,7 @@ public interface JobRun {
 	default void ensureHeld() {
 		if (!isHeld()) {
 			throw new LockLostException("Run " + number() + " of job '" + job()
-					+ "' has lost the lock of the job, so another instance may run it: stop its work"
-					+ WriteGuard.adviceFor(WriteGuard.of(this)));
+					+ "' has lost the lock of the job, so another instance may run it: stop its work");
 		}
 	}
 

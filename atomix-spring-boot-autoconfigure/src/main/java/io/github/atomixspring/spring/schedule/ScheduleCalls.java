@@ -29,6 +29,7 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.outbox.AfterCommitCalls;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.internal.task.OutboxCall;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.session.Session;
@@ -138,11 +139,12 @@ final class ScheduleCalls {
 	}
 
 	/**
-	 * Makes sure that no earlier call undoes one that takes effect at once.
+	 * Makes sure that a call may take effect at once, and that no earlier one undoes it.
 	 * @return whether one was dropped that would have saved the schedule
 	 */
 	private boolean overtake(OutboxCall call) {
 		String job = Objects.requireNonNull(call.key());
+		CallerContext.of(this.session).fencing().requireHolds("schedule '" + job + "'");
 		boolean dropped = transaction().drop(DESTINATION, job);
 		try {
 			earlierCalls(call).join();

@@ -27,14 +27,17 @@ import java.util.concurrent.locks.Lock;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheAutoConfiguration;
+import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.limit.AtomixLimitsAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockLostException;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.StaleWriteException;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
@@ -67,8 +70,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -96,17 +102,14 @@ class SharedDataFencingTests {
 
 	private final DistributedLong visits = this.atomix.atomicLong(NAME);
 
-	private final ApplicationContextRunner plainRunner = SharedNode.contextRunner()
+	private final ApplicationContextRunner contextRunner = SharedNode.contextRunner()
 		.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class))
 		.withBean(Shop.class);
-
-	private final ApplicationContextRunner contextRunner = this.plainRunner
-		.withPropertyValues("atomix.fencing.shared-data=true");
 
 	// Only then does the cluster check the guards, and would refuse wrong ones.
 	@BeforeEach
 	void awaitFeatureLevel() {
-		await().until(() -> ((SchedulerProvider) this.atomix.session()).featureLevel() >= FeatureLevel.FENCED_WRITES);
+		await().until(() -> ((SchedulerProvider) this.atomix.session()).featureLevel() >= FeatureLevel.TASK_GUARDS);
 		this.visits.set(0);
 	}
 
@@ -243,7 +246,7 @@ class SharedDataFencingTests {
 	}
 
 	@Test
-	void fenceOfTheApplicationTaskAndPermitDoNotFenceWrites() {
+	void fenceOfTheApplicationPermitAndHeldTaskRefuseNoWrite() {
 		this.contextRunner.withBean(Worker.class, () -> new Worker(this.visits)).run((context) -> {
 			try (Registration fence = new Fence(Fence.LOCK, NAME, 1, () -> false).bind()) {
 				this.visits.incrementAndGet();
@@ -258,7 +261,7 @@ class SharedDataFencingTests {
 	}
 
 	@Test
-	void cachesTasksMessagesIdsPermitsAndLimitsWorkAfterALoss() {
+	void cachesMessagesIdsPermitsAndLimitsWorkAfterALoss() {
 		this.contextRunner
 			.withConfiguration(
 					AutoConfigurations.of(AtomixCacheAutoConfiguration.class, AtomixLimitsAutoConfiguration.class))
@@ -267,12 +270,10 @@ class SharedDataFencingTests {
 			.run((context) -> assertLoses(() -> context.getBean(Shop.class).locked(NAME, () -> {
 				assertFenced(() -> force(NAME), NAME);
 				Cache cache = context.getBean(CacheManager.class).getCache("fenced-prices");
-				cache.put("tea", "3");
-				assertThat(cache.get("tea", String.class)).isEqualTo("3");
+				assertThat(cache.get("tea", () -> "3")).isEqualTo("3");
 				assertThat(cache.evictIfPresent("tea")).isTrue();
 				assertThat(cache.get("tea", () -> "4")).isEqualTo("4");
 				assertThat(cache.invalidate()).isTrue();
-				this.atomix.taskQueue("fenced-later", String.class).submit("mail");
 				this.atomix.topic("fenced-news", String.class).publish("news");
 				assertThat(this.atomix.idGenerator("fenced-ids").nextId()).isPositive();
 				DistributedSemaphore permits = this.atomix.semaphore("fenced-seats", 1);
@@ -314,17 +315,66 @@ class SharedDataFencingTests {
 		});
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "atomix.cache.enabled=true", "atomix.cache.local.enabled=true" })
+	void cachePutUnderALostLockIsAnEviction(String kind) {
+		this.contextRunner
+			.withConfiguration(AutoConfigurations.of(AtomixCacheAutoConfiguration.class,
+					AtomixLocalCacheAutoConfiguration.class, CacheAutoConfiguration.class))
+			.withUserConfiguration(Caching.class)
+			.withPropertyValues(kind, "atomix.cache.time-to-live=1h")
+			.run((context) -> assertLoses(() -> context.getBean(Shop.class).locked(NAME, () -> {
+				Cache cache = context.getBean(CacheManager.class).getCache("fenced-stock");
+				await().pollInSameThread().untilAsserted(() -> {
+					cache.put("tea", "100");
+					assertThat(cache.get("tea", String.class)).isEqualTo("100");
+				});
+				force(NAME);
+				await().pollInSameThread().until(() -> !HeldLock.current().orElseThrow().isHeld());
+				cache.put("tea", "1");
+				assertThat(cache.get("tea")).isNull();
+				// The answer of a shared cache decides a race, so it cannot be made up.
+				assertThat(catchThrowable(() -> cache.putIfAbsent("tea", "1")) instanceof StaleWriteException)
+					.isEqualTo(!kind.contains("local"));
+				assertThat(cache.get("tea")).isNull();
+			})));
+	}
+
 	@Test
-	void withoutThePropertyOnlyTheLossNamesIt() {
-		this.plainRunner.run((context) -> {
-			assertThatExceptionOfType(LockLostException.class)
-				.isThrownBy(() -> context.getBean(Shop.class).locked(NAME, () -> {
+	void formerHolderNeitherSubmitsNorSchedules() {
+		this.contextRunner.run((context) -> assertLoses(() -> context.getBean(Shop.class).locked(NAME, () -> {
+			assertFenced(() -> force(NAME), NAME);
+			assertThatExceptionOfType(StaleWriteException.class)
+				.isThrownBy(() -> this.atomix.taskQueue("fenced-later", String.class).submit("mail"));
+			assertThatExceptionOfType(StaleWriteException.class)
+				.isThrownBy(() -> context.getBean(ClusterJobs.class).unschedule("fenced-reminder"));
+		})));
+	}
+
+	@Test
+	void listenerThatHasLostItsTaskIsFenced() {
+		DistributedTaskQueue<String> queue = this.atomix.taskQueue("fenced-parcels", String.class);
+		FutureTask<?> work = new FutureTask<>(() -> assertFenced(queue::destroy, "task 'fenced-parcels/"), null);
+		this.contextRunner.withBean(Packer.class, () -> new Packer(work)).run((context) -> {
+			queue.submit("parcel");
+			work.get(1, TimeUnit.MINUTES);
+		});
+	}
+
+	@Test
+	void propertyTurnsItOff() {
+		try {
+			this.contextRunner.withPropertyValues("atomix.fencing.shared-data=false").run((context) -> {
+				assertLoses(() -> context.getBean(Shop.class).locked(NAME, () -> {
 					force(NAME);
 					this.visits.incrementAndGet();
-				}))
-				.withMessageContaining("atomix.fencing.shared-data=true");
-			assertThat(this.visits.get()).isOne();
-		});
+				}));
+				assertThat(this.visits.get()).isOne();
+			});
+		}
+		finally {
+			CallerContext.of(this.atomix.session()).fencing().fenceSharedData(true);
+		}
 	}
 
 	/**
@@ -431,6 +481,15 @@ class SharedDataFencingTests {
 		@TaskListener("fenced-tasks")
 		void count(String task) {
 			this.visits.incrementAndGet();
+		}
+
+	}
+
+	record Packer(Runnable work) {
+
+		@TaskListener("fenced-parcels")
+		void pack(String task) {
+			this.work.run();
 		}
 
 	}

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
+import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.Registration;
@@ -80,10 +81,6 @@ class LockContractTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-	private static final String ENABLED = "atomix.fencing.enabled=true";
-
-	private static final String MANUAL = "atomix.fencing.manual-locks=true";
-
 	private static OneMember cluster;
 
 	private static Cable cable;
@@ -108,8 +105,8 @@ class LockContractTests {
 		cable = new Cable(cluster.port());
 		database = new EmbeddedDatabaseBuilder().setType(EmbeddedDatabaseType.H2).generateUniqueName(true).build();
 		new JdbcTemplate(database).execute("CREATE TABLE account AS SELECT 0 AS balance");
-		first = new App(cable.port(), ENABLED, MANUAL);
-		second = new App(cluster.port(), ENABLED, MANUAL);
+		first = new App(cable.port());
+		second = new App(cluster.port());
 	}
 
 	@AfterAll
@@ -281,16 +278,38 @@ class LockContractTests {
 	}
 
 	@Test
-	void threadThatOnlyUnlocksWhatItHoldsIsNotFencedForever() {
-		DistributedLock plain = first.atomix.lock(this.name);
-		plain.lock();
-		lose(first);
-		assertThat(plain.isHeldByCurrentThread()).isFalse();
-		first.registry.obtain(this.key).lock();
-		lose(first);
-		assertThat(first.registry.obtain(this.key).isHeldByCurrentThread()).isFalse();
-		first.inTransaction(() -> deposit(1));
-		assertThat(balance()).isOne();
+	void lostLockFencesItsThreadAlthoughThatAsksForItUntilTheWorkHasEnded() {
+		for (Way way : List.of(Way.INJECTED, Way.REGISTRY)) {
+			try (Registration request = CallerHolds.scope()) {
+				if (way == Way.INJECTED) {
+					DistributedLock lock = first.atomix.lock(this.name);
+					lock.lock();
+					lose(first);
+					assertThat(lock.isHeldByCurrentThread()).isFalse();
+				}
+				else {
+					first.registry.obtain(this.key).lock();
+					lose(first);
+					assertThat(first.registry.obtain(this.key).isHeldByCurrentThread()).isFalse();
+				}
+				assertThatExceptionOfType(StaleTokenException.class)
+					.isThrownBy(() -> first.inTransaction(() -> deposit(100)));
+			}
+			first.inTransaction(() -> deposit(1));
+		}
+		assertThat(balance()).isEqualTo(2);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "INJECTED", "REGISTRY" })
+	void laterWorkOfAThreadTakesALockThatEarlierWorkHasLostAndForgotten(Way way) {
+		try (Registration request = CallerHolds.scope()) {
+			((way == Way.REGISTRY) ? first.registry.obtain(this.key) : first.atomix.lock(this.name)).lock();
+			lose(first);
+		}
+		locked(first, way, () -> first.inTransaction(() -> deposit(1)));
+		locked(first, way, () -> first.inTransaction(() -> deposit(1)));
+		assertThat(balance()).isEqualTo(2);
 	}
 
 	@ParameterizedTest
@@ -327,14 +346,15 @@ class LockContractTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { ENABLED, MANUAL })
-	void onePropertyAloneFencesNoManualLockAndTheLogNamesTheOther(String property, CapturedOutput output) {
+	@ValueSource(strings = { "atomix.fencing.enabled=false", "atomix.fencing.manual-locks=false" })
+	void eitherPropertyTurnsOffTheFencingOfManualLocks(String property) {
 		try (App app = new App(cluster.port(), property)) {
-			locked(app, Way.INJECTED, () -> app.inTransaction(() -> deposit(1)));
-			locked(app, Way.REGISTRY, () -> app.inTransaction(() -> deposit(1)));
+			for (Way way : List.of(Way.INJECTED, Way.REGISTRY)) {
+				locked(app, way, () -> app.inTransaction(() -> deposit(1)));
+				app.inTransaction(() -> locked(app, way, () -> deposit(1)));
+			}
 		}
 		assertThat(fenceRows()).isZero();
-		assertThat(output).contains(property.equals(ENABLED) ? MANUAL : ENABLED);
 	}
 
 	private void lose(App holder) {
@@ -400,7 +420,7 @@ class LockContractTests {
 	}
 
 	/**
-	 * The ways to lock. The last is a {@link DistributedLock} in try-with-resources.
+	 * The ways to lock.
 	 */
 	enum Way {
 

@@ -16,8 +16,10 @@
 
 package io.github.atomixspring.internal.spring.guard;
 
+import java.util.List;
 import java.util.function.Predicate;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.primitive.Registration;
@@ -31,16 +33,17 @@ import org.aopalliance.intercept.MethodInvocation;
  */
 public record EntityRefresher(LockedEntities entities, Predicate<MethodInvocation> separate) {
 
-	Registration beforeWait() {
-		return this.entities.beforeWait();
+	void beforeWait() {
+		this.entities.beforeWait();
 	}
 
-	void checkSnapshot(MethodInvocation invocation, Grant grant) {
-		this.entities.checkSnapshot(grant, () -> this.separate.test(invocation));
-	}
-
-	Registration refresh(MethodInvocation invocation, Grant grant) {
-		return this.entities.refresh(grant, invocation.getArguments(), this.separate.test(invocation));
+	/**
+	 * Prepares the calling thread for a call whose locks it has just acquired.
+	 * @return what the same thread closes when the call has ended
+	 */
+	Registration begin(MethodInvocation invocation, List<Hold> locks, Grant grant) {
+		return new LockedWork(this.entities, this.separate.test(invocation), true, invocation.getArguments())
+			.begin(locks, grant);
 	}
 
 }

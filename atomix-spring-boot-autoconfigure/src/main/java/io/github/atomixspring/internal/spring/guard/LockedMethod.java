@@ -18,162 +18,149 @@ package io.github.atomixspring.internal.spring.guard;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.bridge.ManagedLock;
 import io.github.atomixspring.internal.bridge.StrictWaits;
-import io.github.atomixspring.internal.spring.guard.LockQueue.Waiter;
+import io.github.atomixspring.internal.hold.Hold;
+import io.github.atomixspring.internal.hold.NodeFencing;
+import io.github.atomixspring.internal.spring.Libraries;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
+import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
-import io.github.atomixspring.lock.LockLostException;
-import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.lock.HeldLock;
 import io.github.atomixspring.spring.lock.LockNotAcquiredException;
 import org.aopalliance.intercept.MethodInvocation;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 
 /**
- * A method that runs only under a lock.
+ * A method that runs only under one lock, or under one for each element of an argument.
  *
- * @param maxWait the longest wait
- * @param lease the longest time it is held, or null
- * @param joinTransactions fences the transactions of the caller
+ * @param maxWait the longest wait for all of its locks
+ * @param lease the longest time that each is held, or null
  * @param entities keeps the JPA entities of the caller current
  * @param atomix supplies the node
  * @param queue the calls of all locked methods
  */
 public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Duration maxWait, @Nullable Duration lease,
-		Consumer<MethodInvocation> joinTransactions, EntityRefresher entities, Supplier<Atomix> atomix,
-		LockQueue queue) {
+		EntityRefresher entities, Supplier<Atomix> atomix, LockQueue queue) {
 
-	private static final Log logger = LogFactory.getLog(LockedMethod.class);
+	/**
+	 * Calls the method under its locks.
+	 * @return what the caller gets
+	 * @throws Throwable what the caller gets
+	 */
+	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+		List<String> names = this.name.evaluateAll(invocation.getArguments());
+		LockedMethod method = forCall(invocation, names);
+		boolean joins = Libraries.TRANSACTIONS && !this.entities.separate().test(invocation);
+		if (this.guarded.resultKind() == ResultKind.REACTIVE) {
+			return (joins) ? ReactiveLockedTransaction.invoke(invocation, method, names)
+					: new LockGuard(method, names).invoke(invocation);
+		}
+		LockedTransaction transaction = (joins) ? LockedTransaction.current() : null;
+		if (this.guarded.resultKind() == ResultKind.VALUE
+				&& (transaction == null || !transaction.hasHandle(this, names))) {
+			return new ThreadLocks(method, transaction).invoke(invocation, names);
+		}
+		return ((transaction != null) ? new LockGuard(method, names, transaction::acquire)
+				: new LockGuard(method, names))
+			.invoke(invocation);
+	}
 
 	/**
 	 * Returns this method with the wait that applies to a call. By default, a task
 	 * listener waits only briefly for a lock whose name depends on the task, since it
 	 * could run other tasks meanwhile.
 	 */
-	public LockedMethod forCall(MethodInvocation invocation, String lock) {
+	private LockedMethod forCall(MethodInvocation invocation, List<String> locks) {
 		AdvisedCall call = AdvisedCall.of(invocation);
-		Duration maxLockWait = (call != null) ? call.maxLockWait(lock) : null;
-		if (maxLockWait == null || maxLockWait.compareTo(this.maxWait) >= 0 || this.name.isConstant()
-				|| !this.guarded.annotation().maxWait().isEmpty()) {
+		if (call == null || this.name.isConstant() || !this.guarded.annotation().maxWait().isEmpty()) {
 			return this;
 		}
-		return new LockedMethod(this.guarded, this.name, maxLockWait, this.lease, this.joinTransactions, this.entities,
-				this.atomix, this.queue);
+		return locks.stream()
+			.map(call::maxLockWait)
+			.filter((wait) -> wait != null && wait.compareTo(this.maxWait) < 0)
+			.min(Comparator.naturalOrder())
+			.map(this::withWait)
+			.orElse(this);
 	}
 
 	/**
-	 * Calls the method with the lock held by the calling thread.
-	 * @param invocation the call
-	 * @return what the caller gets
-	 * @throws Throwable what the caller gets
+	 * Returns this method with the wait that is left for the next lock of a call.
+	 * @param start when the call has begun to wait, by {@link #nanoTime()}
 	 */
-	public @Nullable Object invoke(MethodInvocation invocation, DistributedLock lock) throws Throwable {
-		try (Waiter waiter = this.queue.join(lock.name())) {
-			return (acquire(lock, waiter)) ? proceedAndRelease(invocation, lock)
-					: reject(invocation, lock.name(), waiter);
-		}
+	LockedMethod withWaitSince(long start) {
+		Duration left = this.maxWait.minusNanos(nanoTime() - start);
+		return withWait((left.isNegative()) ? Duration.ZERO : left);
+	}
+
+	private LockedMethod withWait(Duration wait) {
+		return new LockedMethod(this.guarded, this.name, wait, this.lease, this.entities, this.atomix, this.queue);
+	}
+
+	long nanoTime() {
+		return Schedulers.of(this.atomix.get()).nanoTime();
+	}
+
+	NodeFencing fencing() {
+		return CallerContext.of(this.atomix.get().session()).fencing();
 	}
 
 	/**
-	 * Returns the result of a call whose thread has not acquired the lock.
+	 * Returns the result of a call whose thread has not acquired a lock.
+	 * @param gaveWay whether the call has stopped waiting for the sake of the holder
 	 */
-	@Nullable Object reject(MethodInvocation invocation, String lock, Waiter waiter) {
-		LockNotAcquiredException reason = notAcquired(lock, waiter);
+	@Nullable Object reject(MethodInvocation invocation, String lock, boolean gaveWay) {
+		LockNotAcquiredException reason = (gaveWay) ? gaveWay(lock) : notAcquired(lock);
 		AdvisedCall.reject(invocation, reason, this.name.isConstant() ? null : lock);
 		return this.guarded.reject(reason);
 	}
 
-	private @Nullable Object proceedAndRelease(MethodInvocation invocation, DistributedLock lock) throws Throwable {
-		Object result;
-		try {
-			result = proceed(invocation, HeldLock.of(lock));
-		}
-		catch (Throwable ex) {
-			releaseAfter(ex, lock);
-			throw ex;
-		}
-		release(lock);
-		return result;
-	}
-
 	/**
-	 * Calls the method under a lock that is held.
-	 * @param invocation the call
+	 * Calls the method under locks that are held.
+	 * @param grant how they relate to those that the thread held before
 	 * @return what the method returns
 	 * @throws Throwable what the method throws
 	 */
-	@Nullable Object proceed(MethodInvocation invocation, HeldLock held) throws Throwable {
-		return proceed(invocation, held, Grant.FIRST);
-	}
-
-	/**
-	 * Calls the method under a lock that a transaction holds.
-	 * @param invocation the call
-	 * @param inTransaction how it relates to the other locks of the transaction
-	 * @return what the method returns
-	 * @throws Throwable what the method throws
-	 */
-	@Nullable Object proceed(MethodInvocation invocation, HeldLock held, Grant inTransaction) throws Throwable {
+	@Nullable Object proceed(MethodInvocation invocation, HeldLock held, List<Hold> locks, Grant grant) throws Throwable {
 		this.guarded.fill(invocation, held);
-		Grant grant = HeldLock.current()
-			.filter((outer) -> inTransaction != Grant.REENTERED)
-			.map((outer) -> (outer.fencingToken() == held.fencingToken()) ? Grant.REENTERED : Grant.ADDITIONAL)
-			.orElse(inTransaction);
-		this.entities.checkSnapshot(invocation, grant);
-		try (Registration binding = held.bind()) {
-			// The fence comes before the refresh, because it waits for a former holder
-			// that is still committing.
-			this.joinTransactions.accept(invocation);
-			try (Registration refreshed = this.entities.refresh(invocation, grant)) {
-				return OuterGrants.proceed(invocation, held::ensureHeld);
-			}
+		try (Registration binding = held.bind(); Registration work = this.entities.begin(invocation, locks, grant)) {
+			return OuterGrants.proceed(invocation, held::ensureHeld);
 		}
 	}
 
 	/**
-	 * Acquires the lock for the calling thread.
-	 * @param waiter the call in the queue
+	 * Acquires a lock for the calling thread.
 	 * @return whether it is held
-	 * @throws InterruptedException if the method declares it
 	 */
-	boolean acquire(DistributedLock lock, Waiter waiter) throws InterruptedException {
-		try (Registration waiting = this.entities.beforeWait()) {
-			boolean reentry = (lock instanceof ManagedLock managed) ? managed.isHeld() : lock.isHeldByCurrentThread();
-			Duration wait = (reentry) ? this.maxWait : waiter.awaitTurn(this.maxWait);
-			boolean held = wait != null && tryLock(lock, wait);
-			if (held) {
-				waiter.hold();
-			}
-			return held;
-		}
-		catch (InterruptedException ex) {
-			if (declaresInterruption()) {
-				throw ex;
-			}
-			throw interrupted(lock.name(), ex);
-		}
-	}
-
-	private boolean tryLock(DistributedLock lock, Duration wait) throws InterruptedException {
+	boolean tryLock(DistributedLock lock, Duration wait) throws InterruptedException {
 		try (Registration strict = strictUnlessSkipping()) {
 			return (this.lease != null) ? lock.tryLock(wait, this.lease) : lock.tryLock(wait);
+		}
+	}
+
+	/**
+	 * Asks for a lock without waiting.
+	 * @return the handle, or empty if the time ran out
+	 */
+	CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock) {
+		this.entities.beforeWait();
+		try (Registration strict = strictUnlessSkipping()) {
+			return (this.lease != null) ? lock.async().tryLock(this.maxWait, this.lease)
+					: lock.async().tryLock(this.maxWait);
 		}
 	}
 
@@ -183,77 +170,12 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 		return StrictWaits.set(this.guarded.otherwise() != Otherwise.SKIP);
 	}
 
-	private boolean declaresInterruption() {
+	boolean declaresInterruption() {
 		return Arrays.stream(this.guarded.method().getExceptionTypes())
 			.anyMatch((type) -> type.isAssignableFrom(InterruptedException.class));
 	}
 
-	/**
-	 * Releases the lock of the calling thread after a failure. If the release fails too,
-	 * that is added as a suppressed exception.
-	 */
-	void releaseAfter(Throwable failure, DistributedLock lock) {
-		try {
-			release(lock);
-		}
-		catch (RuntimeException ex) {
-			if (ex != failure) {
-				failure.addSuppressed(ex);
-			}
-		}
-	}
-
-	/**
-	 * Releases the lock of the calling thread.
-	 * @throws LockLostException if it was lost before
-	 */
-	void release(DistributedLock lock) {
-		try {
-			lock.unlock();
-		}
-		catch (AtomixException ex) {
-			unreleased(lock.name(), ex);
-		}
-	}
-
-	/**
-	 * Asks for the lock without waiting.
-	 * @return the handle, or empty if the time ran out
-	 */
-	CompletableFuture<Optional<LockHandle>> acquire(DistributedLock lock) {
-		try (Registration waiting = this.entities.beforeWait(); Registration strict = strictUnlessSkipping()) {
-			return (this.lease != null) ? lock.async().tryLock(this.maxWait, this.lease)
-					: lock.async().tryLock(this.maxWait);
-		}
-	}
-
-	/**
-	 * Releases the lock without waiting.
-	 * @param lock the name of the lock
-	 * @return completes when it is released; fails if it was lost before
-	 */
-	CompletableFuture<Void> release(String lock, LockHandle handle) {
-		return handle.unlock().exceptionally((failure) -> {
-			Throwable ex = AtomixException.unwrap(failure);
-			if (ex instanceof AtomixException unconfirmed) {
-				unreleased(lock, unconfirmed);
-				return null;
-			}
-			throw (ex instanceof RuntimeException lost) ? lost : new IllegalStateException(ex);
-		});
-	}
-
-	private static void unreleased(String lock, AtomixException ex) {
-		if (ex instanceof PrimitiveClosedException) {
-			throw new LockLostException("Lock '" + lock + "': was lost because its Atomix instance was closed");
-		}
-		logger.warn("The release of lock '" + lock + "' is not confirmed yet and continues in the background: " + ex);
-	}
-
-	private LockNotAcquiredException notAcquired(String lock, Waiter waiter) {
-		if (!waiter.gaveWay()) {
-			return notAcquired(lock);
-		}
+	private LockNotAcquiredException gaveWay(String lock) {
 		return new LockNotAcquiredException("Method " + this.guarded.name() + " has stopped waiting for the lock '"
 				+ lock + "', because the holder of the lock cannot get a database connection: callers that wait "
 				+ "inside their transactions use the whole pool. Begin the transaction inside the @Locked method, "

@@ -16,24 +16,24 @@
 
 package io.github.atomixspring.internal.spring.guard;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
-import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.hold.NodeFencing;
+import io.github.atomixspring.internal.hold.WriteGuard;
 import io.github.atomixspring.internal.spring.guard.LockQueue.Waiter;
-import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
-import io.github.atomixspring.internal.task.CallerContext;
+import io.github.atomixspring.internal.spring.work.KeptLocks;
+import io.github.atomixspring.internal.spring.work.TransactionLocks;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
-import io.github.atomixspring.spring.lock.HeldLock;
 import org.aopalliance.intercept.MethodInvocation;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.Advisor;
@@ -47,51 +47,41 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The locks that a transaction of the calling thread holds until it has ended: before
- * that nobody else sees what was written under them. Only used where spring-tx is on the
- * class path.
- * <p>
- * The transaction is not committed if one of them was lost. They are released when the
- * resources of the transaction are done.
+ * The locks that were acquired inside a transaction of the calling thread. It keeps them
+ * until it has ended, and is not committed if one of them was lost. Only used where
+ * spring-tx is on the class path.
  */
 public final class LockedTransaction implements TransactionSynchronization {
 
-	private static final Log logger = LogFactory.getLog(LockedTransaction.class);
+	private final KeptLocks kept = TransactionLocks.register();
 
-	private final Supplier<Atomix> atomix;
+	/** What the thread has acquired. */
+	private final Map<Key, Hold> locks = new ConcurrentHashMap<>();
 
-	private final Thread thread = Thread.currentThread();
+	/** What is held for work that can go on in other threads. */
+	private final Map<Key, TransactionScopedLock> turns = new ConcurrentHashMap<>();
 
-	/** What the thread holds, by name. */
-	private final Map<String, ThreadLock> locks = new ConcurrentHashMap<>();
-
-	/** What is held for work that can go on in other threads, by name. */
-	private final Map<String, TransactionScopedLock> turns = new ConcurrentHashMap<>();
+	private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
 
 	private volatile boolean ended;
 
-	private LockedTransaction(Supplier<Atomix> atomix) {
-		this.atomix = atomix;
+	private LockedTransaction() {
 	}
 
 	/**
-	 * Finds the transaction that a method takes part in and that was begun by its caller.
-	 * @param invocation the call
-	 * @param advisor the advisor that asks
-	 * @return the transaction, or null if there is none
+	 * Returns the transaction of the calling thread, or null if there is none.
 	 */
-	public static @Nullable LockedTransaction find(MethodInvocation invocation, Advisor advisor,
-			Supplier<Atomix> atomix) {
+	static @Nullable LockedTransaction current() {
 		if (!TransactionSynchronizationManager.isActualTransactionActive()
-				|| !TransactionSynchronizationManager.isSynchronizationActive() || isSeparate(invocation, advisor)) {
+				|| !TransactionSynchronizationManager.isSynchronizationActive()) {
 			return null;
 		}
 		for (TransactionSynchronization present : TransactionSynchronizationManager.getSynchronizations()) {
-			if (present instanceof LockedTransaction transaction && transaction.atomix == atomix) {
+			if (present instanceof LockedTransaction transaction) {
 				return (transaction.ended) ? null : transaction;
 			}
 		}
-		LockedTransaction transaction = new LockedTransaction(atomix);
+		LockedTransaction transaction = new LockedTransaction();
 		TransactionSynchronizationManager.registerSynchronization(transaction);
 		return transaction;
 	}
@@ -124,70 +114,41 @@ public final class LockedTransaction implements TransactionSynchronization {
 	}
 
 	/**
-	 * Calls a method under a lock, which this keeps.
-	 * @param invocation the call
-	 * @param name the name of the lock
-	 * @return what the caller gets
-	 * @throws Throwable what the caller gets
+	 * Lets the transaction of the calling thread, if there is one, depend on the locks
+	 * that the thread has just acquired.
+	 * @throws LockLostException if it has had one of them before, and lost it
 	 */
-	public @Nullable Object invoke(MethodInvocation invocation, LockedMethod method, String name) throws Throwable {
-		if (method.guarded().resultKind() == ResultKind.FUTURE || this.turns.containsKey(name)) {
-			return new LockGuard(method, name, this::acquire).invoke(invocation);
-		}
-		ThreadLock lock = this.locks.get(name);
-		Grant grant = Grant.REENTERED;
-		if (lock == null) {
-			grant = (this.locks.isEmpty()) ? Grant.FIRST : Grant.ADDITIONAL;
-			Waiter waiter = method.queue().join(name);
-			lock = acquireByThread(method, name, waiter);
-			if (lock == null) {
-				return method.reject(invocation, name, waiter);
-			}
-			this.locks.put(name, lock);
-		}
-		HeldLock held = lock.held();
-		held.ensureHeld();
-		Object result;
-		try {
-			result = method.proceed(invocation, held, grant);
-		}
-		catch (Throwable ex) {
-			if (!held.isHeld() && !(ex instanceof LockLostException)) {
-				ex.addSuppressed(lost(held));
-			}
-			throw ex;
-		}
-		if (!held.isHeld()) {
-			throw lost(held);
-		}
-		return result;
-	}
-
-	private @Nullable ThreadLock acquireByThread(LockedMethod method, String name, Waiter waiter)
-			throws InterruptedException {
-		ThreadLock acquired = null;
-		try {
-			DistributedLock lock = this.atomix.get().lock(name);
-			if (method.acquire(lock, waiter)) {
-				acquired = hold(method, lock, waiter);
-			}
-			return acquired;
-		}
-		finally {
-			if (acquired == null) {
-				waiter.close();
-			}
+	static void join(List<Hold> acquired) {
+		LockedTransaction transaction = current();
+		if (transaction != null) {
+			acquired.stream().filter(Hold::isManual).forEach(transaction::add);
 		}
 	}
 
-	private ThreadLock hold(LockedMethod method, DistributedLock lock, Waiter waiter) {
-		try {
-			return new ThreadLock(method, lock, HeldLock.of(lock), waiter, fencing().abandonment(lock.name()));
-		}
-		catch (RuntimeException ex) {
-			method.releaseAfter(ex, lock);
-			throw ex;
-		}
+	private void add(Hold lock) {
+		WriteGuard guard = lock.guard();
+		Hold earlier = this.locks.putIfAbsent(new Key((guard != null) ? guard.node() : null, lock.name()), lock);
+		ensureHeld((earlier != null) ? earlier : lock);
+		this.kept.add(lock);
+	}
+
+	boolean hasLocks() {
+		return !this.locks.isEmpty();
+	}
+
+	/**
+	 * Keeps a call among those that hold its lock, until this transaction has ended.
+	 */
+	void keep(Waiter waiter) {
+		this.waiters.add(waiter);
+	}
+
+	/**
+	 * Returns whether this transaction holds one of the locks through a handle.
+	 */
+	boolean hasHandle(LockedMethod method, List<String> names) {
+		return !this.turns.isEmpty()
+				&& names.stream().anyMatch((name) -> this.turns.containsKey(new Key(method.fencing(), name)));
 	}
 
 	/**
@@ -197,87 +158,38 @@ public final class LockedTransaction implements TransactionSynchronization {
 	 * @return the handle, or empty if the time ran out
 	 */
 	CompletableFuture<Optional<LockHandle>> acquire(LockedMethod method, DistributedLock lock) {
-		String name = lock.name();
-		if (this.locks.containsKey(name)) {
-			return CompletableFuture.failedFuture(method.notShared(name));
+		Key key = new Key(method.fencing(), lock.name());
+		if (this.locks.containsKey(key)) {
+			return CompletableFuture.failedFuture(method.notShared(key.name()));
 		}
-		return this.turns.computeIfAbsent(name, (key) -> new TransactionScopedLock(method, key)).take(method);
+		return this.turns.computeIfAbsent(key, (same) -> new TransactionScopedLock(method, key.name())).take(method);
 	}
 
 	@Override
 	public void beforeCommit(boolean readOnly) {
-		this.locks.values().forEach((lock) -> {
-			if (!lock.held().isHeld()) {
-				throw lost(lock.held());
-			}
-		});
+		this.locks.values().forEach(LockedTransaction::ensureHeld);
 		this.turns.values().forEach(TransactionScopedLock::ensureHeld);
+	}
+
+	private static void ensureHeld(Hold lock) {
+		if (!lock.held().getAsBoolean()) {
+			throw lost(lock.name(), lock.token());
+		}
+	}
+
+	static LockLostException lost(String lock, long token) {
+		return new LockLostException("Lock '" + lock + "', fencing token " + token
+				+ ": was lost before the end of the transaction that needs it");
 	}
 
 	@Override
 	public void afterCompletion(int status) {
 		this.ended = true;
-		this.locks.values().forEach((lock) -> {
-			try {
-				release(lock);
-			}
-			catch (RuntimeException ex) {
-				// The others have to be released all the same.
-				if (status != STATUS_ROLLED_BACK || !(ex instanceof LockLostException)) {
-					TransactionScopedLock.warnOfLoss(ex);
-				}
-			}
-		});
+		this.waiters.forEach(Waiter::close);
 		TransactionScopedLock.endAll(this.turns.values(), status != STATUS_ROLLED_BACK);
 	}
 
-	private void release(ThreadLock held) {
-		DistributedLock lock = held.lock();
-		try {
-			if (Thread.currentThread() == this.thread) {
-				held.method().release(lock);
-			}
-			else {
-				// A transaction manager that has given up on the thread, as with JTA.
-				held.abandonment().run();
-				takeAway(lock, held.held().fencingToken());
-			}
-		}
-		finally {
-			held.waiter().close();
-		}
-	}
-
-	private static void takeAway(DistributedLock lock, long fencingToken) {
-		lock.async().forceUnlock(fencingToken).whenComplete((released, ex) -> {
-			if (ex != null) {
-				logger.warn("Lock '" + lock.name() + "' belongs to a transaction that another thread has ended, "
-						+ "and may stay held until the session of this instance ends: " + ex.getMessage());
-			}
-		});
-	}
-
-	private NodeFencing fencing() {
-		return CallerContext.of(this.atomix.get().session()).fencing();
-	}
-
-	private LockLostException lost(HeldLock held) {
-		return new LockLostException("Lock '" + held.name() + "', fencing token " + held.fencingToken()
-				+ ": was lost before the end of the transaction that needs it" + fencing().adviceAfterLoss());
-	}
-
-	/**
-	 * A lock that the thread of the transaction holds.
-	 *
-	 * @param method the method for which it was acquired
-	 * @param held the grant
-	 * @param waiter the transaction among the calls for the lock
-	 * @param abandonment keeps the thread's later work from being fenced by a lock that
-	 * it will never unlock
-	 */
-	private record ThreadLock(LockedMethod method, DistributedLock lock, HeldLock held, Waiter waiter,
-			Runnable abandonment) {
-
+	private record Key(@Nullable NodeFencing node, String name) {
 	}
 
 }

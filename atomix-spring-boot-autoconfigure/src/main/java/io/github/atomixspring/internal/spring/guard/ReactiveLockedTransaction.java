@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.spring.guard;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +39,7 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
  * {@link LockedTransaction} does for one of a thread. Only used where spring-tx is on the
  * class path.
  */
-public final class ReactiveLockedTransaction implements TransactionSynchronization {
+final class ReactiveLockedTransaction implements TransactionSynchronization {
 
 	private final Supplier<Atomix> atomix;
 
@@ -52,12 +53,12 @@ public final class ReactiveLockedTransaction implements TransactionSynchronizati
 	/**
 	 * Calls a method under a lock, which the transaction of each subscriber keeps if
 	 * there is one.
-	 * @param name the name of the lock
+	 * @param names the names of the locks
 	 */
-	public static Object invoke(MethodInvocation invocation, LockedMethod method, String name) {
+	static Object invoke(MethodInvocation invocation, LockedMethod method, List<String> names) {
 		Mono<Guard> guard = find(method.atomix())
-			.<Guard>map((transaction) -> new LockGuard(method, name, transaction::acquire))
-			.defaultIfEmpty(new LockGuard(method, name));
+			.<Guard>map((transaction) -> new LockGuard(method, names, transaction::acquire))
+			.defaultIfEmpty(new LockGuard(method, names));
 		return ReactiveRunner.run(method.guarded(), guard, invocation);
 	}
 

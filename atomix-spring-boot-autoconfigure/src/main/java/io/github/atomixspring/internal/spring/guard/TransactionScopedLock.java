@@ -22,14 +22,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.internal.hold.WriteGuard;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.work.KeptLocks;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.AtomixException;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,11 +38,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionScopedLock {
 
-	private static final Log logger = LogFactory.getLog(TransactionScopedLock.class);
-
-	private final LockedMethod method;
-
 	private final String name;
+
+	private final Scheduler scheduler;
 
 	private final DistributedLock lock;
 
@@ -57,7 +55,7 @@ final class TransactionScopedLock {
 	 * @param name the name of the lock
 	 */
 	TransactionScopedLock(LockedMethod method, String name) {
-		this.method = method;
+		this.scheduler = Schedulers.of(method.atomix().get());
 		this.name = name;
 		this.lock = method.atomix().get().lock(name);
 	}
@@ -73,7 +71,7 @@ final class TransactionScopedLock {
 		CompletableFuture<Void> previous = this.last.getAndSet(turn);
 		CompletableFuture<Optional<LockHandle>> taken = new CompletableFuture<>();
 		CompletableFuture<Boolean> free = previous.thenApply((ended) -> true);
-		DelayedTasks.completeOnTimeout(Schedulers.of(this.method.atomix().get()), free, false, caller.maxWait());
+		DelayedTasks.completeOnTimeout(this.scheduler, free, false, caller.maxWait());
 		free.thenAccept((isFree) -> {
 			if (isFree) {
 				begin(caller, turn, taken);
@@ -133,33 +131,22 @@ final class TransactionScopedLock {
 	static CompletableFuture<Void> endAll(Collection<TransactionScopedLock> turns, boolean committed) {
 		return CompletableFuture.allOf(turns.stream().map((lock) -> lock.end().exceptionally((ex) -> {
 			if (committed) {
-				warnOfLoss(AtomixException.unwrap(ex));
+				KeptLocks.warnOfLoss(AtomixException.unwrap(ex));
 			}
 			return null;
 		})).toArray(CompletableFuture[]::new));
 	}
 
-	/**
-	 * Logs a loss that cannot be reported to the caller, because the transaction has
-	 * ended.
-	 */
-	static void warnOfLoss(Throwable loss) {
-		logger.warn("A lock was lost while the transaction that needed it was committing, so its writes may "
-				+ "overlap with the work of another holder: " + loss.getMessage());
-	}
-
 	private CompletableFuture<Void> end() {
 		return this.last.getAndSet(CompletableFuture.completedFuture(null)).thenCompose((ended) -> {
 			LockHandle handle = this.handle;
-			return (handle != null) ? this.method.release(this.name, handle)
+			return (handle != null) ? KeptLocks.unlessUnconfirmed(this.name, handle.unlock())
 					: CompletableFuture.<Void>completedFuture(null);
 		});
 	}
 
 	private LockLostException lost(LockHandle handle) {
-		return new LockLostException("Lock '" + this.name + "', fencing token " + handle.fencingToken()
-				+ ": was lost before the end of the transaction that needs it"
-				+ WriteGuard.adviceFor(WriteGuard.of(handle)));
+		return LockedTransaction.lost(this.name, handle.fencingToken());
 	}
 
 	/**

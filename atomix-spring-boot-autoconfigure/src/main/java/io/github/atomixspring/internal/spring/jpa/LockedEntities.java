@@ -22,6 +22,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.runtime.ThreadLocals;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.primitive.Registration;
@@ -47,8 +49,6 @@ public final class LockedEntities {
 	static final boolean JPA = Stream
 		.of("jakarta.persistence.EntityManager", "org.springframework.orm.jpa.EntityManagerHolder")
 		.allMatch((type) -> ClassUtils.isPresent(type, LockedEntities.class.getClassLoader()));
-
-	private static final ThreadLocal<@Nullable Boolean> acquiring = new ThreadLocal<>();
 
 	private static final ThreadLocal<@Nullable Scope> innermost = new ThreadLocal<>();
 
@@ -90,14 +90,11 @@ public final class LockedEntities {
 	/**
 	 * Prepares the wait for a lock. Persistence contexts outside of a transaction return
 	 * their connections to the pool, where the holder may need them.
-	 * @return what the same thread closes when the wait has ended
 	 */
-	public Registration beforeWait() {
+	public void beforeWait() {
 		if (this.enabled) {
 			releaseConnections();
 		}
-		acquiring.set(true);
-		return acquiring::remove;
 	}
 
 	/**
@@ -201,11 +198,7 @@ public final class LockedEntities {
 	}
 
 	static boolean isUnderLock() {
-		return innermost.get() != null;
-	}
-
-	static boolean isAcquiring() {
-		return acquiring.get() != null;
+		return innermost.get() != null || CallerHolds.manual().stream().anyMatch(Hold::refreshesEntities);
 	}
 
 	/**

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.spring.work;
 
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.hold.WriteGuard;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ public record Grant(String kind, String name, long token, BooleanSupplier held, 
 	/**
 	 * The kind for tasks.
 	 */
-	public static final String TASK = "task";
+	public static final String TASK = Hold.TASK;
 
 	public Grant(String kind, String name, long token, BooleanSupplier held, boolean fenced, boolean currentRows) {
 		this(kind, name, token, held, fenced, currentRows, null);

@@ -114,7 +114,7 @@ public final class WorkScope {
 	public WorkScope(Grant grant, Supplier<? extends @Nullable Registration> context,
 			@Nullable CompletionRecord record) {
 		this.grant = grant;
-		this.hold = (grant.fenced())
+		this.hold = (grant.fenced() || grant.guard() != null)
 				? Hold.bound(grant.kind(), grant.name(), grant.token(), grant.held(), grant.guard()) : null;
 		this.context = context;
 		this.record = record;
@@ -154,13 +154,20 @@ public final class WorkScope {
 		}
 		this.lock.run(() -> this.bindings.add(binding));
 		Registration bound = this.context.get();
-		Registration held = (this.hold != null) ? CallerHolds.bind(this.hold) : null;
+		Registration held = bindHold();
 		return () -> {
 			try (bound; held) {
 				this.bindings.remove(binding);
 				binding.close();
 			}
 		};
+	}
+
+	private @Nullable Registration bindHold() {
+		if (this.hold == null) {
+			return null;
+		}
+		return (this.grant.fenced()) ? CallerHolds.bind(this.hold) : CallerHolds.bindForSharedData(this.hold);
 	}
 
 	/**

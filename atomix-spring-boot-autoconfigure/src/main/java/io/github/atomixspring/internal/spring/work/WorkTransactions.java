@@ -133,6 +133,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 			if (!grants.isEmpty() && status.isNewSynchronization()) {
 				TransactionSynchronizationManager.registerSynchronization(new End(thread, transaction));
 			}
+			TransactionLocks.keepThoseOfTheThread();
 			CurrentRows.afterBegin(grants.stream().anyMatch(Grant::currentRows));
 			this.fencing.forEach((step) -> step.afterBegin(status));
 		}

@@ -47,6 +47,7 @@ import io.github.atomixspring.internal.spring.jpa.Bank.Booking;
 import io.github.atomixspring.internal.spring.jpa.Bank.Contract;
 import io.github.atomixspring.internal.spring.jpa.Bank.Rate;
 import io.github.atomixspring.internal.spring.jpa.Bank.Sale;
+import io.github.atomixspring.internal.spring.node.NodeLocking;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.internal.spring.work.WorkTransactionsRegistrar;
 import io.github.atomixspring.internal.task.CallerContext;
@@ -164,7 +165,7 @@ class LockedEntitiesTests {
 		this.context.registerBean(JpaTransactionManager.class, () -> manager);
 		this.context.registerBean(LockedBeanPostProcessor.class,
 				() -> new LockedBeanPostProcessor(SingleMember::atomix, () -> TIMEOUT));
-		this.context.register(WorkTransactionsRegistrar.class, ManualLockWarning.class, Work.class);
+		this.context.register(WorkTransactionsRegistrar.class, NodeLocking.class, Work.class);
 		this.context.refresh();
 		this.work = this.context.getBean(Work.class);
 		this.request = openInView(this.factory);
@@ -773,18 +774,18 @@ class LockedEntitiesTests {
 	}
 
 	@Test
-	void lockTakenByHandWarnsOnce(CapturedOutput output) {
+	void lockTakenByHandRefreshes() {
+		Account account = account(1);
+		this.otherHolder.update("UPDATE account SET balance = 5");
 		DistributedLock lock = SingleMember.atomix().lock("jpa-by-hand");
 		lock.lock();
-		lock.unlock();
-		assertThat(output).doesNotContain("acquired programmatically");
-		account(1);
-		assertThat(lock.tryLock()).isTrue();
-		lock.unlock();
-		assertThat(output).contains("'jpa-by-hand' was acquired");
-		lock.lock();
-		lock.unlock();
-		assertThat(output).containsOnlyOnce("acquired programmatically");
+		try {
+			this.transaction.executeWithoutResult((status) -> account.deposit(1));
+		}
+		finally {
+			lock.unlock();
+		}
+		assertThat(stored("balance")).isEqualTo("6");
 	}
 
 	@Test

@@ -103,7 +103,7 @@ class MariaDbLockWaitTests {
 				Registration view = LockedEntitiesTests.openInView(factory)) {
 			find(factory);
 			new JdbcTemplate(this.pool).update("UPDATE stock SET sold = 5");
-			this.locked.beforeWait().close();
+			this.locked.beforeWait();
 			connection.rollback();
 		}
 		assertThat(sold(this.shared)).isZero();
@@ -118,7 +118,7 @@ class MariaDbLockWaitTests {
 			find(factory);
 			// An aspect sets the tenant only for the time of each method.
 			this.tenant = this.shared;
-			this.locked.beforeWait().close();
+			this.locked.beforeWait();
 			try (Registration lock = this.locked.refresh(Grant.FIRST, new Object[0], false)) {
 				this.tenant = own;
 				sell(factory);

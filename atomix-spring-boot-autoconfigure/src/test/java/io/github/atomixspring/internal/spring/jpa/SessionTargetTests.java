@@ -98,7 +98,7 @@ class SessionTargetTests {
 
 	@Test
 	void connectionThatTheSessionKeepsStaysWithItsTenant() throws SQLException {
-		this.locked.beforeWait().close();
+		this.locked.beforeWait();
 		// Another tenant uses the connection during the wait.
 		this.pool.getConnection().setSchema("b");
 		this.pool.getConnection().commit();
@@ -109,13 +109,13 @@ class SessionTargetTests {
 
 	@Test
 	void connectionThatIsReturnedForTheWaitHasNoTransaction() throws SQLException {
-		this.locked.beforeWait().close();
+		this.locked.beforeWait();
 		assertThat(transactionInThePool()).isEqualTo(TransactionState.IDLE);
 	}
 
 	@Test
 	void connectionThatIsReturnedForItsOtherTenantHasNoTransaction() throws SQLException {
-		this.locked.beforeWait().close();
+		this.locked.beforeWait();
 		this.tenant = "b";
 		this.locked.refresh(Grant.FIRST, new Object[0], false).close();
 		assertThat(transactionInThePool()).isEqualTo(TransactionState.IDLE);

@@ -249,7 +249,7 @@ class UsedConnectionTests {
 
 	private static void waitAndRefresh() {
 		LockedEntities locked = new LockedEntities("The test", true);
-		locked.beforeWait().close();
+		locked.beforeWait();
 		locked.refresh(Grant.FIRST, new Object[0], false).close();
 	}
 

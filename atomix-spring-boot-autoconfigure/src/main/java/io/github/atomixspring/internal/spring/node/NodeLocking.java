@@ -18,30 +18,35 @@ package io.github.atomixspring.internal.spring.node;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.hold.NodeFencing;
+import io.github.atomixspring.internal.spring.guard.ManualLocks;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.task.CallerContext;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Applies {@code atomix.fencing.shared-data} to the nodes of a context, including those
- * that the application defines. The property is read here, because the class of its group
- * needs Spring Boot's JDBC support.
+ * Connects the locks of a context's nodes to its transactions and entities, and applies
+ * {@code atomix.fencing.shared-data}. That includes the nodes that the application
+ * defines. The property is read here, because the class of its group needs Spring Boot's
+ * JDBC support.
  */
-public final class SharedDataFencing implements BeanPostProcessor, SmartInitializingSingleton {
+public final class NodeLocking implements BeanPostProcessor, SmartInitializingSingleton {
+
+	private final LockedEntities entities = new LockedEntities("A DistributedLock", true);
 
 	/** Null leaves the choice to the builder of the node. */
-	private final @Nullable Boolean enabled;
+	private final @Nullable Boolean sharedData;
 
-	private final ObjectProvider<Atomix> atomix;
+	private final BeanFactory beans;
 
-	public SharedDataFencing(Environment environment, ObjectProvider<Atomix> atomix) {
-		this.enabled = Binder.get(environment).bind(NodeFencing.PROPERTY, Boolean.class).orElse(null);
-		this.atomix = atomix;
+	public NodeLocking(Environment environment, BeanFactory beans) {
+		this.sharedData = Binder.get(environment).bind(NodeFencing.PROPERTY, Boolean.class).orElse(null);
+		this.beans = beans;
 	}
 
 	@Override
@@ -56,14 +61,15 @@ public final class SharedDataFencing implements BeanPostProcessor, SmartInitiali
 	@Override
 	public void afterSingletonsInstantiated() {
 		// The node may come from a parent context, or be older than this post-processor.
-		if (this.enabled != null) {
-			this.atomix.ifUnique(this::configure);
-		}
+		this.beans.getBeanProvider(Atomix.class).ifUnique(this::configure);
+		this.entities.prepare(this.beans);
 	}
 
 	private void configure(Atomix node) {
-		if (this.enabled != null) {
-			CallerContext.of(node.session()).fencing().fenceSharedData(this.enabled);
+		NodeFencing fencing = CallerContext.of(node.session()).fencing();
+		fencing.setHooks(new ManualLocks(fencing, this.entities));
+		if (this.sharedData != null) {
+			fencing.fenceSharedData(this.sharedData);
 		}
 	}
 
