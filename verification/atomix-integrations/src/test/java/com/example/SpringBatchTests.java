@@ -56,8 +56,8 @@ class SpringBatchTests {
 	void rerunCompletesTheBatchThatAShutdownHasInterrupted() throws SQLException {
 		try (ShopDatabase database = new ShopDatabase()) {
 			ApplicationContextRunner shop = database.shop()
-				.withPropertyValues("atomix.registry.lease=30s", "atomix.fencing.enabled=true",
-						"atomix.jobs.shutdown-timeout=1s", "spring.batch.jdbc.initialize-schema=always")
+				.withPropertyValues("atomix.registry.lease=30s", "atomix.jobs.shutdown-timeout=1s",
+						"spring.batch.jdbc.initialize-schema=always")
 				.withBean(Imports.class);
 			AtomicBoolean started = new AtomicBoolean();
 			shop.withBean(Tasklet.class, () -> (contribution, chunk) -> {

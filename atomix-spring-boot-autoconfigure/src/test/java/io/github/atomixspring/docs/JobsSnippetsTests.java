@@ -108,7 +108,6 @@ class JobsSnippetsTests {
 		this.runner
 			.withConfiguration(AutoConfigurations.of(AtomixFencingAutoConfiguration.class,
 					AtomixExactlyOnceAutoConfiguration.class))
-			.withPropertyValues("atomix.fencing.enabled=true")
 			.withUserConfiguration(Database.class, Settlement.class)
 			.run((context) -> {
 				ClusterJobs jobs = context.getBean(ClusterJobs.class);

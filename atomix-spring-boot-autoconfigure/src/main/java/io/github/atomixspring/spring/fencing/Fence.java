@@ -33,26 +33,26 @@ import io.github.atomixspring.primitive.Registration;
 import org.springframework.util.Assert;
 
 /**
- * The fencing token of a lock, leadership or task under which a thread works. With
- * {@code atomix.fencing.enabled}, each transaction that the thread begins stores the
- * token in a table, and is rolled back if the table already has a greater one. Annotated
- * methods bind their fences automatically. A {@code DistributedLock} or a lock of the
- * {@code LockRegistry} only fences transactions with {@code atomix.fencing.manual-locks},
- * or if you bind it. A fence that you create does not apply to shared data.
+ * The fencing token of a lock, leadership or task under which a thread works. Each
+ * transaction that the thread begins stores the token in a table, and is rolled back if
+ * the table already has a greater one. Annotated methods, a {@code DistributedLock} and
+ * the locks of the {@code LockRegistry} fence transactions automatically. A fence that
+ * you create does not apply to shared data.
  * <p>
  * When a transaction begins and when it commits, Atomix also checks whether this instance
  * still has the lock. If it does not, Atomix throws a {@link StaleTokenException}.
  * <ul>
  * <li>A transaction that the caller began before the lock is fenced starting with the
- * call of the {@code @Locked} method, and not at all by a lock that is taken by hand.
- * Data that the transaction read before the lock, or reads at {@code REPEATABLE_READ},
- * may be stale.
+ * acquisition. Data that the transaction read before the lock may be stale.
  * <li>A {@code REQUIRES_NEW} transaction inside a fenced transaction, or one on a second
  * pool of the same database, is fenced through the outer transaction. The inner
  * transaction commits only if the outer one is still open. If it is routed to another
  * database that has the table, it is fenced there instead.
- * <li>With several data sources, each database needs the table. To fence only some of the
- * transaction managers, list them in {@code atomix.fencing.transaction-managers}.
+ * <li>The database of the primary transaction manager needs the table, or those of the
+ * managers in {@code atomix.fencing.transaction-managers} if you list any. Another
+ * manager is fenced if its database has the table.
+ * <li>All other transactions of a thread, such as those of JTA, Oracle or SQL Server,
+ * only get the {@link CommitCheck}. Reactive transactions are not checked.
  * <li>A transaction on a routing data source is fenced, but Atomix only manages the table
  * in the database that the data source uses when no routing key is set. You must create
  * and clean up the tables in its other databases yourself.

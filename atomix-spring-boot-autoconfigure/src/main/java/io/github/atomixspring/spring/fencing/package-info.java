@@ -16,9 +16,7 @@
 
 /**
  * Fencing: the database rejects the transactions of a former holder of a lock or
- * leadership. It covers {@code @Locked}, and with {@code atomix.fencing.manual-locks}
- * also a {@code DistributedLock} and the {@code LockRegistry}. The table of tokens and
- * its check in each transaction belong here.
+ * leadership. The table of tokens and the check in each transaction belong here.
  */
 @NullMarked
 package io.github.atomixspring.spring.fencing;

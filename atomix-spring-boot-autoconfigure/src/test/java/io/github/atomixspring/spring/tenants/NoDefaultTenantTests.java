@@ -29,7 +29,6 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConfiguration;
@@ -147,23 +146,18 @@ class NoDefaultTenantTests {
 	@MethodSource("outages")
 	void outageIsNotBlamedOnTenants(Exception cause) {
 		DataSource dataSource = failing(new IllegalStateException(cause));
-		for (ApplicationContextRunner runner : List.of(withRegistry(dataSource),
-				application(dataSource).withPropertyValues("atomix.fencing.enabled=true"))) {
-			runner.run((context) -> assertThat(context).getFailure()
-				.hasMessageNotContaining("tenant")
-				.rootCause()
-				.isSameAs(cause));
-		}
+		withRegistry(dataSource).run((context) -> assertThat(context).getFailure()
+			.hasMessageNotContaining("tenant")
+			.rootCause()
+			.isSameAs(cause));
+		application(dataSource).run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@ParameterizedTest
 	@MethodSource("dataSources")
-	void fencingAsksForADefault(DataSource dataSource) {
-		application(dataSource).withPropertyValues("atomix.fencing.enabled=true")
-			.run((context) -> assertThat(context).getFailure()
-				.isInstanceOfSatisfying(InvalidConfigurationException.class,
-						(failure) -> assertThat(failure.getAction()).contains("default")
-							.doesNotContain("initialize-schema")));
+	void fencingStartsWithoutADefault(DataSource dataSource) {
+		application(dataSource).withPropertyValues("atomix.fencing.initialize-schema=always")
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test

@@ -29,7 +29,7 @@ import org.springframework.context.annotation.Import;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for fencing in the test slices that
  * have a database, such as {@code @DataJpaTest}. In other slices there is nothing to
- * fence, and {@code atomix.fencing.enabled} would make the startup fail.
+ * fence.
  *
  * @since 0.1.0
  */

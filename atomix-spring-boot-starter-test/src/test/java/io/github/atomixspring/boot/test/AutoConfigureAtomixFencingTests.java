@@ -91,7 +91,7 @@ class AutoConfigureAtomixFencingTests {
 
 	@AutoConfigureAtomix
 	@Import(Accounts.class)
-	@TestPropertySource(properties = { "atomix.fencing.enabled=true", "spring.datasource.url=jdbc:h2:mem:shared" })
+	@TestPropertySource(properties = "spring.datasource.url=jdbc:h2:mem:shared")
 	abstract static class Fenced {
 
 	}

@@ -71,8 +71,7 @@ class LockedRowTests {
 
 	@BeforeAll
 	void start() throws Exception {
-		this.application = new WorkApplication(url(), true).start(List.of(Listeners.class),
-				"atomix.fencing.enabled=true");
+		this.application = new WorkApplication(url(), true).start(List.of(Listeners.class));
 	}
 
 	@AfterAll
