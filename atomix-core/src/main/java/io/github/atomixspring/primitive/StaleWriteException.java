@@ -18,9 +18,7 @@ package io.github.atomixspring.primitive;
 
 /**
  * Thrown when a write to shared data is refused, because its thread has lost a lock, a
- * leadership or the run of a job under which it works. The write had no effect. Only
- * thrown with {@code atomix.fencing.shared-data=true}, or after
- * {@code fenceSharedData(true)} on the builder of the node.
+ * leadership, a task or the run of a job under which it works. The write had no effect.
  * <p>
  * Do not repeat the write, since what the thread has read may be outdated. Unlock, and
  * begin the work again. Writes that succeeded before the loss remain, including the

@@ -40,8 +40,7 @@ import org.jspecify.annotations.Nullable;
  * A transaction can require locks and leaderships; see {@link Transaction#requireLock}
  * and {@link Transaction#requireLeadership}. It then only commits if they are still held
  * at that moment, and otherwise ends with {@link TransactionResult.Status#STALE_GUARD}.
- * With {@code atomix.fencing.shared-data=true}, a blocking transaction that writes also
- * requires all that its thread holds.
+ * A transaction that writes also requires all that its calling thread holds.
  * <p>
  * The function may run several times and must be free of side effects. Each single read
  * is linearizable, but values that are read one after the other may be inconsistent with

@@ -145,7 +145,7 @@ public final class Leadership {
 	 * for example of a worker thread to which the work was handed. It also becomes the
 	 * {@link Fence} of the transactions that the thread begins afterwards, and those
 	 * bypass the second-level cache of JPA for mutable entities.
-	 * {@code atomix.fencing.shared-data} applies to the thread's writes.
+	 * The thread's writes to shared data are fenced too.
 	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	public Registration bind() {

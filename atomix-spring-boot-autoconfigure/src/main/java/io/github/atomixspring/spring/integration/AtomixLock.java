@@ -41,10 +41,9 @@ import org.springframework.integration.support.locks.DistributedLock;
  * throws one of these exceptions, the thread no longer counts as the holder, and the
  * release is retried in the background.
  * <p>
- * With {@code atomix.fencing.enabled} and {@code atomix.fencing.manual-locks}, a
- * transaction is fenced if it begins while its thread holds this lock. The thread must
- * then unlock even after the time to live has expired, or its later transactions are
- * rejected.
+ * The lock fences the transactions of its thread, and its writes to shared data. After a
+ * loss, also by the time to live, they are rejected until the thread unlocks, or until
+ * the request, job or task that took the lock has ended.
  * <p>
  * {@link #newCondition()} is not supported.
  *
