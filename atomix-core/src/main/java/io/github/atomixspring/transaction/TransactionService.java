@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A transaction can require locks and leaderships; see {@link Transaction#requireLock}
  * and {@link Transaction#requireLeadership}. It then only commits if they are still held
- * at that moment, and otherwise ends with {@link TransactionResult.Status#STALE_GUARD}.
- * A transaction that writes also requires all that its calling thread holds.
+ * at that moment, and otherwise ends with {@link TransactionResult.Status#STALE_GUARD}. A
+ * transaction that writes also requires all that its calling thread holds.
  * <p>
  * The function may run several times and must be free of side effects. Each single read
  * is linearizable, but values that are read one after the other may be inconsistent with

@@ -26,6 +26,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
@@ -94,6 +95,12 @@ class JpaDepositsIntegrationTests {
 			String port = context.getEnvironment().getRequiredProperty("local.server.port");
 			assertThat(deposit(List.of(port), CLIENTS)).containsOnly(200);
 			assertThat(jdbc.queryForObject("SELECT balance FROM account", Integer.class)).isEqualTo(CLIENTS);
+
+			jdbc.execute("INSERT INTO account VALUES (2, 0)");
+			Accounts accounts = context.getBean(Accounts.class);
+			IntStream.range(0, 10).parallel().forEach((i) -> accounts.transfer(1 + i % 2, 2 - i % 2, 2 - i % 2));
+			assertThat(jdbc.queryForList("SELECT balance FROM account ORDER BY id", Integer.class))
+				.containsExactly(CLIENTS - 5, 5);
 		}
 	}
 
@@ -219,6 +226,15 @@ class JpaDepositsIntegrationTests {
 			this.entityManager.find(Account.class, id).deposit(amount);
 		}
 		// end::service[]
+
+		// tag::transfer[]
+		@Locked("account-#{{#from, #to}}")
+		@Transactional
+		void transfer(long from, long to, long amount) {
+			this.entityManager.find(Account.class, from).deposit(-amount);
+			this.entityManager.find(Account.class, to).deposit(amount);
+		}
+		// end::transfer[]
 
 	}
 

@@ -144,8 +144,8 @@ public final class Leadership {
 	 * Makes this the {@linkplain #current() current} leadership of the calling thread,
 	 * for example of a worker thread to which the work was handed. It also becomes the
 	 * {@link Fence} of the transactions that the thread begins afterwards, and those
-	 * bypass the second-level cache of JPA for mutable entities.
-	 * The thread's writes to shared data are fenced too.
+	 * bypass the second-level cache of JPA for mutable entities. The thread's writes to
+	 * shared data are fenced too.
 	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	public Registration bind() {
