@@ -14,11 +14,10 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring.node;
+package io.github.atomixspring.internal.spring.guard;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.hold.NodeFencing;
-import io.github.atomixspring.internal.spring.guard.ManualLocks;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.task.CallerContext;
 import org.jspecify.annotations.Nullable;
