@@ -236,7 +236,7 @@ class AtomixMetadataStoreTests {
 		await().atMost(LocalCluster.TIMEOUT).until(() -> recorder.changes.contains("remove key=one"));
 		assertThat(mortalStore.putIfAbsent("key", "two")).isNull();
 		AtomixMetadataStore immortal = new AtomixMetadataStore(otherNode, mortal, null);
-		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(() -> immortal.get("key"));
+		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(() -> immortal.put("key", "value"));
 	}
 
 	/**
