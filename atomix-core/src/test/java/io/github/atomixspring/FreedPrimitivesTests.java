@@ -17,6 +17,7 @@
 package io.github.atomixspring;
 
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,7 @@ import io.github.atomixspring.sync.PermitsLostException;
 import io.github.atomixspring.value.IdGeneratorOptions;
 import io.github.atomixspring.value.LongOptions;
 import io.github.atomixspring.value.ValueOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,6 +66,7 @@ import static org.awaitility.Awaitility.await;
  * Tests that the garbage collector frees a primitive if, and only if, nothing depends on
  * it.
  */
+@Tag("full-length")
 class FreedPrimitivesTests {
 
 	private static final MapOptions<String, String> MAP = MapOptions.of(OrderedCodecs.strings(), Codecs.strings());
@@ -87,6 +90,7 @@ class FreedPrimitivesTests {
 	private final List<Object> heard = new ArrayList<>();
 
 	@Test
+	@Tag("smoke")
 	void eachKindIsFreedAfterItsUse() throws Exception {
 		watch(this.node.lock("a")).async().lock().join().close();
 		watch(this.node.election("a")).campaign("me");
@@ -257,6 +261,8 @@ class FreedPrimitivesTests {
 		watch(MarkedPrimitives.unfenced(this.node.map("unfenced", MAP)));
 		((Declarable) watch(this.node.map("declared", MAP))).declare("atomix.maps.declared", () -> {
 		});
+		((Declarable) watch(this.node.atomicLong("injected", LongOptions.defaults()))).declare("atomix.longs", () -> {
+		});
 		assertNoneIsFreed();
 	}
 
@@ -288,6 +294,8 @@ class FreedPrimitivesTests {
 	}
 
 	private <P extends DistributedPrimitive> P watch(P primitive) {
+		// Spring would call such a method when it destroys a primitive that is a bean.
+		assertThat(primitive.getClass().getMethods()).extracting(Method::getName).doesNotContain("close", "shutdown");
 		this.watched.add(new WeakReference<>(primitive));
 		return primitive;
 	}

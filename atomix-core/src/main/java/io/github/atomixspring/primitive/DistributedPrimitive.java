@@ -130,8 +130,8 @@ package io.github.atomixspring.primitive;
  * candidate or a member. Its data stays in the cluster until {@link #destroy()}.
  * <p>
  * These stay in memory until the shutdown: a map with a near cache, a group whose
- * {@code view()} was read, a task queue with a configured capacity, and a primitive whose
- * options come from properties.
+ * {@code view()} was read, a task queue with a configured capacity, and a primitive that
+ * is injected or declared in properties.
  * <p>
  * The shutdown of the node releases everything that it holds, and ends all waits with
  * {@link PrimitiveClosedException}. To end a wait earlier, interrupt its thread or cancel

@@ -26,7 +26,8 @@ public interface Declarable {
 
 	/**
 	 * Lets a map or a set gain a default time to live, and compares the options with what
-	 * the cluster has, in the background. Only the first call has an effect.
+	 * the cluster has, in the background. Only the first call has an effect. The
+	 * primitive stays in memory from then on, even if only a gauge references it weakly.
 	 * @param prefix the prefix of the properties
 	 * @param onProblem called on an internal thread when there is a {@link #problem()}
 	 */
