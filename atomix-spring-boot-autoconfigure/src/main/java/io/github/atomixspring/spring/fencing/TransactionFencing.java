@@ -25,6 +25,7 @@ import java.util.function.BooleanSupplier;
 import io.github.atomixspring.internal.hold.Hold;
 import io.github.atomixspring.internal.spring.fencing.FenceDatabase;
 import io.github.atomixspring.internal.spring.fencing.FenceDialect;
+import io.github.atomixspring.internal.spring.fencing.NetworkTimeout;
 import io.github.atomixspring.internal.spring.fencing.TransactionMarks;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.spring.jpa.TenantConnections;
@@ -163,7 +164,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		@Override
 		public boolean hasTable() {
 			return (this.resource instanceof ConnectionHolder || this.table.isRequired())
-					&& this.table.isUsableBy(holder().getConnection());
+					&& this.table.isUsableBy(holder().getConnection(), timeout());
 		}
 
 		@Override
@@ -182,11 +183,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 
 		@Override
 		public long take(Fence fence) {
-			ConnectionHolder holder = holder();
-			// A suspended transaction keeps its row beyond its timeout.
-			int timeout = (holder.hasTimeout() && !isSuspended()) ? holder.getTimeToLiveInSeconds()
-					: FenceDatabase.MAX_WAIT_SECONDS;
-			long greatest = this.table.take(holder.getConnection(), this.marks, timeout, fence);
+			long greatest = this.table.take(holder().getConnection(), this.marks, timeout(), fence);
 			if (this.foreignTokens != null && greatest <= fence.token()) {
 				this.foreignTokens.accepted(this.table, fence);
 			}
@@ -203,12 +200,12 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 				this.table.terms().store(fence);
 			}
 			if (checked) {
-				this.table.show(holder().getConnection(), this.marks, fence);
+				this.table.show(holder().getConnection(), this.marks, timeout(), fence);
 			}
 		}
 
 		private boolean hasPostgresSnapshot() {
-			try {
+			try (NetworkTimeout limit = NetworkTimeout.beyond(timeout(), holder().getConnection())) {
 				return this.table.dialect() == FenceDialect.POSTGRESQL
 						&& holder().getConnection().getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
 			}
@@ -228,6 +225,13 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		public boolean canWaitForCommit(Fence fence) {
 			return fence.isElection() && this.table.dialect() == FenceDialect.H2
 					&& this.table.read(holder().getConnection(), fence) == fence.token();
+		}
+
+		private int timeout() {
+			ConnectionHolder holder = holder();
+			// A suspended transaction keeps its row beyond its timeout.
+			return (holder.hasTimeout() && !isSuspended()) ? holder.getTimeToLiveInSeconds()
+					: FenceDatabase.MAX_WAIT_SECONDS;
 		}
 
 		private ConnectionHolder holder() {

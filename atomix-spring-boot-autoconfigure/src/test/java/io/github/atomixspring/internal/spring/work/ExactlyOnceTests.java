@@ -224,7 +224,7 @@ class ExactlyOnceTests {
 	}
 
 	@Test
-	void nextConsumerWaitsForAnOpenTransactionAndFindsItsRecord() {
+	void nextConsumerDoesTheWorkOfAnOpenTransactionThatHasLostItsTask() {
 		firstCall((task) -> {
 			this.application.node().forceRestore(this.application.backUp()).join();
 			await().until(() -> admin().tasks("plain", TaskState.RUNNING, 0, 1)
@@ -233,8 +233,8 @@ class ExactlyOnceTests {
 				.anyMatch((running) -> running.attempts() > 1));
 		});
 		submitAndAwait("plain");
-		assertThat(this.calls).containsExactly("call 1");
-		assertThat(this.application.entries()).containsExactly("call 1");
+		assertThat(this.calls).containsExactly("call 1", "call 2");
+		assertThat(this.application.entries()).containsExactly("call 2");
 	}
 
 	@Test
