@@ -36,7 +36,7 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
  * Gives each transaction manager the {@link CommitCheck}, and tells it of the locks that
  * are taken by hand. It needs no JDBC.
  */
-final class CheckedManagers implements BeanPostProcessor, SmartInitializingSingleton {
+final class CommitCheckRegistrar implements BeanPostProcessor, SmartInitializingSingleton {
 
 	private final boolean manualLocks;
 
@@ -44,7 +44,7 @@ final class CheckedManagers implements BeanPostProcessor, SmartInitializingSingl
 
 	private volatile @Nullable NodeFencing locks;
 
-	CheckedManagers(boolean manualLocks, ObjectProvider<Atomix> atomix) {
+	CommitCheckRegistrar(boolean manualLocks, ObjectProvider<Atomix> atomix) {
 		this.manualLocks = manualLocks;
 		this.atomix = atomix;
 	}
