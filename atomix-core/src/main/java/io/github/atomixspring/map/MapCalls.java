@@ -577,6 +577,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	private CompletableFuture<@Nullable V> update(K key, @Nullable V argument, MapFunction<V> function) {
 		EncodedKey encoded = encodeKey(key);
+		this.operations.expectWrite();
 		return this.operations
 			.expose(this.updates.run(encoded.identity(), () -> encoded.size() + this.values.sizeOf(argument),
 					() -> findInCluster(key, encoded, ReadConsistency.LINEARIZABLE).thenApply(StoredValue::of),

@@ -138,7 +138,7 @@ class CallLimitTests {
 	@Test
 	void busyKeyLeavesRoomForOthers() {
 		AsyncDistributedMap<String, String> map = map(connect(this.config));
-		map.size();
+		map.put("first", "v");
 		this.time.runDueTasks();
 		fill(() -> map.merge("busy", "v", (old, given) -> given));
 		CompletableFuture<String> other = map.merge("other", "v", (old, given) -> given);
