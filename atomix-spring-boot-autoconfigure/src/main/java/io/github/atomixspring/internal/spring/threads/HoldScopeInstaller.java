@@ -29,7 +29,6 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.AsyncAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
-import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.TaskSchedulerRouter;
 import org.springframework.util.function.SingletonSupplier;
@@ -101,8 +100,7 @@ public final class HoldScopeInstaller implements BeanPostProcessor, SmartInitial
 		// The scheduler of virtual threads runs all fixed delays on one thread, without
 		// its decorator. A proxy, such as ShedLock's, may look for the method in its
 		// task.
-		if (!AopUtils.isAopProxy(scheduler) && (scheduler instanceof SimpleAsyncTaskScheduler
-				|| (scheduler instanceof ThreadPoolTaskScheduler && !ScopedExecutors.isInstalled(scheduler)))) {
+		if (!AopUtils.isAopProxy(scheduler) && scheduler instanceof SimpleAsyncTaskScheduler) {
 			registrar.setTaskScheduler(new ScopingScheduler(configured));
 		}
 	}

@@ -19,6 +19,8 @@ package io.github.atomixspring.internal.spring.threads;
 import java.util.Set;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.RejectedExecutionHandler;
+import java.util.concurrent.RunnableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.TaskScheduler;
@@ -35,15 +38,17 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Makes each task of one of Spring's executors or schedulers one piece of work, through a
- * decorator around that of the application. A pool that would not work with decorated
- * tasks is left alone.
+ * Makes each task of one of Spring's executors or schedulers one piece of work, mostly
+ * through a decorator around that of the application. A pool that would not work with
+ * decorated tasks is left alone.
  */
 final class ScopedExecutors {
 
 	/** The methods through which a subclass can depend on the class of its tasks. */
 	private static final Set<String> HOOKS = Set.of("createQueue", "createExecutor", "initializeExecutor",
 			"beforeExecute", "afterExecute");
+
+	private static final String SCHEDULED_POOL = "scheduledExecutor";
 
 	private ScopedExecutors() {
 	}
@@ -62,10 +67,9 @@ final class ScopedExecutors {
 			}
 		}
 		else if (candidate instanceof ThreadPoolTaskScheduler scheduler) {
-			// The JDK does not find a decorated task that it is to remove from its queue.
-			if (!hasHooks(scheduler) && Boolean.FALSE.equals(field(scheduler, "removeOnCancelPolicy"))
-					&& field(scheduler, "scheduledExecutor") != null) {
-				decorate(scheduler, scheduler::setTaskDecorator);
+			if (field(scheduler, SCHEDULED_POOL) instanceof ScheduledThreadPoolExecutor pool
+					&& !AopUtils.isAopProxy(pool)) {
+				new DirectFieldAccessor(scheduler).setPropertyValue(SCHEDULED_POOL, ScopedPools.proxy(pool));
 			}
 		}
 		else if (candidate instanceof ConcurrentTaskExecutor adapter) {
@@ -106,7 +110,7 @@ final class ScopedExecutors {
 		}
 	}
 
-	static boolean isInstalled(Object executor) {
+	private static boolean isInstalled(Object executor) {
 		return field(executor, "taskDecorator") instanceof Decorator;
 	}
 
@@ -121,7 +125,9 @@ final class ScopedExecutors {
 
 		@Override
 		public Runnable decorate(Runnable task) {
-			return new ScopedTask((this.own != null) ? this.own.decorate(task) : task);
+			Runnable decorated = (this.own != null) ? this.own.decorate(task) : task;
+			return (decorated instanceof RunnableFuture<?> future) ? new ScopedFuture<>(future)
+					: new ScopedTask(decorated);
 		}
 
 	}
@@ -130,7 +136,8 @@ final class ScopedExecutors {
 
 		@Override
 		public void rejectedExecution(Runnable task, ThreadPoolExecutor pool) {
-			this.own.rejectedExecution((task instanceof ScopedTask scoped) ? scoped.task() : task, pool);
+			Runnable original = (task instanceof ScopedFuture<?> future) ? future.task() : task;
+			this.own.rejectedExecution((task instanceof ScopedTask scoped) ? scoped.task() : original, pool);
 		}
 
 	}

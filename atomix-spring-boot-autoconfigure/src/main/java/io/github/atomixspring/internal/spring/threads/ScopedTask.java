@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.internal.spring.threads;
 
+import java.util.concurrent.Callable;
+
 import io.github.atomixspring.internal.hold.CallerHolds;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,20 @@ import org.springframework.scheduling.SchedulingAwareRunnable;
  * @param task the task of the application
  */
 record ScopedTask(Runnable task) implements SchedulingAwareRunnable {
+
+	/**
+	 * Does the same for an argument that is a {@link Runnable} or a {@link Callable}.
+	 */
+	static @Nullable Object ofParameter(Class<?> type, @Nullable Object task) {
+		if (type == Callable.class && task instanceof Callable<?> callable) {
+			return (Callable<?>) () -> {
+				try (Registration scope = CallerHolds.scope()) {
+					return callable.call();
+				}
+			};
+		}
+		return (task instanceof Runnable runnable) ? new ScopedTask(runnable) : task;
+	}
 
 	@Override
 	public void run() {

@@ -30,10 +30,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 import com.rabbitmq.client.Channel;
 import io.github.atomixspring.Atomix;
@@ -108,7 +110,6 @@ class HoldScopesTests {
 	private final Work work = new Work(this.atomix);
 
 	private final ApplicationContextRunner contextRunner = SharedNode.contextRunner()
-		.withPropertyValues("atomix.fencing.shared-data=true")
 		.withBean(Work.class, () -> this.work);
 
 	@Test
@@ -203,10 +204,37 @@ class HoldScopesTests {
 	}
 
 	@Test
+	void schedulerStillKeepsTheOrderOfItsTasks() {
+		this.contextRunner.withBean(ThreadPoolTaskScheduler.class).run((context) -> {
+			ThreadPoolTaskScheduler scheduler = context.getBean(ThreadPoolTaskScheduler.class);
+			List<Integer> order = new ArrayList<>();
+			IntStream.range(0, 20_000).forEach((i) -> scheduler.execute(() -> order.add(i)));
+			assertThat(scheduler.submit(order::size).get(1, TimeUnit.MINUTES)).isEqualTo(20_000);
+			assertThat(order).isSorted();
+		});
+	}
+
+	@Test
+	void executorStillPurgesAndCancelsWhatIsQueued() {
+		ThreadPoolTaskExecutor executor = new ThreadPoolTaskExecutor();
+		CompletableFuture<Void> end = new CompletableFuture<>();
+		this.contextRunner.withBean(ThreadPoolTaskExecutor.class, () -> executor).run((context) -> {
+			executor.execute(end::join);
+			executor.submit(this.work).cancel(false);
+			executor.getThreadPoolExecutor().purge();
+			assertThat(executor.getQueueSize()).isZero();
+			Future<?> queued = executor.submit(this.work);
+			System.gc();
+			executor.shutdown();
+			end.complete(null);
+			assertThat(queued).isCancelled();
+		});
+	}
+
+	@Test
 	void requests() {
 		new WebApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
 			.withInitializer(SharedNode.initializer(this.atomix))
-			.withPropertyValues("atomix.fencing.shared-data=true")
 			.run((context) -> {
 				FilterRegistrationBean<?> filter = context.getBean(FilterRegistrationBean.class);
 				assertThat(filter.getOrder()).isEqualTo(Ordered.HIGHEST_PRECEDENCE);
