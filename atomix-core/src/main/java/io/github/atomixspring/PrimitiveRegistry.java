@@ -202,6 +202,11 @@ final class PrimitiveRegistry {
 		while (true) {
 			Instance instance = this.instances.computeIfAbsent(id, (key) -> create(type, key, options, factory));
 			DistributedPrimitive primitive = instance.get();
+			if (primitive != null && instance.destroyed.getAndSet(false) && !instance.options.equals(options)) {
+				// Nothing is left of the primitive that the former options describe.
+				((AbstractPrimitive) primitive).closeWithNode();
+				continue;
+			}
 			if (primitive != null) {
 				requireSame(type, name, instance.options, options);
 				// The type is part of the id, and equal options have equal codecs.
@@ -248,7 +253,7 @@ final class PrimitiveRegistry {
 			}
 			instance.subscription.close();
 			// A lock has no options, and a new instance of it costs no call.
-			if (id.type() != PrimitiveType.LOCK.code()) {
+			if (id.type() != PrimitiveType.LOCK.code() && !instance.destroyed.get()) {
 				this.returning.freed(id, instance.options);
 			}
 			return null;
@@ -307,12 +312,15 @@ final class PrimitiveRegistry {
 
 		private final Registration subscription;
 
+		private final AtomicBoolean destroyed;
+
 		Instance(PrimitiveId id, AbstractPrimitive primitive, Object options,
 				ReferenceQueue<DistributedPrimitive> queue) {
 			super(primitive, queue);
 			this.id = id;
 			this.options = options;
 			this.subscription = primitive.subscription();
+			this.destroyed = primitive.destroyed();
 		}
 
 	}

@@ -33,6 +33,7 @@ import io.github.atomixspring.map.TreeOptions;
 import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.session.Sessions;
+import io.github.atomixspring.sync.DistributedCountDownLatch;
 import io.github.atomixspring.value.LongOptions;
 import io.github.atomixspring.value.ValueOptions;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,16 @@ class PrimitiveRegistryTests {
 			.withMessageContaining("string")
 			.withMessageContaining("bytes");
 		assertThat(this.registry.map("a", options)).isSameAs(map);
+	}
+
+	@Test
+	void destroyedNameTakesOtherOptionsUntilItIsObtainedAgain() {
+		this.registry.countDownLatch("import", 3).destroy();
+		DistributedCountDownLatch latch = this.registry.countDownLatch("import", 5);
+		assertThat(latch.getCount()).isEqualTo(5);
+		latch.destroy();
+		assertThat(this.registry.countDownLatch("import", 5)).isSameAs(latch);
+		assertThatIllegalArgumentException().isThrownBy(() -> this.registry.countDownLatch("import", 7));
 	}
 
 	@ParameterizedTest

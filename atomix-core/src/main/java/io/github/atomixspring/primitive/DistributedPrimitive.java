@@ -164,7 +164,8 @@ public interface DistributedPrimitive {
 	 * Deletes this primitive and its data in the whole cluster. Locks are lost,
 	 * leaderships are revoked, and entries are removed without individual events. The
 	 * fencing tokens, terms and versions of a later primitive with this name are greater
-	 * than all earlier ones. This object stays usable, and starts out empty.
+	 * than all earlier ones. This object stays usable, and starts out empty. If you next
+	 * get the name with other options, a new object replaces it.
 	 */
 	void destroy();
 
