@@ -103,6 +103,12 @@ record CheckedTransactions(AbstractPlatformTransactionManager manager,
 			suspend();
 		}
 
+		// A transaction that a callback begins after the commit resumes this one.
+		@Override
+		public void afterCompletion(int outcome) {
+			suspend();
+		}
+
 		@Override
 		public void beforeCommit() {
 			if (!this.fences.isEmpty()) {

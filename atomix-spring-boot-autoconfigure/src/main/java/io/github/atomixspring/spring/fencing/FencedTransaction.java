@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.internal.spring.work.KeptLocks;
 import io.github.atomixspring.primitive.AtomixException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -55,6 +57,8 @@ final class FencedTransaction {
 	private final Set<Fence> late = new LinkedHashSet<>();
 
 	private final Rows database;
+
+	private final KeptLocks kept = new KeptLocks();
 
 	private boolean connected;
 
@@ -89,7 +93,27 @@ final class FencedTransaction {
 				active.push(open);
 			}
 		}
-		active.forEach((open) -> open.enter(fence, open.database.checksJoined()));
+		for (FencedTransaction open : active) {
+			boolean current = open.database.checksJoined();
+			open.enter(fence, current);
+			if (!current && !open.rows.isEmpty()) {
+				open.keepLockOf(fence);
+			}
+		}
+	}
+
+	// The transaction of another manager around the current one keeps the row until it
+	// ends. If the lock went to the next holder before, that one would wait for the row,
+	// and this thread might wait for the lock again.
+	private void keepLockOf(Fence fence) {
+		CallerHolds.manual()
+			.stream()
+			.filter((lock) -> lock.token() == fence.token() && lock.name().equals(fence.name()))
+			.forEach(this.kept::add);
+	}
+
+	KeptLocks kept() {
+		return this.kept;
 	}
 
 	static void beforeStatement(Object routing) {

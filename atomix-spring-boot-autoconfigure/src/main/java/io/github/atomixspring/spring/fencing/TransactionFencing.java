@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.spring.fencing.NetworkTimeout;
 import io.github.atomixspring.internal.spring.fencing.TransactionMarks;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.spring.jpa.TenantConnections;
+import io.github.atomixspring.internal.spring.work.TransactionLocks;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -270,6 +271,7 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		@Override
 		public void afterCompletion(int status) {
 			this.transaction.end();
+			new TransactionLocks(this.transaction.kept()).afterCompletion(status);
 		}
 
 	}

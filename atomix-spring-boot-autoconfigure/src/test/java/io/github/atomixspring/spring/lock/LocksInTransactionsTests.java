@@ -54,7 +54,9 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -208,6 +210,34 @@ class LocksInTransactionsTests {
 		this.first.inTransaction(() -> this.first.locked(way, this.key,
 				() -> this.first.locked(way, this.key + "-2", () -> deposit(0, 1))));
 		assertThat(balance(0)).isOne();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void lockThatIsRefusedForAnOldSnapshotIsRefusedAgain(Way way) {
+		TransactionTemplate repeatable = new TransactionTemplate(this.first.manager);
+		repeatable.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+		repeatable.executeWithoutResult((status) -> {
+			deposit(0, 1);
+			for (int i = 0; i < 2; i++) {
+				assertThatIllegalStateException()
+					.isThrownBy(() -> this.first.locked(way, this.key, () -> deposit(0, 1)))
+					.withMessageContaining("snapshot");
+				assertThat(lockOfAnother().isLocked()).isFalse();
+			}
+		});
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void transactionOfAnotherManagerAroundTheCurrentOneKeepsTheLockToo(Way way) {
+		TransactionTemplate reports = new TransactionTemplate(
+				new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:reports")));
+		this.first.inTransaction(() -> {
+			reports.executeWithoutResult((status) -> this.first.locked(way, this.key, () -> deposit(0, 1)));
+			assertThat(lockOfAnother().isLocked()).isTrue();
+		});
+		assertThat(lockOfAnother().isLocked()).isFalse();
 	}
 
 	@Test

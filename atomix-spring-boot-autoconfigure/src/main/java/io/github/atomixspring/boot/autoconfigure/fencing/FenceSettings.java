@@ -96,16 +96,18 @@ record FenceSettings(AtomixFencingProperties properties, BeanFactory beans) {
 	}
 
 	/**
-	 * Returns whether this instance shares nothing with others, and is not configured as
-	 * the one server of its application.
+	 * Returns the ID of the cluster if this instance shares nothing with others, and is
+	 * not configured as the one server of its application. Otherwise it returns an empty
+	 * text.
 	 */
-	boolean isAlone() {
+	String loneCluster() {
 		AtomixProperties node = this.beans.getBean(AtomixProperties.class);
 		boolean server = node.getCluster().getRegistry() != RegistryProperties.Type.NONE
 				&& node.getCluster().isSingle();
-		return !server && this.beans.getBean(AtomixConnectionDetails.class).getMembers().isEmpty()
+		return (!server && this.beans.getBean(AtomixConnectionDetails.class).getMembers().isEmpty()
 				&& this.beans.getBeanProvider(Atomix.class).getIfUnique() instanceof AtomixReplica replica
-				&& replica.registryStatus().isEmpty() && replica.status().members().size() <= 1;
+				&& replica.registryStatus().isEmpty() && replica.status().members().size() <= 1)
+						? Objects.requireNonNullElse(replica.status().clusterId(), "alone") : "";
 	}
 
 	Duration retention() {

@@ -114,22 +114,23 @@ public final class LockedTransaction implements TransactionSynchronization {
 	}
 
 	/**
-	 * Lets the transaction of the calling thread, if there is one, depend on the locks
-	 * that the thread has just acquired.
-	 * @throws LockLostException if it has had one of them before, and lost it
+	 * Checks that this transaction has not had and lost one of the locks before.
+	 * @throws LockLostException if it has
 	 */
-	static void join(List<Hold> acquired) {
-		LockedTransaction transaction = current();
-		if (transaction != null) {
-			acquired.stream().filter(Hold::isManual).forEach(transaction::add);
-		}
+	void ensureNotLost(List<Hold> acquired) {
+		acquired.forEach((lock) -> ensureHeld(this.locks.getOrDefault(Key.of(lock), lock)));
 	}
 
-	private void add(Hold lock) {
-		WriteGuard guard = lock.guard();
-		Hold earlier = this.locks.putIfAbsent(new Key((guard != null) ? guard.node() : null, lock.name()), lock);
-		ensureHeld((earlier != null) ? earlier : lock);
-		this.kept.add(lock);
+	/**
+	 * Lets this transaction depend on the locks that its thread has just acquired.
+	 */
+	void keep(List<Hold> acquired) {
+		for (Hold lock : acquired) {
+			if (lock.isManual()) {
+				this.locks.putIfAbsent(Key.of(lock), lock);
+				this.kept.add(lock);
+			}
+		}
 	}
 
 	boolean hasLocks() {
@@ -139,7 +140,7 @@ public final class LockedTransaction implements TransactionSynchronization {
 	/**
 	 * Keeps a call among those that hold its lock, until this transaction has ended.
 	 */
-	void keep(Waiter waiter) {
+	void keepPlace(Waiter waiter) {
 		this.waiters.add(waiter);
 	}
 
@@ -190,6 +191,11 @@ public final class LockedTransaction implements TransactionSynchronization {
 	}
 
 	private record Key(@Nullable NodeFencing node, String name) {
+
+		static Key of(Hold lock) {
+			WriteGuard guard = lock.guard();
+			return new Key((guard != null) ? guard.node() : null, lock.name());
+		}
 	}
 
 }

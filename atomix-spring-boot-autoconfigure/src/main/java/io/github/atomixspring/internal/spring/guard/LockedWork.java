@@ -45,17 +45,22 @@ record LockedWork(LockedEntities entities, boolean separate, boolean fenced, @Nu
 	 */
 	Registration begin(List<Hold> locks, Grant grant) {
 		boolean joins = Libraries.TRANSACTIONS && !this.separate;
-		if (joins) {
-			LockedTransaction.join(locks);
+		LockedTransaction transaction = (joins) ? LockedTransaction.current() : null;
+		if (transaction != null) {
+			transaction.ensureNotLost(locks);
 		}
 		this.entities.checkSnapshot(grant, () -> this.separate);
 		// The fence comes before the refresh, because it waits for a former holder that
-		// is
-		// still committing.
+		// is still committing.
 		if (joins && this.fenced) {
 			locks.forEach(LockedWork::fenceTransactions);
 		}
-		return this.entities.refresh(grant, this.arguments, this.separate);
+		Registration work = this.entities.refresh(grant, this.arguments, this.separate);
+		// Only now, since the next call would reenter a kept lock, and skip these steps.
+		if (transaction != null) {
+			transaction.keep(locks);
+		}
+		return work;
 	}
 
 	private static void fenceTransactions(Hold lock) {

@@ -100,7 +100,7 @@ final class ThreadLocks {
 		}
 		Grant grant = (this.waiters.isEmpty()) ? Grant.REENTERED : (first) ? Grant.FIRST : Grant.ADDITIONAL;
 		if (this.transaction != null) {
-			this.waiters.forEach(this.transaction::keep);
+			this.waiters.forEach(this.transaction::keepPlace);
 			this.waiters.clear();
 		}
 		return this.method.proceed(invocation, HeldLock.allOf(this.held), this.holds, grant);

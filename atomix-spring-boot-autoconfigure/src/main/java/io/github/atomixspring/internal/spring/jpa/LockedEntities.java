@@ -120,8 +120,9 @@ public final class LockedEntities {
 					+ "may read from a snapshot that is older than the lock, and would miss the work of the previous "
 					+ "holder. "
 					+ ((TransactionSynchronizationManager.isActualTransactionActive())
-							? "Its transaction has already run statements, at REPEATABLE_READ or above. Acquire all "
-									+ "locks before the first statement, use @Transactional(isolation = READ_COMMITTED), "
+							? "Its transaction has already run statements, or is fenced by another hold, at REPEATABLE_READ or "
+									+ "above. Acquire all locks before the transaction begins, use "
+									+ "@Transactional(isolation = READ_COMMITTED), "
 							: "It has already run statements, without auto-commit and at REPEATABLE_READ or above. Read "
 									+ "in a transaction that ends before the lock, set spring.jpa.open-in-view=false, ")
 					+ "or set spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED");

@@ -254,6 +254,21 @@ class AtomixFencingAutoConfigurationTests {
 		});
 	}
 
+	@Test
+	@Tag("full-length")
+	void twoInstancesThatEachRunAloneDoNotFailEachOther() {
+		ApplicationContextRunner alone = new ApplicationContextRunner()
+			.withConfiguration(
+					AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixFencingAutoConfiguration.class))
+			.withBean("manager", JdbcTransactionManager.class, this.database);
+		alone.run((older) -> alone.run((newer) -> {
+			try (Registration later = new Fence(Fence.LOCK, "a", 2, () -> true).bind()) {
+				inTransaction(newer, () -> assertThat(rows()).isOne());
+			}
+			underLock(() -> inTransaction(older, () -> assertThat(rows()).isEqualTo(2)));
+		}));
+	}
+
 	private ApplicationContextRunner with(DataSource dataSource) {
 		return this.runner.withBean("manager", JdbcTransactionManager.class, dataSource);
 	}
