@@ -6,7 +6,6 @@ spring:
 
 atomix:
   session.timeout: 3s              # the others take over when a process is gone for this long
-  fencing.shared-data: true        # refuse writes to shared data under a lost lock
   outbox.submit-after-commit: true # a task that is submitted in a transaction commits with it
   work.start: ready                # take jobs and tasks only after a successful start
   console.enabled: true            # read-only, except for the shop on loopback

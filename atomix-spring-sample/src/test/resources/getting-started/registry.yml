@@ -6,7 +6,6 @@ atomix:
   cluster:
     name: shop
     registry: jdbc                 # find the other instances through the database
-  fencing.shared-data: true        # refuse writes to shared data under a lost lock
   work.start: ready                # take jobs and tasks only after a successful start
 
   # The rest is only for this tutorial.

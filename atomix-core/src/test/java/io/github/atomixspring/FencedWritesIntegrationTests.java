@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.hold.NodeFencing;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
@@ -59,7 +58,7 @@ class FencedWritesIntegrationTests {
 	@Test
 	void whateverFitsWithoutGuardsFitsUnderManyLocks() {
 		try (AtomixReplica replica = replica().build();
-				AtomixClient client = AtomixClient.builder().members(this.members).fenceSharedData(true).build()) {
+				AtomixClient client = AtomixClient.builder().members(this.members).build()) {
 			replica.start();
 			awaitLevel(replica);
 			client.start();
@@ -88,31 +87,29 @@ class FencedWritesIntegrationTests {
 		try (LogWatch log = new LogWatch(); AtomixReplica replica = replica().build()) {
 			replica.start();
 			assertWritesEndWithTheLock(replica, "a");
-			assertThat(log.warnings()).noneMatch((line) -> line.contains(NodeFencing.PROPERTY));
+			assertThat(log.warnings()).noneMatch((line) -> line.contains("can still be applied"));
 		}
 	}
 
 	@Test
-	void withPartitionsEachLockCountsAndTheStartSaysWhoChecksIt() {
+	void withPartitionsEachLockCountsAndTheLogSaysWhoChecksIt() {
 		try (LogWatch log = new LogWatch(); AtomixReplica replica = replica().partitions(2).build()) {
 			replica.start();
 			awaitLevel(replica);
-			assertThat(log.warnings())
-				.anySatisfy((line) -> assertThat(line).contains(NodeFencing.PROPERTY, "atomix.partitions"));
 			List<String> names = List.of("a", "b", "c", "d");
 			assertThat(names.stream().map((name) -> Placement.partitionOf(name, 2))).contains(0, 1);
 			names.forEach((name) -> assertWritesEndWithTheLock(replica, name));
+			assertThat(log.warnings()).anyMatch((line) -> line.contains("atomix.partitions"));
 		}
 	}
 
 	@Test
-	void withAHeldLevelTheInstanceChecksAndTheStartSaysSo() {
+	void withAHeldLevelTheInstanceChecksAndTheLogSaysSo() {
 		try (LogWatch log = new LogWatch();
 				AtomixReplica replica = replica().maxFeatureLevel(FeatureLevel.FENCED_WRITES - 1).build()) {
 			replica.start();
-			assertThat(log.warnings()).anySatisfy(
-					(line) -> assertThat(line).contains(NodeFencing.PROPERTY, "atomix.cluster.max-feature-level"));
 			assertWritesEndWithTheLock(replica, "a");
+			assertThat(log.warnings()).anyMatch((line) -> line.contains("atomix.cluster.max-feature-level"));
 		}
 	}
 
@@ -133,7 +130,7 @@ class FencedWritesIntegrationTests {
 	}
 
 	private AtomixReplica.Builder replica() {
-		return AtomixReplica.builder().members(this.members).storageDirectory(this.directory).fenceSharedData(true);
+		return AtomixReplica.builder().members(this.members).storageDirectory(this.directory);
 	}
 
 }

@@ -86,7 +86,7 @@ class AcquisitionsTests {
 		this.node.session.dropEvents();
 		revoke();
 		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(LockLostException.class)
-			.hasMessageContaining("atomix.fencing.shared-data");
+			.hasMessageContaining("revoked");
 		assertThat(this.node.losses).containsExactly(grant);
 	}
 
@@ -98,7 +98,7 @@ class AcquisitionsTests {
 		this.operator.submit(new Command.Destroy(LOCK));
 		this.node.assertLost(grant);
 		assertThat(failureOf(this.node.acquisitions.unlock(grant))).isInstanceOf(LockLostException.class)
-			.hasMessageContainingAll("'stock'", "destroyed", "atomix.fencing.shared-data");
+			.hasMessageContainingAll("'stock'", "destroyed");
 		assertThat(this.other.holds(grantOf(wait))).isTrue();
 	}
 

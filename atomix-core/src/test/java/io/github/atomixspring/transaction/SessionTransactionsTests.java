@@ -102,7 +102,10 @@ class SessionTransactionsTests {
 	}
 
 	private int commits() {
-		return this.session.submitted(Commit.class).size();
+		return (int) this.session.submitted()
+			.stream()
+			.filter((command) -> command.withoutGuards() instanceof Commit)
+			.count();
 	}
 
 	@Test

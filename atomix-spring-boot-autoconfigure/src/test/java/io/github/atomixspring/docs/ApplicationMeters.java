@@ -78,7 +78,7 @@ record ApplicationMeters(Map<String, Meter.Id> byName, String scrape) {
 					AtomixOutboxAutoConfiguration.class, AtomixLimitsAutoConfiguration.class,
 					AtomixLocalCacheAutoConfiguration.class, AtomixCacheMetricsAutoConfiguration.class))
 			.withPropertyValues("atomix.cluster.name=shop", "atomix.registry.host=127.0.0.1",
-					"atomix.cache.local.enabled=true", "atomix.metrics.ratis=false", "atomix.fencing.shared-data=true",
+					"atomix.cache.local.enabled=true", "atomix.metrics.ratis=false",
 					"management.metrics.use-global-registry=false")
 			.withBean(PrometheusMeterRegistry.class, () -> registry)
 			.withBean(ObservationRegistry.class, () -> observations)

@@ -137,8 +137,9 @@ class FeatureLevelTests {
 	void aBackupOfALaterLevelIsNotBroughtBack() {
 		StateLog source = StateLog.atLatestLevel(false);
 		source.submit(source.open("old", 60_000), new LongMessages.Add(NUMBER, 5));
-		List<byte[]> parts = StateLog.encode(ReplicatedState
-			.restore(Stream.<SnapshotPart>of(new SnapshotPart.State(0, 0, 0), new SnapshotPart.Level(9)).iterator()));
+		List<byte[]> parts = StateLog.encode(ReplicatedState.restore(Stream
+			.<SnapshotPart>of(new SnapshotPart.State(0, 0, 0), new SnapshotPart.Level(FeatureLevel.LATEST + 1))
+			.iterator()));
 		StateLog log = StateLog.atLatestLevel(false);
 		String digest = log.digest();
 		log.append(new LogEntry.Restore("b", true, 0, true, parts));

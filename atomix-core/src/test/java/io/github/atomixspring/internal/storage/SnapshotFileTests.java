@@ -101,9 +101,9 @@ class SnapshotFileTests {
 	void newerVersionIsRefusedWithBothVersions() throws IOException {
 		Path file = write(TestStates.state(1));
 		byte[] bytes = Files.readAllBytes(file);
-		bytes[7] = 9;
+		bytes[7] = SnapshotFile.VERSION + 1;
 		Files.write(file, bytes);
-		assertRefused(file, "version 9", "versions up to " + SnapshotFile.VERSION);
+		assertRefused(file, "version " + (SnapshotFile.VERSION + 1), "versions up to " + SnapshotFile.VERSION);
 	}
 
 	@Test

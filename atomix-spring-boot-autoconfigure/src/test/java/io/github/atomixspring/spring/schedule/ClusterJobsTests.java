@@ -245,7 +245,7 @@ class ClusterJobsTests {
 			cable.cut();
 			awaitOutcomes(jobs, JobOutcome.SUCCEEDED, JobOutcome.ABANDONED);
 			assertThatExceptionOfType(LockLostException.class).isThrownBy(this.runs.get(0)::ensureHeld)
-				.withMessageContaining("atomix.fencing.shared-data=true");
+				.withMessageContaining("lock");
 			this.proceed.complete(null);
 			cable.mend();
 			awaitOutcomes(jobs, JobOutcome.SUCCEEDED, JobOutcome.SUCCEEDED);
