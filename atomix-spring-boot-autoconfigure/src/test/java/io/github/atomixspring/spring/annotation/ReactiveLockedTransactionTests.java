@@ -26,16 +26,23 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.lock.LockLostException;
+import io.github.atomixspring.spring.fencing.StaleTokenException;
 import io.github.atomixspring.spring.lock.HeldLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
+import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
@@ -43,6 +50,7 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -95,6 +103,20 @@ class ReactiveLockedTransactionTests {
 		assertThat(this.log).containsExactly("rollback not locked");
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void ownTransactionOfTheMethodChecksItsLockBeforeTheCommit(boolean lost) {
+		SharedNode.contextRunner()
+			.withUserConfiguration(Payments.class)
+			.withBean(ReactiveTransactionManager.class, Transactions::new)
+			.run((context) -> {
+				Mono<HeldLock> payment = context.getBean(Payments.class)
+					.pay((lost) ? this::lose : HeldLock::ensureHeld);
+				assertThat(catchThrowable(() -> payment.block(LONG)) instanceof StaleTokenException).isEqualTo(lost);
+			});
+		assertThat(this.log).containsExactly((lost) ? "rollback not locked" : "commit locked");
+	}
+
 	@Test
 	void cancelledTransactionReleasesTheLock() {
 		run((work) -> {
@@ -130,6 +152,19 @@ class ReactiveLockedTransactionTests {
 		SharedNode.contextRunner()
 			.withBean(Work.class, () -> new Work(this.log))
 			.run((context) -> body.accept(context.getBean(Work.class)));
+	}
+
+	@EnableTransactionManagement
+	static class Payments {
+
+		@Locked("reactive")
+		@Transactional
+		Mono<HeldLock> pay(Consumer<HeldLock> work) {
+			return Mono.deferContextual((context) -> Mono.just(context.get(HeldLock.class)))
+				.publishOn(Schedulers.boundedElastic())
+				.doOnNext(work);
+		}
+
 	}
 
 	static class Work {

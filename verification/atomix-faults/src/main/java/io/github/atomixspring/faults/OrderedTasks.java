@@ -93,7 +93,8 @@ record OrderedTasks(Play play, Cluster cluster, Pods pods, Postgres database, Au
 		awaitProgress();
 		strike.resume();
 		boolean committed = victim.ask("continue", null, Pods.TIMEOUT).asBoolean();
-		strike.prove(committed == (breakpoint != Breakpoint.WORKING),
+		// Even after its last check, because the next attempt has ended its connection.
+		strike.prove(!committed,
 				"after its session had ended, its transaction was " + ((committed) ? "committed" : "rolled back"));
 		this.pods.await(victim + " consumes again", () -> answers(others.get(0), "count-consumers", others.size() + 1));
 	}

@@ -16,10 +16,14 @@
 
 package io.github.atomixspring.internal.spring.guard;
 
+import java.lang.reflect.Method;
+
+import io.github.atomixspring.internal.spring.Libraries;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.core.KotlinDetector;
 
 /**
  * The grants that the guards of one call have obtained. One can be lost while the call
@@ -62,7 +66,14 @@ public final class OuterGrants {
 		if (checks != null) {
 			checks.run();
 		}
-		return invocation.proceed();
+		Object result = invocation.proceed();
+		return (Libraries.REACTOR && Libraries.TRANSACTIONS && isReactive(invocation.getMethod()))
+				? ReactiveHolds.checkAtCommit(result) : result;
+	}
+
+	private static boolean isReactive(Method method) {
+		return KotlinDetector.isSuspendingFunction(method)
+				|| ResultKind.of(method.getReturnType()) == ResultKind.REACTIVE;
 	}
 
 	private static @Nullable Runnable find(MethodInvocation invocation) {

@@ -17,8 +17,13 @@
 package io.github.atomixspring.internal.spring.guard;
 
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
+import io.github.atomixspring.internal.hold.CallerHolds;
+import io.github.atomixspring.internal.hold.Hold;
+import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Otherwise;
 import org.aopalliance.intercept.MethodInvocation;
@@ -26,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.core.KotlinDetector;
@@ -104,7 +110,10 @@ final class ReactiveCall {
 	 */
 	Publisher<Object> proceed(Object permit, Supplier<Registration> binding, CoroutineCompletion coroutine) {
 		Publisher<Object> result;
+		List<Hold> holds;
+		int unrelated = CallerHolds.bound().size();
 		try (Registration bound = binding.get()) {
+			holds = CallerHolds.bound().stream().skip(unrelated).toList();
 			MethodInvocation call = repeatable();
 			this.method.fill(call, permit);
 			if (isSuspending()) {
@@ -116,8 +125,9 @@ final class ReactiveCall {
 			return Mono.error(ex);
 		}
 		Class<?> key = permit.getClass();
-		return (isMultiValue()) ? Flux.from(result).contextWrite((context) -> context.put(key, permit))
-				: Mono.from(result).contextWrite((context) -> context.put(key, permit));
+		UnaryOperator<Context> publish = (context) -> (Libraries.TRANSACTIONS && !holds.isEmpty())
+				? ReactiveHolds.add(context.put(key, permit), holds) : context.put(key, permit);
+		return (isMultiValue()) ? Flux.from(result).contextWrite(publish) : Mono.from(result).contextWrite(publish);
 	}
 
 	private Publisher<Object> toPublisher(@Nullable Object result) {
