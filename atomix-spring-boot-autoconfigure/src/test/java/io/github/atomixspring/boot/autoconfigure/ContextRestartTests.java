@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.lock.DistributedLock;
+import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.election.LeaderElections;
@@ -44,6 +45,7 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -99,6 +101,7 @@ class ContextRestartTests {
 				stopAndGoOn.accept(context.getSourceApplicationContext());
 
 				assertThat(held.isHeldByCurrentThread()).isFalse();
+				assertThatExceptionOfType(LockLostException.class).isThrownBy(held::unlock);
 				assertThat(shop.sales()).isEqualTo(sales);
 				Everything.use(context);
 				assertThat(elections.leadership("main").orElseThrow().term()).isGreaterThan(term);

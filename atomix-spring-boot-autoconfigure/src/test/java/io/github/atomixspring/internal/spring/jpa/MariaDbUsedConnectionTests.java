@@ -69,7 +69,7 @@ class MariaDbUsedConnectionTests extends UsedConnectionTests {
 			this.transaction.executeWithoutResult((status) -> {
 				this.work.other();
 				read();
-				assertRefused(this.work::joining, "before the first statement");
+				assertRefused(this.work::joining, "before the transaction begins");
 			});
 		}
 	}

@@ -200,14 +200,14 @@ class UsedConnectionTests {
 		start(true, UnaryOperator.identity());
 		this.transaction.executeWithoutResult((status) -> {
 			this.entities.find(Stock.class, 1);
-			assertRefused(this.work::joining, "before the first statement");
+			assertRefused(this.work::joining, "before the transaction begins");
 			this.work.separate();
 		});
 		this.transaction.executeWithoutResult((status) -> {
 			this.work.other();
 			read();
 			this.work.other();
-			assertRefused(this.work::joining, "before the first statement");
+			assertRefused(this.work::joining, "before the transaction begins");
 		});
 	}
 
@@ -235,7 +235,7 @@ class UsedConnectionTests {
 				this.work.joining();
 				assertThat(this.pool.getHikariPoolMXBean().getActiveConnections()).isZero();
 				read();
-				assertRefused(this.work::other, "before the first statement");
+				assertRefused(this.work::other, "before the transaction begins");
 			});
 	}
 
