@@ -80,8 +80,7 @@ class PartedBackupIntegrationTests {
 			map(leader, name).put("k", name);
 			// More than goes with one entry of the log.
 			map(leader, name).put("large", "x".repeat(600_000));
-			leader.lock(name).lock();
-			tokens.put(name, leader.lock(name).fencingToken());
+			tokens.put(name, leader.lock(name).async().lock().join().fencingToken());
 		}
 		Path file = directory.resolve("backup");
 		long index = leader.backup(file).join();
