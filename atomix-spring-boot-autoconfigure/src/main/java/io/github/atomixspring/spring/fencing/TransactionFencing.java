@@ -119,9 +119,8 @@ record TransactionFencing(FenceTable table, WorkTransactions transactions, boole
 		}
 		else if (snapshot.discardAfter(refresh)) {
 			// The application's own first read is to begin the snapshot, since it may
-			// wait
-			// for the lock of a row before. The committed tokens keep former holders out
-			// until the rows are locked again.
+			// wait for the lock of a row before. The committed tokens keep former
+			// holders out until the rows are locked again.
 			transaction.begin();
 		}
 	}
