@@ -1085,7 +1085,7 @@ public final class AtomixReplica extends AbstractNode {
 					? RegistryNodeConfig.directoryIn(this.storageDirectory, scheduler.randomUuid())
 					: Objects.requireNonNullElse(this.storageDirectory, Path.of("data", "atomix"));
 			if (registryConfig != null && this.storageDirectory != null) {
-				RestoreFile.warnIfIn(this.storageDirectory);
+				RestoreFile.refuseIn(this.storageDirectory);
 			}
 			String bind = (this.bindHost != null) ? this.bindHost : self.host();
 			clusterName(ServerConfig.storedName(clusterName(), directory));

@@ -16,6 +16,9 @@
 
 package com.example.library;
 
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
 import io.github.atomixspring.spring.annotation.TaskListener;
@@ -26,12 +29,15 @@ import io.github.atomixspring.spring.schedule.ClusterScheduled;
  */
 public class LibraryWork {
 
+	private final List<String> tasks = new CopyOnWriteArrayList<>();
+
 	@Locked("library")
 	public void locked() {
 	}
 
 	@TaskListener("library")
 	void task(String task) {
+		this.tasks.add(task);
 	}
 
 	@OnLeadershipGranted("library")

@@ -77,6 +77,16 @@ class BrokerListenerTests {
 	}
 
 	@Test
+	void rateLimitThatDoesNotWaitIsRefused() {
+		TestAtomix.create()
+			.contextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixLimitsAutoConfiguration.class))
+			.withBean(Impatient.class)
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("Impatient.receive", "@KafkaListener"));
+	}
+
+	@Test
 	void callbacksGiveAllMessagesToEachLeaderInTurn() throws Exception {
 		BrokerService broker = new BrokerService();
 		broker.setBrokerName("shop");
@@ -156,10 +166,19 @@ class BrokerListenerTests {
 
 	}
 
-	static class Guarded {
+	static class Impatient {
 
 		@KafkaListener(topics = "orders")
 		@RateLimited(name = "a", limit = 1, period = "1m")
+		void receive(String order) {
+		}
+
+	}
+
+	static class Guarded {
+
+		@KafkaListener(topics = "orders")
+		@RateLimited(name = "a", limit = 1, period = "1m", maxWait = "5s")
 		void rejectingRate(String order) {
 		}
 

@@ -27,7 +27,6 @@ import io.github.atomixspring.spring.annotation.RateLimited
 import io.github.atomixspring.spring.election.LeaderElections
 import io.github.atomixspring.spring.election.Leadership
 import io.github.atomixspring.spring.election.LeadershipLostException
-import io.github.atomixspring.spring.limit.PermitNotAcquiredException
 import io.github.atomixspring.spring.lock.HeldLock
 import io.github.atomixspring.testing.FreePorts
 import java.io.File
@@ -49,6 +48,7 @@ import kotlinx.coroutines.runBlocking
 import kotlinx.coroutines.withContext
 import kotlinx.coroutines.yield
 import org.assertj.core.api.Assertions.assertThat
+import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.awaitility.Awaitility.await
 import org.junit.jupiter.api.AfterAll
 import org.junit.jupiter.api.BeforeEach
@@ -189,9 +189,9 @@ class SuspendingFunctionsTests {
 	}
 
 	@Test
-	fun skippedFunctionThatReturnsAnIntSaysWhy() = runBlocking<Unit> {
-		assertThat(orders.count() + 1).isEqualTo(2)
-		assertThrows<PermitNotAcquiredException> { orders.count() + 1 }
+	fun functionWithoutAValueForASkippedCallIsRefused() {
+		assertThatThrownBy { context.beanFactory.createBean(Counter::class.java) }
+			.hasMessageContainingAll("count", "Kotlin does not allow null")
 	}
 
 	open class Orders {
@@ -227,6 +227,10 @@ class SuspendingFunctionsTests {
 		@ClusterConcurrencyLimit(name = "limited", limit = 1)
 		@RateLimited(name = "limited", limit = 2, period = "1h", otherwise = Otherwise.SKIP)
 		open suspend fun limited(): Int? = 1.also { yield() }
+
+	}
+
+	open class Counter {
 
 		@RateLimited(name = "count", limit = 1, period = "1h", otherwise = Otherwise.SKIP)
 		open suspend fun count(): Int = 1.also { yield() }

@@ -120,12 +120,6 @@ final class ScheduledBackups implements AutoCloseable {
 	}
 
 	void start() {
-		if (this.config.directory().isAbsolute() && !this.schedule.directory().isAbsolute()) {
-			logger.warn("Instance '{}' keeps its data in {}, but writes its scheduled backups to {} in the working "
-					+ "directory, which a container loses. Set atomix.storage.backup-directory to an absolute path",
-					this.config.self().id(), this.config.directory(), this.schedule.directory());
-		}
-		Backups.warnIfInsideData(this.config, this.schedule.directory());
 		new Poller(this.loop, this.scheduler::nanoTime, MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos(), this::step).start();
 	}
 

@@ -21,7 +21,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,8 +37,6 @@ import io.github.atomixspring.internal.settings.MemberRules;
 import io.github.atomixspring.internal.settings.SettingRules;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The configuration of a member.
@@ -93,18 +90,9 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	 */
 	public static final int DEFAULT_MAX_HEAP_USE = 80;
 
-	private static final Logger logger = LoggerFactory.getLogger(ServerConfig.class);
-
 	private static final SettingRules RULES = SettingRules.BUILDER;
 
 	private static final int MAX_NAME = 128;
-
-	/**
-	 * The settings of Ratis that must stay off, with what would go wrong.
-	 */
-	private static final Map<String, String> UNSOUND_RAFT_SWITCHES = Map.of("raft.server.log.async-flush.enabled",
-			"Ratis would acknowledge writes that are not on disk, even after an error", "raft.server.log.use.memory",
-			"a log in memory commits nothing with one voter, and loses data after a snapshot");
 
 	private static final Duration MIN_ELECTION_TIMEOUT = Duration.ofMillis(50);
 
@@ -123,7 +111,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		Objects.requireNonNull(bindHost, "'bindHost' must not be null");
 		Objects.requireNonNull(sessionTimeout, "'sessionTimeout' must not be null");
 		members = List.copyOf(members);
-		raftProperties = withoutUnsoundSwitches(raftProperties);
+		raftProperties = Map.copyOf(raftProperties);
 		RULES.checkClusterName(cluster);
 		check(cluster.length() <= MAX_NAME, "the name of the cluster must have 1 to 128 printable characters");
 		MemberRules.BUILDER.checkVoters(members);
@@ -138,27 +126,13 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		RULES.checkRaftProperties(raftProperties);
 		if (backups != null) {
 			RULES.checkBackups(backups.interval(), backups.retention(), registry != null);
+			RULES.checkBackupDirectory(backups.directory(), directory);
 		}
 		// Ratis splits the path at commas and expands variables in it.
 		String path = directory.toString();
 		check(!path.isBlank() && path.indexOf(',') < 0 && !path.contains("${"),
 				"the directory '" + path + "' must not be blank nor contain ',' or '${'");
 		checkPartitions(partitions);
-	}
-
-	private static Map<String, String> withoutUnsoundSwitches(Map<String, String> raftProperties) {
-		Map<String, String> sound = new HashMap<>();
-		raftProperties.forEach((key, value) -> {
-			String harm = UNSOUND_RAFT_SWITCHES.get(key.strip());
-			if (harm != null && Boolean.parseBoolean(value.strip())) {
-				logger.warn("A property is ignored: the Ratis setting {}={} is not supported, because {}. "
-						+ "Remove it from atomix.raft.properties", key, value, harm);
-			}
-			else {
-				sound.put(key, value);
-			}
-		});
-		return Map.copyOf(sound);
 	}
 
 	/**

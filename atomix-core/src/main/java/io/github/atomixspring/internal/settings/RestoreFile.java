@@ -20,7 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-import org.slf4j.LoggerFactory;
+import io.github.atomixspring.cluster.ClusterConfigurationException;
 
 /**
  * The backup that an operator puts into the directory of a fixed member, for its start.
@@ -40,14 +40,13 @@ public final class RestoreFile {
 	}
 
 	/**
-	 * Warns of the file in the directory of a client, or of an instance with a registry.
+	 * Refuses the file in the directory of a client, or of an instance with a registry.
 	 */
-	public static void warnIfIn(Path directory) {
+	public static void refuseIn(Path directory) {
 		if (isIn(directory)) {
-			LoggerFactory.getLogger(RestoreFile.class)
-				.warn("{} is not restored, because only a fixed member does that at its start. Remove it, and follow "
-						+ "'Restore fixed members' or 'Restore with a registry' in the manual",
-						directory.resolve(NAME).toAbsolutePath());
+			throw new ClusterConfigurationException(directory.resolve(NAME).toAbsolutePath()
+					+ " cannot be restored, because only a fixed member does that at its start. Move it away, and "
+					+ "follow 'Restore fixed members' or 'Restore with a registry' in the manual");
 		}
 	}
 

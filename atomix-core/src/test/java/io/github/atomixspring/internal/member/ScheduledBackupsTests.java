@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.peer.CapturedState;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
@@ -36,6 +38,7 @@ import io.github.atomixspring.internal.storage.TestStates;
 import io.github.atomixspring.testing.LogWatch;
 import io.github.atomixspring.testing.VirtualProcess;
 import io.github.atomixspring.testing.VirtualTime;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -46,7 +49,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests for {@link ScheduledBackups} with real files in virtual time.
@@ -269,37 +274,26 @@ class ScheduledBackupsTests {
 		assertThat(names()).isEqualTo(before.subList(1, 4));
 	}
 
-	@Test
-	void defaultDirectoryGetsAWarningOnlyIfTheDataIsElsewhere() {
-		this.source.caughtUp = false;
-		BackupSchedule schedule = new BackupSchedule(BackupSchedule.DEFAULT_DIRECTORY, HOUR, 1);
-		try (LogWatch log = new LogWatch()) {
-			for (Path data : List.of(Path.of("data", "atomix"), this.directory)) {
-				new ScheduledBackups(config("shop", "n1", data), schedule, this.source, this.space).start();
-			}
-			assertThat(log.warnings()).filteredOn((line) -> line.contains("atomix.storage.backup-directory"))
-				.singleElement()
-				.asString()
-				.contains(this.directory.toString());
-		}
-	}
-
 	@ParameterizedTest
-	@CsvSource({ "/data, ~/backups, working directory", "data, data/backups, inside", "/data, /data, inside",
-			"/data, /other/../data/backups, inside", "/data, /link/backups, inside", "/data, /data-backups,",
-			"data, backups," })
+	@CsvSource({ "/data, data/backups, working directory", "data/atomix, data/backups,", "data, data/backups, inside",
+			"/data, /data, inside", "/data, /other/../data/backups, inside", "/data, /link/backups, inside",
+			"/data, /data-backups,", "data, backups," })
 	@DisabledOnOs(OS.WINDOWS)
-	void directoryThatWouldBeLostGetsAWarning(String data, String backups, String warning) throws IOException {
+	void directoryThatWouldBeLostIsRefused(String data, String backups, String reason) throws IOException {
 		Files.createSymbolicLink(this.directory.resolve("link"), Files.createDirectory(this.directory.resolve("data")));
 		Function<String, Path> path = (text) -> Path.of(text.startsWith("/") ? this.directory + text : text);
-		this.source.caughtUp = false;
-		try (LogWatch log = new LogWatch()) {
-			new ScheduledBackups(config("shop", "n1", path.apply(data)),
-					new BackupSchedule(path.apply(backups), HOUR, 1), this.source, this.space)
-				.start();
-			assertThat(log.warnings()).filteredOn((line) -> line.contains("atomix.storage.backup-directory"))
-				.hasSize((warning != null) ? 1 : 0)
-				.allMatch((line) -> line.contains(warning) && line.contains(backups));
+		ThrowingCallable build = () -> AtomixReplica.builder()
+			.storageDirectory(path.apply(data))
+			.backupDirectory(path.apply(backups))
+			.backupInterval(HOUR)
+			.build()
+			.close();
+		if (reason == null) {
+			assertThatNoException().isThrownBy(build);
+		}
+		else {
+			assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(build)
+				.withMessageContainingAll("atomix.storage.backup-directory", reason, backups);
 		}
 	}
 

@@ -22,10 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.internal.member.TestConfig;
@@ -37,9 +34,9 @@ import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests of {@link RaftSettings}: reads the values as Ratis does.
@@ -112,24 +109,13 @@ class RaftSettingsTests {
 	}
 
 	@Test
-	void unsoundSettingsAreIgnoredWithAWarning() {
-		Logger logger = (Logger) LoggerFactory.getLogger(ServerConfig.class);
-		ListAppender<ILoggingEvent> log = new ListAppender<>();
-		log.start();
-		logger.addAppender(log);
-		try {
-			for (String key : List.of("raft.server.log.async-flush.enabled", "raft.server.log.use.memory")) {
-				TestConfig.from(this.config).withRaftProperties(Map.of(key, "false")).build();
-				RaftProperties changed = RaftSettings
-					.of(TestConfig.from(this.config).withRaftProperties(Map.of(key, " TRUE")).build());
-				assertThat(changed.get(key)).isEqualTo("false");
-				assertThat(log.list).filteredOn((event) -> event.getFormattedMessage().contains(key))
-					.extracting(ILoggingEvent::getLevel)
-					.containsExactly(Level.WARN);
-			}
-		}
-		finally {
-			logger.detachAppender(log);
+	void unsoundSettingsAreRefused() {
+		for (String key : List.of("raft.server.log.async-flush.enabled", "raft.server.log.use.memory")) {
+			ServerConfig off = TestConfig.from(this.config).withRaftProperties(Map.of(key, "false")).build();
+			assertThat(RaftSettings.of(off).get(key)).isEqualTo("false");
+			assertThatExceptionOfType(ClusterConfigurationException.class)
+				.isThrownBy(() -> TestConfig.from(this.config).withRaftProperties(Map.of(key, " TRUE")).build())
+				.withMessageContaining(key);
 		}
 	}
 

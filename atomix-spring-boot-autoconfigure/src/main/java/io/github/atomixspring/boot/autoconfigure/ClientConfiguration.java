@@ -56,7 +56,7 @@ class ClientConfiguration {
 		ClusterRegistry registry = RegistrySettings.choose(properties, connectionDetails, registryBean);
 		String name = ClientSettings.uniqueName(environment.getProperty("spring.application.name"));
 		NodeSettings.checkStillSo(properties, AtomixProperties.Mode.CLIENT);
-		RestoreFile.warnIfIn(properties.getStorage().getDirectory());
+		RestoreFile.refuseIn(properties.getStorage().getDirectory());
 		NodeSettings settings = NodeSettings.forClient(properties,
 				(registry != null) ? null : connectionDetails.getMembers(), name);
 		AtomixClient.Builder builder = ClientSettings.builder(properties, settings, registry)

@@ -16,18 +16,23 @@
 
 package io.github.atomixspring.internal.spring;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 
-import org.apache.commons.logging.LogFactory;
+import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.SpringProxy;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds methods that run on a class-based proxy itself, and not on its bean. They are not
- * refused, because a template method that only calls other methods works there.
+ * Finds methods that run on a class-based proxy itself, and not on its bean.
  */
 public final class ProxyMethods {
 
@@ -35,25 +40,33 @@ public final class ProxyMethods {
 	}
 
 	/**
-	 * Logs a warning if a bean has a proxy that cannot override a method.
+	 * Refuses a method that the proxy of its bean cannot override.
 	 * @param place names the annotation and the method
 	 * @param receiver the class of the object on which the method is called
-	 * @return whether a warning was logged
 	 */
-	public static boolean warnIfUnreachable(String place, Method method, @Nullable Class<?> receiver) {
-		boolean unreachable = receiver != null && SpringProxy.class.isAssignableFrom(receiver)
-				&& !Proxy.isProxyClass(receiver) && !isOverridable(method, receiver);
-		if (unreachable) {
-			LogFactory.getLog(ProxyMethods.class).warn(warning(place));
+	public static void requireReachable(String place, Method method, @Nullable Class<?> receiver) {
+		if (receiver != null && SpringProxy.class.isAssignableFrom(receiver) && !Proxy.isProxyClass(receiver)
+				&& !isOverridable(method, receiver) && !isTemplate(method)) {
+			throw new InvalidAnnotationException(
+					place + " cannot be overridden by the proxy of its bean, so it would find null in the bean's "
+							+ "fields, and get no transaction, lock or other advice",
+					"Make it public and not final, which in Kotlin is 'open'. Its calls of the bean's other methods "
+							+ "then bypass the proxy, so give it their @Transactional or other annotations");
 		}
-		return unreachable;
 	}
 
-	private static String warning(String place) {
-		return place + " cannot be overridden by the proxy of its bean, so it finds null in the bean's fields, and "
-				+ "gets no transaction, lock or other advice. Make it public and not final, which in Kotlin is 'open'. "
-				+ "Its calls of the bean's other methods then bypass the proxy, so give it their @Transactional or "
-				+ "other annotations";
+	/**
+	 * Returns whether a method works on the proxy, because it has no field to read and
+	 * asks for no advice.
+	 */
+	private static boolean isTemplate(Method method) {
+		List<Field> fields = new ArrayList<>();
+		ReflectionUtils.doWithFields(method.getDeclaringClass(), fields::add,
+				(field) -> !Modifier.isStatic(field.getModifiers()));
+		return fields.isEmpty() && method.getAnnotations().length <= 1
+				&& MergedAnnotations.from(method.getDeclaringClass(), SearchStrategy.TYPE_HIERARCHY)
+					.stream()
+					.noneMatch((annotation) -> annotation.getType().getSimpleName().equals("Transactional"));
 	}
 
 	public static boolean isOverridable(Method method, Class<?> subclass) {

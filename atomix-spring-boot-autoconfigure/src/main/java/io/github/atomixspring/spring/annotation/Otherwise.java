@@ -29,9 +29,8 @@ public enum Otherwise {
 	 * map, stream, future or reactive type.
 	 * <p>
 	 * A method that returns a primitive type such as {@code int} cannot be skipped, so
-	 * the application does not start. In Kotlin, a function with a non-null result logs a
-	 * warning at startup. A {@code suspend} function that returns {@code Int} or a
-	 * similar type throws instead of being skipped.
+	 * the application does not start. Neither does it with a Kotlin function whose result
+	 * is not nullable and has no empty value.
 	 */
 	SKIP,
 

@@ -32,7 +32,7 @@ import java.lang.annotation.Target;
  * those of records), {@code @Autowired} methods and {@code @Bean} methods, and on
  * {@code @Autowired} fields. The primitive can be injected directly or through
  * {@code ObjectProvider} or {@code Optional}. If an annotated field holds another
- * primitive or none once its bean is initialized, a warning is logged.
+ * primitive once its bean is initialized, the startup fails.
  * <p>
  * A bean takes the place of the primitive if it has the type of the injection point, and
  * its name or {@code @Qualifier} is the name of the primitive. To replace a primitive

@@ -87,9 +87,10 @@
  * <p>
  * If a method has several annotations of one kind, such as {@code @Locked} and
  * {@code @SkipIfRunning}, all of them apply. Locks are acquired in the order of their
- * declaration, with direct annotations before composed ones. If two annotations have the
- * same lock name, only the first applies, and a warning is logged. On an overriding
- * method, annotations of one kind replace the inherited ones of that kind.
+ * declaration, with direct annotations before composed ones. A direct annotation replaces
+ * a composed one with the same name. Otherwise the startup fails if two annotations have
+ * the same name, or if a method names two elections. On an overriding method, annotations
+ * of one kind replace the inherited ones of that kind.
  *
  * <h2>Kotlin coroutines</h2>
  * <ul>

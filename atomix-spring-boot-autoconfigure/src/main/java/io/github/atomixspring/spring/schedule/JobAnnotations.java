@@ -71,8 +71,13 @@ final class JobAnnotations {
 	List<JobDefinition> read(String suffix, JobDefinition.Work work) {
 		List<Trigger> triggers = triggers();
 		if (triggers.isEmpty()) {
-			logger.warn(this.method + " never runs: the method overrides one with @Scheduled, which Spring does not"
-					+ " inherit. Repeat @Scheduled on the overriding method if it is to run");
+			String problem = "never runs: the method overrides one with @Scheduled, which Spring does not inherit";
+			String action = "Repeat @Scheduled on the overriding method if it is to run";
+			if (this.method.isAnnotatedItself()) {
+				throw this.method.invalid(problem, action);
+			}
+			// As with Spring alone, a subclass may override the method to switch it off.
+			logger.warn(this.method + " " + problem + ". " + action);
 		}
 		List<JobDefinition> jobs = new ArrayList<>();
 		List<Schedule.Cron> crons = triggers.stream()
@@ -93,17 +98,18 @@ final class JobAnnotations {
 				String name = (jobs.isEmpty()) ? name(suffix) : name(suffix) + JobDefinition.FURTHER_SCHEDULE + (i + 1);
 				Schedule schedule = interval(trigger);
 				if (isOn && schedule.interval().equals(Schedule.NEVER) && !this.method.scheduled().isEmpty()) {
-					logger.warn(this.method + " has a @Scheduled that does not repeat. It runs once for the cluster, "
-							+ "and not after a restart. For work at each start, use a method that has only @Scheduled "
-							+ "and @Locked(otherwise = SKIP). For a single run, use @ClusterScheduled(initialDelay = ...) "
-							+ "without @Scheduled");
+					throw this.method.invalid(
+							"has a @Scheduled that does not repeat, so it would run once for the cluster, and not after a restart",
+							"For work at each start, use a method that has only @Scheduled and @Locked(otherwise = SKIP). "
+									+ "For a single run, use @ClusterScheduled(initialDelay = ...) without @Scheduled");
 				}
 				jobs.add(define(name, schedule, initialDelay, work));
 			}
 		}
 		if (!jobs.isEmpty() && this.method.find(EventListener.class) != null && !this.method.isLocked()) {
-			logger.warn(this.method + " also has @EventListener. Its calls are not runs of the job, so they happen on "
-					+ "each instance, and can overlap a run. Add @Locked with a maxWait that is longer than a run");
+			throw this.method.invalid(
+					"also has @EventListener, whose calls would happen on each instance, and could overlap a run",
+					"Add @Locked with a maxWait that is longer than a run");
 		}
 		return jobs;
 	}

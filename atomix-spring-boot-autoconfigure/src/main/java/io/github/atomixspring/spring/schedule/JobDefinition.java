@@ -105,6 +105,12 @@ record JobDefinition(String name, JobSettings settings, Work work) {
 		}
 
 		/**
+		 * Refuses what only shows once all beans exist, before any work begins.
+		 */
+		default void check() {
+		}
+
+		/**
 		 * Prepares for runs, once the application has started.
 		 * @return false if this node is not to run the job
 		 */

@@ -111,7 +111,7 @@ final class JobMethod {
 		if (AopUtils.isCglibProxy(instance) && Modifier.isFinal(this.method.getModifiers())) {
 			throw invalid("is final, and its bean has a proxy", "Make the method overridable");
 		}
-		ProxyMethods.warnIfUnreachable(toString(), this.method, instance.getClass());
+		ProxyMethods.requireReachable(toString(), this.method, instance.getClass());
 		boolean suspending = KotlinDetector.isSuspendingFunction(this.method);
 		if (suspending && !ClassUtils.isPresent("kotlinx.coroutines.BuildersKt", getClass().getClassLoader())) {
 			throw invalid("is a suspending function", "Add the dependency kotlinx-coroutines-core");
@@ -166,6 +166,10 @@ final class JobMethod {
 
 	Set<Scheduled> scheduled() {
 		return AnnotatedElementUtils.getMergedRepeatableAnnotations(this.method, Scheduled.class, Schedules.class);
+	}
+
+	boolean isAnnotatedItself() {
+		return AnnotatedElementUtils.isAnnotated(this.method, ClusterScheduled.class);
 	}
 
 	boolean overridesScheduled() {

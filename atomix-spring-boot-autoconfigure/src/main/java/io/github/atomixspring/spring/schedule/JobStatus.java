@@ -69,8 +69,10 @@ public record JobStatus(String name, String schedule, boolean paused, boolean re
 			JobState.PendingRun retry = state.retry();
 			// The console recognizes a retry by the beginning of this text.
 			String pending = (retry != null) ? "Attempt " + retry.attempt() + " is pending. " : "";
-			problem = pending + "Run " + last.number() + " on instance '" + last.node() + "' ended as "
-					+ last.outcome();
+			problem = pending + "Run " + last.number() + " on instance '" + last.node() + "' ended as " + last.outcome()
+					+ ((last.outcome() == JobOutcome.ABANDONED && state.isFailing() && retry == null)
+							? ", so its work may be incomplete. If it is safe, repeat it in the console or with ClusterJobs.runFor"
+							: "");
 		}
 		return new JobStatus(name, info.schedule(), info.paused(), info.requested(), info.next(), info.running(), last,
 				info.lastSuccess(), state.handler(), state.failures(),

@@ -22,10 +22,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
+import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.support.NoOpTaskScheduler;
 
@@ -38,7 +40,7 @@ final class ScheduledWork implements JobDefinition.Work {
 
 	private final AtomicBoolean warned = new AtomicBoolean();
 
-	private final AtomicBoolean mustCheckZone;
+	private final boolean hasCronWithoutZone;
 
 	private final JobMethod method;
 
@@ -54,7 +56,7 @@ final class ScheduledWork implements JobDefinition.Work {
 			@Nullable ExactlyOnce exactlyOnce) {
 		this.method = method;
 		this.qualifier = annotations.scheduler();
-		this.mustCheckZone = new AtomicBoolean(annotations.hasCronWithoutZone());
+		this.hasCronWithoutZone = annotations.hasCronWithoutZone();
 		this.setup = setup;
 		this.exactlyOnce = exactlyOnce;
 	}
@@ -65,9 +67,14 @@ final class ScheduledWork implements JobDefinition.Work {
 	}
 
 	@Override
+	public void check() {
+		scheduler();
+	}
+
+	@Override
 	public boolean prepare() {
 		boolean scheduled = !this.method.scheduled().isEmpty();
-		TaskScheduler scheduler = this.setup.scheduler(this.qualifier);
+		TaskScheduler scheduler = scheduler();
 		if (scheduled && scheduler instanceof NoOpTaskScheduler) {
 			logger.warn(this.method + " does not run on this instance, whose scheduler is a NoOpTaskScheduler. Remove"
 					+ " that bean if the job is to run. Otherwise set 'atomix.jobs.auto-startup=false'");
@@ -79,20 +86,34 @@ final class ScheduledWork implements JobDefinition.Work {
 					+ " 'atomix.mode=client'. To turn off only the jobs, set 'atomix.jobs.auto-startup=false'."
 					+ " Otherwise add @EnableScheduling");
 		}
-		if (scheduler != null && this.mustCheckZone.getAndSet(false)) {
-			// A mock of a scheduler or of a clock returns null.
-			Optional.ofNullable(scheduler.getClock()).map(Clock::getZone).ifPresent(this::checkZone);
-		}
 		this.context = this.setup.runContext(scheduler);
 		return true;
 	}
 
+	private @Nullable TaskScheduler scheduler() {
+		TaskScheduler scheduler;
+		try {
+			scheduler = this.setup.scheduler(this.qualifier);
+		}
+		catch (NoSuchBeanDefinitionException ex) {
+			throw new InvalidAnnotationException(
+					this.method + " names the scheduler '" + this.qualifier + "', which is not a unique bean",
+					"Correct or remove the name in @Scheduled", ex);
+		}
+		if (scheduler != null && this.hasCronWithoutZone) {
+			// A mock of a scheduler or of a clock returns null.
+			Optional.ofNullable(scheduler.getClock()).map(Clock::getZone).ifPresent(this::checkZone);
+		}
+		return scheduler;
+	}
+
 	private void checkZone(ZoneId zone) {
-		ZoneId used = ZoneId.systemDefault();
-		if (!zone.normalized().getRules().equals(used.normalized().getRules())) {
-			logger.warn(this.method + " reads its cron expression in the JVM's time zone " + used
-					+ ", although the Clock of its scheduler has the zone " + zone + ". Set the attribute zone = \""
-					+ zone + "\" to follow the Clock, or zone = \"" + used + "\" to keep the present times");
+		ZoneId own = ZoneId.systemDefault();
+		if (!zone.normalized().getRules().equals(own.normalized().getRules())) {
+			throw this.method.invalid(
+					"has a cron expression without a zone. The JVM has the zone " + own
+							+ ", but the Clock of its scheduler has " + zone,
+					"Set zone = \"" + zone + "\" to follow the Clock, or zone = \"" + own + "\" to follow the JVM");
 		}
 	}
 

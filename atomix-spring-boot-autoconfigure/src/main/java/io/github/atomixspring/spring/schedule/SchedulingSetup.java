@@ -19,8 +19,6 @@ package io.github.atomixspring.spring.schedule;
 import java.util.concurrent.ScheduledExecutorService;
 
 import io.micrometer.observation.ObservationRegistry;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -40,8 +38,6 @@ import org.springframework.scheduling.support.NoOpTaskScheduler;
  * its scheduled methods.
  */
 final class SchedulingSetup {
-
-	private static final Log logger = LogFactory.getLog(SchedulingSetup.class);
 
 	private final BeanFactory beanFactory;
 
@@ -76,6 +72,7 @@ final class SchedulingSetup {
 	 * Returns the scheduler that Spring would choose for a scheduled method.
 	 * @param qualifier the qualifier of the scheduler, or empty
 	 * @return the scheduler, or null if the application has none
+	 * @throws NoSuchBeanDefinitionException if the qualifier names no unique scheduler
 	 */
 	@Nullable TaskScheduler scheduler(String qualifier) {
 		TaskScheduler scheduler = this.localTasks.configuredScheduler();
@@ -83,13 +80,7 @@ final class SchedulingSetup {
 			return scheduler;
 		}
 		if (!qualifier.isEmpty()) {
-			try {
-				return new QualifiedSchedulers(this.beanFactory).get(qualifier);
-			}
-			catch (NoSuchBeanDefinitionException ex) {
-				logger.warn("@Scheduled on a job names the scheduler '" + qualifier + "', which is not a unique "
-						+ "bean. The job uses the settings of the default scheduler. Correct or remove the name");
-			}
+			return new QualifiedSchedulers(this.beanFactory).get(qualifier);
 		}
 		scheduler = defaultBean(TaskScheduler.class);
 		if (scheduler != null || !isSchedulingEnabled()) {

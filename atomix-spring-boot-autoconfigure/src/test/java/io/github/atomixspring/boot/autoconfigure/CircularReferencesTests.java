@@ -39,7 +39,6 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,8 +55,6 @@ import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -79,7 +76,6 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests the proxies of beans that Spring needs before they are initialized.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class CircularReferencesTests {
 
 	private static final String BOTH = "transaction lock";
@@ -165,17 +161,22 @@ class CircularReferencesTests {
 		});
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void methodsThatTheProxyCannotPassOnAreCalledOnTheBean(boolean classes, CapturedOutput output) {
-		application(Hidden.class).withPropertyValues("spring.aop.proxy-target-class=" + classes).run((context) -> {
+	@Test
+	void methodsThatTheProxyCannotPassOnAreCalledOnTheBean() {
+		application(Hidden.class).run((context) -> {
 			for (String queue : List.of("private", "final", "undeclared", "inherited")) {
 				context.getBean(Atomix.class).taskQueue(queue, String.class).submit(queue);
 			}
 			await().untilAsserted(
 					() -> assertThat(calls).containsExactlyInAnyOrder("private", "final", "undeclared", "inherited"));
-			assertThat(output.getAll().contains("Hidden.undeclared runs without transactions")).isNotEqualTo(classes);
 		});
+	}
+
+	@Test
+	void methodThatAProxyOfInterfacesLacksIsRefused() {
+		application(Hidden.class).withPropertyValues("spring.aop.proxy-target-class=false")
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("Hidden.", "without transactions"));
 	}
 
 	@Test

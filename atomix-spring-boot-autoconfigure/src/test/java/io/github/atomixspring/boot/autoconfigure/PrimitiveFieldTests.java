@@ -39,8 +39,8 @@ import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests for the warning about {@link Primitive @Primitive} on a field that holds
- * something else.
+ * Tests for the check of {@link Primitive @Primitive} on a field that holds something
+ * else.
  */
 @ExtendWith({ SingleMember.class, OutputCaptureExtension.class })
 class PrimitiveFieldTests {
@@ -49,14 +49,16 @@ class PrimitiveFieldTests {
 		.withPropertyValues("atomix.maps.codes.value-type=java.lang.String", "atomix.maps.codes.name=field-codes");
 
 	@Test
-	void fieldWithAnotherPrimitiveOrNoneIsReported(CapturedOutput output) {
-		this.contextRunner.withBean(Wrong.class).run((context) -> {
-			assertThat(context).hasNotFailed();
-			assertThat(output.getAll().lines().filter((line) -> line.contains("lombok.config")))
-				.satisfiesExactlyInAnyOrder(
-						(line) -> assertThat(line).contains("Wrong.settings", "'field-settings'", "'field-codes'"),
-						(line) -> assertThat(line).contains("Wrong.forgotten"));
-		});
+	void fieldWithAnotherPrimitiveIsRefused() {
+		this.contextRunner.withBean(Wrong.class)
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("Wrong.settings", "'field-settings'", "'field-codes'"));
+	}
+
+	@Test
+	void emptyFieldIsReported(CapturedOutput output) {
+		this.contextRunner.withBean(Forgetful.class).run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("Forgetful.forgotten", "lombok.config");
 	}
 
 	@Test
@@ -75,9 +77,6 @@ class PrimitiveFieldTests {
 		@Primitive("field-settings")
 		final DistributedMap<String, String> settings;
 
-		@Primitive
-		DistributedMap<String, String> forgotten;
-
 		Wrong(DistributedMap<String, String> codes, DistributedMap<String, String> settings) {
 			this.codes = codes;
 			this.settings = settings;
@@ -86,6 +85,13 @@ class PrimitiveFieldTests {
 		@Locked("proxied")
 		void update() {
 		}
+
+	}
+
+	static class Forgetful {
+
+		@Primitive
+		DistributedMap<String, String> forgotten;
 
 	}
 

@@ -31,6 +31,8 @@ import io.github.atomixspring.spring.lock.HeldLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -38,6 +40,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.transaction.annotation.Transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -49,37 +52,33 @@ import static org.awaitility.Awaitility.await;
 @Tag("full-length")
 class UnreachableMethodsTests {
 
-	private static final String WARNING = " cannot be overridden";
+	private static final String REFUSAL = " cannot be overridden";
 
 	private final ApplicationContextRunner runner = SharedNode.contextRunner()
 		.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class));
 
-	@Test
-	void eachMethodFromAnotherPackageGetsOneWarning(CapturedOutput output) {
-		this.runner.withBean(Inheriting.class).run((context) -> assertThat(context).hasNotFailed());
-		assertThat(List.of("task", "granted", "job"))
-			.allSatisfy((method) -> assertThat(output).containsOnlyOnce("." + method + WARNING));
-		assertThat(output).doesNotContain(".helper");
+	@ParameterizedTest
+	@ValueSource(classes = { Inheriting.class, FinalTask.class, FinalCallback.class, TransactionalTemplate.class })
+	void methodThatWouldMissItsFieldsOrAdviceIsRefused(Class<?> bean) {
+		this.runner.withBean(bean).run((context) -> assertThat(context).getFailure().hasMessageContaining(REFUSAL));
 	}
 
 	@Test
-	void eachFinalMethodGetsOneWarningAndATemplateStillWorks(CapturedOutput output) {
+	void finalTemplateMethodWorks() {
 		this.runner.withBean(Proxied.class).run((context) -> {
 			SharedNode.atomix().taskQueue("final-methods", String.class).submit("tea");
 			await().until(() -> context.getBean(Proxied.class).seen().contains("tea is locked"));
 		});
-		assertThat(List.of("task", "topic", "resync", "granted", "revoked"))
-			.allSatisfy((method) -> assertThat(output).containsOnlyOnce("." + method + WARNING));
 	}
 
 	@Test
-	void callbackOfALazyBeanGetsItsWarningWhenItIsCalled(CapturedOutput output) {
+	void callbackOfALazyBeanIsRefusedWhenItIsCalled(CapturedOutput output) {
 		this.runner.withUserConfiguration(LazyCallback.class)
-			.run((context) -> await().untilAsserted(() -> assertThat(output).contains(".granted" + WARNING)));
+			.run((context) -> await().untilAsserted(() -> assertThat(output).contains(".granted" + REFUSAL)));
 	}
 
 	@Test
-	void methodsThatReachTheirBeanGetNoWarning(CapturedOutput output) {
+	void methodsThatReachTheirBeanAreAccepted() {
 		this.runner.withBean(FinalMethods.class).withBean(LibraryWork.class).run((context) -> {
 			assertThat(AopUtils.isAopProxy(context.getBean(FinalMethods.class))).isFalse();
 			assertThat(AopUtils.isCglibProxy(context.getBean(LibraryWork.class))).isTrue();
@@ -87,7 +86,6 @@ class UnreachableMethodsTests {
 		this.runner.withPropertyValues("spring.aop.proxy-target-class=false")
 			.withBean("exposed", Exposed.class)
 			.run((context) -> assertThat(AopUtils.isJdkDynamicProxy(context.getBean("exposed"))).isTrue());
-		assertThat(output).doesNotContain(WARNING);
 	}
 
 	@Locked("inheriting")
@@ -138,14 +136,48 @@ class UnreachableMethodsTests {
 
 	}
 
-	@Lazy
-	static class LazyCallback {
+	static class WithState {
 
-		@OnLeadershipGranted("lazy-callback")
-		final void granted() {
+		final List<String> seen = new CopyOnWriteArrayList<>();
+
+		@Locked("with-state")
+		void locked() {
 		}
 
-		@Locked("lazy-callback")
+	}
+
+	static class FinalTask extends WithState {
+
+		@TaskListener("final-task")
+		final void task(String task) {
+			this.seen.add(task);
+		}
+
+	}
+
+	static class FinalCallback extends WithState {
+
+		@OnLeadershipGranted("final-callback")
+		final void granted() {
+			this.seen.add("granted");
+		}
+
+	}
+
+	@Lazy
+	static class LazyCallback extends FinalCallback {
+
+	}
+
+	static class TransactionalTemplate {
+
+		@Transactional
+		@TaskListener("transactional-template")
+		final void task(String task) {
+			locked();
+		}
+
+		@Locked("transactional-template")
 		void locked() {
 		}
 

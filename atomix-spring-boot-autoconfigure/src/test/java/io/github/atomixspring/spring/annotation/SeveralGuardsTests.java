@@ -35,8 +35,6 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -44,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests methods with several annotations of one kind.
  */
-@ExtendWith({ SingleMember.class, OutputCaptureExtension.class })
+@ExtendWith({ SingleMember.class })
 class SeveralGuardsTests {
 
 	private final String id = UUID.randomUUID().toString();
@@ -109,12 +107,21 @@ class SeveralGuardsTests {
 	}
 
 	@Test
-	void directAnnotationWinsOverAComposedOneWithTheSameName(CapturedOutput output) {
-		this.runner.withBean(SameName.class).run((context) -> {
-			assertThat(output.getOut().lines()).filteredOn((line) -> line.contains("WARN") && line.contains("SameName"))
-				.hasSize(1);
-			assertThat(permitted(10, (i) -> context.getBean(SameName.class).call())).isEqualTo(5);
-		});
+	void directAnnotationWinsOverAComposedOneWithTheSameName() {
+		this.runner.withBean(SameName.class)
+			.run((context) -> assertThat(permitted(10, (i) -> context.getBean(SameName.class).call())).isEqualTo(5));
+	}
+
+	@Test
+	void twoAnnotationsWithOneNameAreRefused() {
+		this.runner.withBean(Twice.class)
+			.run((context) -> assertThat(context).getFailure().hasMessageContainingAll("Twice.call", "same name"));
+	}
+
+	@Test
+	void twoElectionsAreRefused() {
+		this.runner.withBean(TwoElections.class)
+			.run((context) -> assertThat(context).getFailure().hasMessageContainingAll("TwoElections.call", "[a, b]"));
 	}
 
 	@RateLimited(name = "${id}-#{#p0}", limit = 3, period = "1h")
@@ -176,6 +183,30 @@ class SeveralGuardsTests {
 	@RateLimited(name = "${id}-repeated", limit = 2, period = "1d")
 	static class OnlyRepeated {
 
+		void call() {
+		}
+
+	}
+
+	@LeaderOnly("b")
+	@Retention(RetentionPolicy.RUNTIME)
+	@interface LeaderOfB {
+
+	}
+
+	static class TwoElections {
+
+		@LeaderOnly("a")
+		@LeaderOfB
+		void call() {
+		}
+
+	}
+
+	static class Twice {
+
+		@RateLimited(name = "${id}", limit = 5, period = "1h")
+		@RateLimited(name = "${id}", limit = 3, period = "1h")
 		void call() {
 		}
 

@@ -20,6 +20,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.Locked;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests that {@link JobAnnotations} takes the schedules that Spring takes.
@@ -48,11 +50,10 @@ class JobAnnotationsTests {
 			noDate;
 			oneOfTwo;     job: cron @daily (UTC)
 			noDelay;      job: cron @daily (UTC)
-			once;         job: one run after 500ms
-			neverAgain;   job: one run
+			onceInTheCluster; job: one run after 1s
 			neverAtAll;
 			microseconds; job: fixed rate 1ms
-			mixed;        job: cron @daily (UTC), job~1: one run after 1s, job~3: fixed rate 5s
+			several;      job: cron @daily (UTC), job~1: fixed delay 1s, job~3: fixed rate 5s
 			""")
 	void scheduleIsRead(String name, String expected) {
 		assertThat(read(name))
@@ -76,10 +77,10 @@ class JobAnnotationsTests {
 			mixed;      not after a restart
 			onEvent;    @EventListener
 			""")
-	@ExtendWith(OutputCaptureExtension.class)
-	void formerRunAtEachStartIsAWarning(String name, String warning, CapturedOutput output) {
-		read(name);
-		assertThat(output).containsOnlyOnce(warning).contains("Forms." + name, "@Locked");
+	void methodThatIsMeantToRunAtEachStartIsRefused(String name, String reason) {
+		assertThatExceptionOfType(InvalidAnnotationException.class).isThrownBy(() -> read(name))
+			.withMessageContainingAll("Forms." + name, reason)
+			.satisfies((ex) -> assertThat(ex.getAction()).contains("@Locked"));
 	}
 
 	@ParameterizedTest
@@ -181,6 +182,13 @@ class JobAnnotationsTests {
 		@Scheduled(fixedRate = 5000)
 		@ClusterScheduled("job")
 		void mixed() {
+		}
+
+		@Scheduled(fixedDelay = 1000)
+		@Scheduled(cron = "@daily", zone = "UTC")
+		@Scheduled(fixedRate = 5000)
+		@ClusterScheduled("job")
+		void several() {
 		}
 
 	}

@@ -108,6 +108,21 @@ class JobStateTests {
 	}
 
 	@Test
+	void interruptedRunIsAProblemUntilALaterRunSucceeds() {
+		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, 0);
+		claim(0);
+		assertThat(claim(1)).isNull();
+		assertThat(status(1).failing()).isTrue();
+		assertThat(status(1).problem()).contains("Run 1", "ABANDONED", "runFor");
+		ClaimedRun afterAnOutage = claim(35);
+		assertThat(status(35).problem()).contains("Run 1", "ABANDONED");
+		end(afterAnOutage, JobOutcome.SKIPPED, 36);
+		assertThat(status(36).failing()).isTrue();
+		succeed(claim(40), 41);
+		assertThat(status(41)).extracting(JobStatus::failing, JobStatus::problem).containsExactly(false, null);
+	}
+
+	@Test
 	void lateEndCorrectsTheHistoryAndLeavesTheSuccessorAlone() {
 		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, 0);
 		ClaimedRun cutOff = claim(0);

@@ -288,15 +288,35 @@ class SpringSchedulingTests {
 
 	@ParameterizedTest
 	@CsvSource({ "+01:23, '', true", "+01:23, UTC, false", ", '', false" })
-	void cronWithoutAZoneWarnsOfAClockInAnotherZone(ZoneId clock, String zone, boolean warns, CapturedOutput output) {
+	void cronWithoutAZoneIsRefusedWithAClockInAnotherZone(ZoneId clock, String zone, boolean refused) {
 		ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
 		scheduler.setClock(Clock.system((clock != null) ? clock : ZoneId.systemDefault().normalized()));
 		this.runner.withBean(ThreadPoolTaskScheduler.class, () -> scheduler)
 			.withPropertyValues("zone=" + zone)
 			.withUserConfiguration(LeapDay.class)
-			.run((context) -> assertThat(context.getBean(ClusterJobs.class).job(this.name).schedule())
-				.contains(zone.isEmpty() ? ZoneId.systemDefault().getId() : zone));
-		assertThat(output.getAll().contains("zone = \"")).isEqualTo(warns);
+			.run((context) -> {
+				if (refused) {
+					assertThat(context).getFailure().hasMessageContainingAll("LeapDay.run", "+01:23");
+				}
+				else {
+					assertThat(context.getBean(ClusterJobs.class).job(this.name).schedule())
+						.contains(zone.isEmpty() ? ZoneId.systemDefault().getId() : zone);
+				}
+			});
+	}
+
+	@Test
+	void schedulerThatDoesNotExistIsRefused() {
+		this.runner.withBean(ObservationRegistry.class, ObservationRegistry::create)
+			.withPropertyValues("scheduler=absent")
+			.withUserConfiguration(Failing.class)
+			.run((context) -> assertThat(context).getFailure().hasMessageContainingAll("Failing.run", "'absent'"));
+	}
+
+	@Test
+	void overridingMethodThatRepeatsOnlyOurAnnotationIsRefused() {
+		this.runner.withUserConfiguration(HalfOverriding.class)
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("HalfOverriding.run never runs"));
 	}
 
 	@Test
@@ -431,10 +451,18 @@ class SpringSchedulingTests {
 
 	}
 
+	static class HalfOverriding extends Daily {
+
+		@Override
+		@ClusterScheduled("${job}")
+		void run() {
+		}
+
+	}
+
 	record Once(Calls calls) {
 
-		@Scheduled(initialDelay = 0)
-		@ClusterScheduled("${job}")
+		@ClusterScheduled(name = "${job}", initialDelay = "0")
 		void run() {
 			this.calls.add("");
 		}
@@ -449,7 +477,7 @@ class SpringSchedulingTests {
 		Calls calls;
 
 		@Scheduled(fixedRateString = "1d")
-		@Scheduled(initialDelay = 0)
+		@Scheduled(fixedDelayString = "1d")
 		@ClusterScheduled("${job}")
 		Future<Void> run() {
 			this.calls.add("");

@@ -53,8 +53,6 @@ public abstract class LeadershipListenerMethod implements LeadershipListener, Be
 
 	private final boolean revocation;
 
-	private volatile boolean warned;
-
 	private LeadershipListenerMethod(Supplier<Object> bean, Method method, Class<? extends Annotation> annotation) {
 		this.bean = bean;
 		this.method = method;
@@ -104,12 +102,12 @@ public abstract class LeadershipListenerMethod implements LeadershipListener, Be
 	}
 
 	/**
-	 * Warns once if the bean has a proxy that cannot override the method.
+	 * Refuses the method if its bean has a proxy that cannot override it.
 	 * @param receiver the class of the bean, which lacks the proxy until a lazy bean is
 	 * created
 	 */
 	public void checkProxy(@Nullable Class<?> receiver) {
-		this.warned = this.warned || ProxyMethods.warnIfUnreachable(this.place, this.method, receiver);
+		ProxyMethods.requireReachable(this.place, this.method, receiver);
 	}
 
 	void invoke(Leadership leadership) {

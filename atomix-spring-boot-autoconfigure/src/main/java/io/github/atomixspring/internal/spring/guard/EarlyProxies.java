@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import io.github.atomixspring.internal.spring.ProxyMethods;
-import org.apache.commons.logging.LogFactory;
+import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -75,10 +75,10 @@ public final class EarlyProxies {
 		}
 		boolean exposed = ClassUtils.hasMethod(proxy.getClass(), method);
 		if (!exposed && ProxyMethods.isOverridable(method, method.getDeclaringClass())) {
-			LogFactory.getLog(EarlyProxies.class)
-				.warn("The method " + ClassUtils.getQualifiedMethodName(method) + " runs without transactions and "
-						+ "other advice, because the proxy of its bean does not expose it. Declare the method in an "
-						+ "interface of the bean, or set spring.aop.proxy-target-class=true");
+			throw new InvalidAnnotationException(
+					"The method " + ClassUtils.getQualifiedMethodName(method) + " would run without transactions and "
+							+ "other advice, because the proxy of its bean does not expose it",
+					"Declare the method in an interface of the bean, or set spring.aop.proxy-target-class=true");
 		}
 		return exposed;
 	}

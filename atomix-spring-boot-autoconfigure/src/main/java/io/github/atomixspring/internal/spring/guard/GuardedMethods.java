@@ -56,8 +56,6 @@ public final class GuardedMethods<A extends Annotation> {
 	/** The attributes that tell which lock, election or limit an annotation means. */
 	private static final List<String> IDENTITY = List.of("lock", "election", "name", "period");
 
-	private final Warnings warnings = new Warnings(GuardedMethods.class);
-
 	private final Class<A> annotationType;
 
 	private final Function<A, Otherwise> otherwise;
@@ -112,16 +110,18 @@ public final class GuardedMethods<A extends Annotation> {
 	}
 
 	private List<A> annotations(AnnotatedElement element) {
-		Map<Object, A> distinct = new LinkedHashMap<>();
+		Map<Object, MergedAnnotation<A>> distinct = new LinkedHashMap<>();
 		for (MergedAnnotation<A> merged : PresentAnnotations.nearest(element, this.annotationType)) {
-			A annotation = merged.synthesize();
-			A first = distinct.putIfAbsent(IDENTITY.stream().map(merged::getValue).toList(), annotation);
-			if (first != null && !first.equals(annotation)) {
-				this.warnings.once("Two annotations on " + element + " have the same name, so only " + first
-						+ " applies. Remove " + annotation + ", or give it another name");
+			MergedAnnotation<A> first = distinct.putIfAbsent(IDENTITY.stream().map(merged::getValue).toList(), merged);
+			// As elsewhere in Spring, a direct annotation overrides a composed one.
+			if (first != null && first.getDistance() == merged.getDistance()
+					&& !first.synthesize().equals(merged.synthesize())) {
+				throw new InvalidAnnotationException("Two annotations on " + element + " have the same name, so only "
+						+ first.synthesize() + " would apply",
+						"Remove " + merged.synthesize() + ", or give it another name");
 			}
 		}
-		return List.copyOf(distinct.values());
+		return distinct.values().stream().map(MergedAnnotation::synthesize).toList();
 	}
 
 	private GuardedMethod<A> guard(Method method, A annotation) {
@@ -135,13 +135,10 @@ public final class GuardedMethods<A extends Annotation> {
 		if (declared == void.class || SkippedResult.of(declared) != null) {
 			return guarded;
 		}
-		// The caller would unbox null, and fail without being told why.
-		boolean unboxed = ClassUtils.isPrimitiveOrWrapper(declared);
-		this.warnings.once(guarded.describe()
-				+ " has no value for a skipped call: Kotlin does not allow null as its result, so a skipped call "
-				+ ((unboxed) ? "throws as with otherwise = THROW" : "can end in a NullPointerException")
-				+ ". Add '?' to the return type, or use otherwise = THROW");
-		return (unboxed) ? new GuardedMethod<>(method, annotation, Otherwise.THROW, this.permitType) : guarded;
+		throw new InvalidAnnotationException(
+				guarded.describe()
+						+ " has no value for a skipped call, because Kotlin does not allow null as its result",
+				"Add '?' to the return type, or use otherwise = THROW");
 	}
 
 	/**

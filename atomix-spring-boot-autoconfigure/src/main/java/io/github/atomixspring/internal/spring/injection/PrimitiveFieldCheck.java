@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.primitive.DistributedPrimitive;
+import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.Primitive;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -35,13 +36,17 @@ import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Warns of a field with {@link Primitive @Primitive} that does not hold the primitive
- * that it names. Spring ignores the annotation unless it injects that very field, and
+ * Refuses a field with {@link Primitive @Primitive} that holds another primitive than the
+ * one that it names. Spring ignores the annotation unless it injects that very field, and
  * gives a constructor any bean of the right type.
  */
 final class PrimitiveFieldCheck implements BeanPostProcessor {
 
 	private static final Log logger = LogFactory.getLog(PrimitiveFieldCheck.class);
+
+	private static final String REMEDY = "Put @Primitive on the parameter of the constructor, or add @Autowired to the "
+			+ "field. If Lombok generates the constructor, add this line to lombok.config: "
+			+ "lombok.copyableAnnotations += " + Primitive.class.getName();
 
 	private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
 
@@ -62,6 +67,10 @@ final class PrimitiveFieldCheck implements BeanPostProcessor {
 				ReflectionUtils.doWithFields(bean.getClass(), (field) -> check(bean, field),
 						(field) -> field.getDeclaredAnnotations().length > 0);
 			}
+			catch (InvalidAnnotationException ex) {
+				this.checked.remove(bean.getClass());
+				throw ex;
+			}
 			catch (RuntimeException | LinkageError ex) {
 				logger.debug("The fields of the bean '" + beanName + "' cannot be checked for @Primitive", ex);
 			}
@@ -81,11 +90,12 @@ final class PrimitiveFieldCheck implements BeanPostProcessor {
 			descriptor.increaseNestingLevel();
 		}
 		if (value == null) {
-			warn(point, "no primitive");
+			// The fields of a mock are empty too, and a use of this one fails at once.
+			logger.warn(describe(point, "no primitive") + ". " + REMEDY);
 		}
 		else if (value instanceof DistributedPrimitive primitive && isReal(primitive)
 				&& !isReplacement(primitive, descriptor) && !this.injection.name(point).equals(primitive.name())) {
-			warn(point, "the primitive '" + primitive.name() + "'");
+			throw new InvalidAnnotationException(describe(point, "the primitive '" + primitive.name() + "'"), REMEDY);
 		}
 	}
 
@@ -104,12 +114,8 @@ final class PrimitiveFieldCheck implements BeanPostProcessor {
 		return name != null && this.beanFactory.getBean(name) == primitive;
 	}
 
-	private static void warn(PrimitiveInjectionPoint point, String content) {
-		logger
-			.warn("@Primitive on " + point.describe() + " names '" + point.name() + "', but the field holds " + content
-					+ ". Put @Primitive on the parameter of the constructor, or add @Autowired to the field. If Lombok "
-					+ "generates the constructor, add this line to lombok.config: lombok.copyableAnnotations += "
-					+ Primitive.class.getName());
+	private static String describe(PrimitiveInjectionPoint point, String content) {
+		return "@Primitive on " + point.describe() + " names '" + point.name() + "', but the field holds " + content;
 	}
 
 }

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -82,8 +83,8 @@ public final class LockedEntities {
 		this.units = beans;
 		if (this.enabled && beans instanceof ConfigurableListableBeanFactory listable) {
 			Object bean = listable.getSingleton(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME);
-			BoundEntityManager.keepSnapshots(listable, bean instanceof Environment environment
-					&& environment.getProperty(DEEP_SNAPSHOTS, Boolean.class, false));
+			BoundEntityManager.keepSnapshots(listable, !(bean instanceof Environment environment)
+					|| Binder.get(environment).bind(DEEP_SNAPSHOTS, Boolean.class).orElse(true));
 		}
 	}
 

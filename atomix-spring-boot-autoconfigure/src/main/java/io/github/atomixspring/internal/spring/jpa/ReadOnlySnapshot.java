@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * The attributes with which a read-only entity was loaded. Hibernate keeps none, so a
  * change of the application would look like a write of another holder.
  * <p>
- * Every read-only query pays for this, so mutable values are only copied on request.
+ * Mutable values are copied, as Hibernate does for an entity that is not read-only,
+ * unless the application has chosen to save that memory.
  */
 final class ReadOnlySnapshot implements EntityEntryExtraState {
 

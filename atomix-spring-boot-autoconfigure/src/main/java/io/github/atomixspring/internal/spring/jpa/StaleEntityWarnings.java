@@ -80,7 +80,7 @@ final class StaleEntityWarnings {
 	void shallowSnapshot(String attribute) {
 		warn(Kind.SHALLOW, "replaces " + attribute + " of a read-only JPA entity, since it differs from the database. "
 				+ "If your code has changed the content of that object before the lock, the change is undone. To keep "
-				+ "such changes, assign a new object, or set " + LockedEntities.DEEP_SNAPSHOTS + "=true");
+				+ "such changes, assign a new object, or remove " + LockedEntities.DEEP_SNAPSHOTS + "=false");
 	}
 
 	private void warn(Kind kind, String message) {

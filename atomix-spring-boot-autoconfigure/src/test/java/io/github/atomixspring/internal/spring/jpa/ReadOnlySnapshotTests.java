@@ -53,9 +53,9 @@ class ReadOnlySnapshotTests {
 	}
 
 	@Test
-	void queryCopiesNoValue() {
+	void queryCopiesNoValueWithoutDeepSnapshots() {
 		TextConverter.calls.set(0);
-		load(new MockEnvironment());
+		load(withoutDeepSnapshots());
 		assertThat(TextConverter.calls).hasValue(1);
 	}
 
@@ -71,8 +71,8 @@ class ReadOnlySnapshotTests {
 	}
 
 	@Test
-	void changeInsideAValueIsUndoneWithAWarning(CapturedOutput output) {
-		Letter letter = load(new MockEnvironment());
+	void changeInsideAValueIsUndoneWithAWarningWithoutDeepSnapshots(CapturedOutput output) {
+		Letter letter = load(withoutDeepSnapshots());
 		letter.text.append(" and mine");
 		this.request.lock();
 		assertThat(letter.text).hasToString("stored");
@@ -80,14 +80,18 @@ class ReadOnlySnapshotTests {
 	}
 
 	@Test
-	void changeInsideAValueIsKeptWithDeepSnapshots(CapturedOutput output) {
-		Letter letter = load(new MockEnvironment().withProperty("atomix.jpa.deep-snapshots", "true"));
+	void changeInsideAValueIsKept(CapturedOutput output) {
+		Letter letter = load(new MockEnvironment());
 		letter.text.append(" and mine");
 		this.request.otherHolder.update("UPDATE letter SET pages = 2");
 		this.request.lock();
 		assertThat(letter.text).hasToString("stored and mine");
 		assertThat(letter.pages).isEqualTo(2);
 		assertThat(output).doesNotContain("JPA entit");
+	}
+
+	private static MockEnvironment withoutDeepSnapshots() {
+		return new MockEnvironment().withProperty("atomix.jpa.deep-snapshots", "false");
 	}
 
 	private Letter load(MockEnvironment environment) {

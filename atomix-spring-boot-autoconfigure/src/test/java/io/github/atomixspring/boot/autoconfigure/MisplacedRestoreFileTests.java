@@ -23,43 +23,40 @@ import java.nio.file.Path;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that an instance which cannot restore {@code atomix.restore} says so.
+ * Tests that an instance which cannot restore {@code atomix.restore} does not start.
  */
-@ExtendWith(OutputCaptureExtension.class)
-class IgnoredRestoreFileTests {
+class MisplacedRestoreFileTests {
 
 	@TempDir
 	private Path directory;
 
 	@Test
-	void client(CapturedOutput output) throws IOException {
-		assertWarns(new ApplicationContextRunner().withPropertyValues("atomix.mode=client",
-				"atomix.cluster.members=n1=127.0.0.1:" + FreePorts.find()), output);
+	void client() throws IOException {
+		assertRefuses(new ApplicationContextRunner().withPropertyValues("atomix.mode=client",
+				"atomix.cluster.members=n1=127.0.0.1:" + FreePorts.find()));
 	}
 
 	@Test
-	void instanceWithARegistry(CapturedOutput output) throws IOException {
-		assertWarns(new ApplicationContextRunner().withBean(MemoryRegistry.class)
-			.withPropertyValues("atomix.registry.host=127.0.0.1"), output);
+	void instanceWithARegistry() throws IOException {
+		assertRefuses(new ApplicationContextRunner().withBean(MemoryRegistry.class)
+			.withPropertyValues("atomix.registry.host=127.0.0.1"));
 	}
 
-	private void assertWarns(ApplicationContextRunner runner, CapturedOutput output) throws IOException {
+	private void assertRefuses(ApplicationContextRunner runner) throws IOException {
 		Path file = Files.createFile(this.directory.resolve("atomix.restore"));
 		runner.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
 			.withPropertyValues("atomix.storage.directory=" + this.directory)
-			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).containsOnlyOnce(file + " is not restored");
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining(file + " cannot be restored"));
 		assertThat(file).exists();
 	}
 
