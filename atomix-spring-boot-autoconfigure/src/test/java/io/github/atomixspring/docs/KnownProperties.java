@@ -66,7 +66,9 @@ final class KnownProperties {
 			for (URL url : Collections.list(loader.getResources("META-INF/spring-configuration-metadata.json"))) {
 				try (InputStream stream = url.openStream()) {
 					for (JsonNode property : mapper.readTree(stream).path("properties")) {
-						types.put(property.path("name").asString(), property.path("type").asString(""));
+						if (!property.at("/deprecation/level").asString("").equals("error")) {
+							types.put(property.path("name").asString(), property.path("type").asString(""));
+						}
 					}
 				}
 			}

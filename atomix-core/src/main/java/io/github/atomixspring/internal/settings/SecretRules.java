@@ -48,8 +48,8 @@ public record SecretRules(SettingRules.Violation violation) {
 
 	private static final String PREVIOUS = "atomix.security.previous-secret";
 
-	private static final String REFERENCE = "looks like a path, a URL or a template. Atomix does not resolve it, but "
-			+ "uses the text itself as a secret, and whoever guesses it can read and change all data";
+	private static final String REFERENCE = "it looks like a path, a URL or a template, which Atomix does not resolve. "
+			+ "Whoever guesses that text can read and change all data";
 
 	private static final int MIN_LENGTH = 32;
 
@@ -84,6 +84,12 @@ public record SecretRules(SettingRules.Violation violation) {
 		if (secret != null) {
 			secrets.add(checkOne(SECRET, secret.strip(),
 					"Create a random secret with " + COMMAND + ", and give the same one to all members and clients"));
+			if (isReference(secret.strip())) {
+				throw this.violation.of(SECRET, HIDDEN, REFERENCE, "Create a random secret with " + COMMAND
+						+ ". To read it from a file in Spring Boot, name the file " + SECRET + ", and import its "
+						+ "directory with spring.config.import=configtree:. If the cluster is running, keep the present "
+						+ "value in " + PREVIOUS + " for one rolling update");
+			}
 		}
 		if (previous != null && !previous.isBlank()) {
 			if (secret == null) {
@@ -110,19 +116,13 @@ public record SecretRules(SettingRules.Violation violation) {
 	}
 
 	/**
-	 * Warns of a text that only says where a secret is. All nodes have the same one, so
-	 * nothing else would show that it can be guessed. It is not refused, because a
-	 * running cluster may depend on it.
+	 * Warns of a previous secret that can be guessed. It is accepted, because a running
+	 * cluster needs it to move to a random one.
 	 * @param secrets what {@link #check} has returned
 	 */
 	public static void warnOfReferences(List<String> secrets) {
-		if (isReference(secrets.get(0))) {
-			logger.warn("'{}' {}. Create a random secret with {}. To read it from a file in Spring Boot, import its "
-					+ "directory with spring.config.import=configtree:. If the cluster is running, keep the present "
-					+ "value in '{}' for one rolling update", SECRET, REFERENCE, COMMAND, PREVIOUS);
-		}
 		if (secrets.size() > 1 && isReference(secrets.get(1))) {
-			logger.warn("'{}' {}. Remove it as soon as all members and clients have the new secret", PREVIOUS,
+			logger.warn("'{}': {}. Remove it as soon as all members and clients have the new secret", PREVIOUS,
 					REFERENCE);
 		}
 	}

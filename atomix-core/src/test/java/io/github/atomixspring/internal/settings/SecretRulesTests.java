@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Tests for {@link SecretRules}.
@@ -52,17 +53,18 @@ class SecretRulesTests {
 			"{{ vault_atomix_cluster_secret }}", "$PRODUCTION_ATOMIX_CLUSTER_SECRET",
 			"%PRODUCTION_ATOMIX_CLUSTER_SECRET%", "<the output of openssl rand -base64 32>",
 			"@production.atomix.cluster.secret@", "#{production-atomix-cluster-secret}" })
-	void referenceGetsAWarningThatDoesNotShowIt(String text) {
-		build(text, null);
+	void referenceIsOnlyAcceptedAsThePreviousSecret(String text) {
+		assertThatRuntimeException().isThrownBy(() -> build(text, null))
+			.withMessageContainingAll("secret", "looks like a path", "previous")
+			.withMessageNotContaining(text.strip());
 		build(RANDOM, text);
 		assertThat(this.log.messages())
-			.satisfiesExactly((message) -> assertThat(message).contains("'atomix.security.secret'"),
-					(message) -> assertThat(message).contains("'atomix.security.previous-secret'"))
+			.satisfiesExactly((message) -> assertThat(message).contains("'atomix.security.previous-secret'"))
 			.noneMatch((message) -> message.contains(text.strip()));
 	}
 
 	@Test
-	void randomSecretGetsNone() {
+	void randomSecretIsAccepted() {
 		Random random = new Random(1);
 		for (int i = 0; i < 5000; i++) {
 			byte[] bytes = new byte[(i % 2 == 0) ? 24 : 32];
@@ -71,12 +73,13 @@ class SecretRulesTests {
 			String printable = random.ints(32, '!', '~' + 1)
 				.mapToObj(Character::toString)
 				.collect(Collectors.joining());
-			SecretRules.warnOfReferences(List.of(base64, "/" + base64.substring(1)));
-			SecretRules.warnOfReferences(
-					List.of(Base64.getUrlEncoder().encodeToString(bytes), HexFormat.of().formatHex(bytes)));
-			SecretRules.warnOfReferences(List.of(printable));
+			for (String secret : List.of(base64, "/" + base64.substring(1), printable,
+					Base64.getUrlEncoder().encodeToString(bytes), HexFormat.of().formatHex(bytes))) {
+				if (!secret.contains("${") && !secret.startsWith("$(")) {
+					assertThat(SecretRules.BUILDER.check(secret, null)).containsExactly(secret);
+				}
+			}
 		}
-		assertThat(this.log.messages()).isEmpty();
 	}
 
 	private static void build(String secret, @Nullable String previous) {

@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure;
 import java.time.Duration;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
 import io.github.atomixspring.internal.spring.ShutdownTimeouts;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
@@ -33,7 +34,6 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.LazyInitializationExcludeFilter;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -93,7 +93,7 @@ class ListenerConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	@ConditionalOnBooleanProperty(name = "atomix.cluster-events.enabled", matchIfMissing = true)
+	@ConditionalOnSwitch(value = "atomix.cluster-events.enabled", matchIfMissing = true)
 	ClusterEvents atomixClusterEvents(ObjectProvider<Atomix> atomix, AtomixProperties properties,
 			ConfigurableApplicationContext context, MessageListeners listeners) {
 		String topic = properties.getClusterEvents().getTopic();

@@ -134,7 +134,7 @@ record NodeSettings(String id, List<Member> members) {
 			throw new InvalidConfigurationException("atomix.session.timeout",
 					SettingRules.describe(session.getTimeout()),
 					"the session timeout must be at least " + SettingRules.describe(MIN_SESSION_TIMEOUT),
-					"Use a longer time; a number without unit is in milliseconds, so write 5s for five seconds");
+					"Use a longer time, such as 5s");
 		}
 		AtomixProperties.Raft raft = properties.getRaft();
 		RULES.checkTimeouts(session.getTimeout(), raft.getElectionTimeout());

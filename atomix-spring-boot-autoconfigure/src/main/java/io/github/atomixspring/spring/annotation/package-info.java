@@ -40,7 +40,7 @@
  * {@code @RateLimited} only counts calls, so it accepts these results.
  * <li>An expression sees the names of the parameters in the bean's class. The startup
  * fails if an interface with the annotation uses such a name for another parameter.
- * <li>A duration without a unit means milliseconds, and logs a warning at startup.
+ * <li>A duration other than zero needs a unit, or the startup fails.
  * <li>Expressions in names also see beans and the environment, as in
  * <code>"reports-#{environment['spring.application.name']}"</code>.
  * <li>On a class, an annotation applies to all methods that are neither private nor

@@ -25,6 +25,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.Switches;
 import io.github.atomixspring.internal.spring.TaskAttemptObserver;
 import io.github.atomixspring.internal.spring.work.WorkTransactionsRegistrar;
 import io.github.atomixspring.spring.fencing.ForeignTokens;
@@ -65,12 +66,12 @@ record TaskContext(Scheduler scheduler, TaskObservation.@Nullable Factory observ
 			.<TaskDecorator>map((decorator) -> new LenientDecorator(decorator, problems))
 			.toList();
 		boolean fenced = beans.getBeanProvider(ForeignTokens.class).stream().findAny().isPresent()
-				&& environment.getProperty("atomix.fencing.task-listeners", Boolean.class, true);
+				&& Switches.isOn(environment, "atomix.fencing.task-listeners", true);
 		return new TaskContext((node != null) ? Schedulers.of(node) : Schedulers.fallback(),
 				OBSERVATIONS_PRESENT ? TaskObservation.factory(beans) : null,
 				decorators.isEmpty() ? null : new CompositeTaskDecorator(decorators),
 				beans.getBeanProvider(TaskAttemptObserver.class).getIfUnique(), problems, fenced,
-				environment.getProperty("atomix.listeners.advice-settles-tasks", Boolean.class, false),
+				Switches.isOn(environment, "atomix.listeners.advice-settles-tasks", false),
 				fenced ? beans.getBeanProvider(WorkTransactionsRegistrar.class).getIfUnique() : null);
 	}
 

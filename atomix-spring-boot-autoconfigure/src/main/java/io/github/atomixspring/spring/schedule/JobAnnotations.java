@@ -26,7 +26,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.spring.DurationAttributes;
+import io.github.atomixspring.internal.spring.diagnostics.DurationAttributes;
+import io.github.atomixspring.internal.spring.diagnostics.Placeholders;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -267,9 +268,9 @@ final class JobAnnotations {
 		return (delay != null && !delay.isNegative()) ? delay : null;
 	}
 
-	// Rates and delays get no warning, since milliseconds are usual for them in Spring.
+	// Rates and delays need no unit, since milliseconds are usual for them in Spring.
 	private Duration positive(String attribute, String text) {
-		DurationAttributes.checkUnit(this.method.toString(), attribute, text, logger::warn);
+		DurationAttributes.checkUnit(this.method.toString(), attribute, text);
 		return positive(attribute, text, TimeUnit.MILLISECONDS);
 	}
 
@@ -293,7 +294,7 @@ final class JobAnnotations {
 
 	private String resolve(String text) {
 		try {
-			return Objects.requireNonNullElse(this.resolver.resolveStringValue(text), "").trim();
+			return Objects.requireNonNullElse(Placeholders.resolve(this.resolver, text), "").trim();
 		}
 		catch (IllegalArgumentException | BeansException ex) {
 			throw new InvalidAnnotationException(

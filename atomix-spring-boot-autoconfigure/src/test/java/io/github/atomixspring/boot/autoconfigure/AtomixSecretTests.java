@@ -110,12 +110,6 @@ class AtomixSecretTests {
 		assertThat(output).doesNotContain("looks like");
 	}
 
-	@Test
-	void pathInPlaceOfTheSecretGetsOneWarning(CapturedOutput output) {
-		run(this.members, "atomix.mode=client", "atomix.security.secret=/run/secrets/" + VALUE).close();
-		assertThat(output).containsOnlyOnce("'atomix.security.secret' looks like a path");
-	}
-
 	private void assertRefused(String setting, String advice) {
 		try (ConfigurableApplicationContext client = run(this.members, "atomix.mode=client",
 				"atomix.session.operation-timeout=200ms", setting)) {
@@ -140,6 +134,7 @@ class AtomixSecretTests {
 			"atomix.security.secret=" + PRIVATE + "-0123456789abcde | openssl rand",
 			"atomix.security.secret=${A_VARIABLE_WITH_A_LONG_NAME_THAT_IS_NOT_SET} | placeholder",
 			"atomix.security.secret=$(A_VARIABLE_WITH_A_LONG_NAME_THAT_IS_NOT_SET) | placeholder",
+			"atomix.security.secret=/run/secrets/" + VALUE + " | previous-secret for one rolling update",
 			"atomix.security.previous-secret=" + VALUE + " | Set atomix.security.secret",
 			SECRET + " atomix.security.previous-secret=" + PRIVATE + " | 32 characters",
 			SECRET + " atomix.security.previous-secret=${NOT_SET} | placeholder",

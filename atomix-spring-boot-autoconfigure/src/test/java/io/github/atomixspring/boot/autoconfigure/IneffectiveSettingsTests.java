@@ -47,8 +47,6 @@ class IneffectiveSettingsTests {
 	@ParameterizedTest
 	@CsvSource({ "cache.time-to-live=1h, atomix.cache.enabled=true",
 			"cache.local.topic=shop, atomix.cache.local.enabled=true", "cache.enabled=true, @EnableCaching",
-			"cache.caches.user:roles.time-to-live=1h, atomix.cache.caches[user:roles]",
-			"maps.user:roles.value-type=java.lang.String, atomix.maps[user:roles]",
 			"maps.access-tokens.value-type=java.lang.String, atomix.maps.accessTokens" })
 	void warningSaysWhatToType(String setting, String advice, CapturedOutput output) {
 		run(setting);
@@ -62,17 +60,29 @@ class IneffectiveSettingsTests {
 		assertThat(output).doesNotContain("MisspelledProperties", "SettingNames");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "cache.caches.user:roles.time-to-live=1h, atomix.cache.caches[user:roles]",
+			"maps.user:roles.value-type=java.lang.String, atomix.maps[user:roles]" })
+	void nameThatSpringBootWouldShortenIsRefused(String setting, String advice) {
+		with(setting).run((context) -> assertThat(context).getFailure()
+			.isInstanceOfSatisfying(InvalidConfigurationException.class,
+					(failure) -> assertThat(failure.getAction()).contains(advice, ".userroles")));
+	}
+
 	private void run(String... settings) {
+		with(settings).run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	private ApplicationContextRunner with(String... settings) {
 		Map<String, Object> values = new HashMap<>();
 		Stream.of(settings)
 			.map((setting) -> setting.split("="))
 			.forEach((pair) -> values.put("atomix." + pair[0], pair[1]));
-		this.runner
+		return this.runner
 			.withInitializer((context) -> context.getEnvironment()
 				.getPropertySources()
 				.addFirst(new MapPropertySource("settings", values)))
-			.withUserConfiguration(Logins.class)
-			.run((context) -> assertThat(context).hasNotFailed());
+			.withUserConfiguration(Logins.class);
 	}
 
 	record Logins(@Primitive("accessTokens") DistributedMap<String, String> tokens) {

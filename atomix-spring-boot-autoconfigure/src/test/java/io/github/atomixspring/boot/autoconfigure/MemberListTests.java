@@ -23,7 +23,6 @@ import java.util.Map;
 
 import io.github.atomixspring.cluster.Member;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,8 +34,6 @@ import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.PropertySourceLoader;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -103,16 +100,15 @@ class MemberListTests {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void mapGetsTheRightForm(CapturedOutput output) {
+	void mapGetsTheRightForm() {
 		ApplicationContextRunner runner = TestAtomix.create().contextRunner();
-		runner.withPropertyValues("atomix.cluster.members.a=localhost:1")
-			.run((context) -> assertThat(context).getFailure()
+		String map = "atomix.cluster.members.a=localhost:1";
+		for (ApplicationContextRunner with : List.of(runner.withPropertyValues(map),
+				runner.withSystemProperties(map))) {
+			with.run((context) -> assertThat(context).getFailure()
 				.isInstanceOfSatisfying(InvalidConfigurationException.class,
 						(failure) -> assertThat(failure.getAction()).contains("a=10.0.0.1:5679")));
-		runner.withSystemProperties("atomix.cluster.members.b=localhost:1").run((context) -> {
-		});
-		assertThat(output).containsSubsequence("'atomix.cluster.members.b' has no effect", "a=10.0.0.1:5679");
+		}
 	}
 
 	private static List<Member> read(PropertySourceLoader loader, String text) throws IOException {

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -64,12 +65,11 @@ class OptionVariablesTests {
 	}
 
 	@Test
-	void variableThatCannotReachANameInBracketsGetsAWarning(CapturedOutput output) {
+	void variableThatCannotReachANameInBracketsIsRefused() {
 		runner("ATOMIX_SEMAPHORES_PDFPRINTERS_PERMITS", "9")
 			.withPropertyValues("atomix.semaphores[pdf/printers].permits=3")
-			.run((context) -> assertThat(context.getBeanNamesForType(DistributedSemaphore.class))
-				.containsExactly("pdf/printers"));
-		assertThat(output).contains("'ATOMIX_SEMAPHORES_PDFPRINTERS_PERMITS' has no effect");
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContaining("'ATOMIX_SEMAPHORES_PDFPRINTERS_PERMITS'"));
 	}
 
 	@Test
@@ -80,14 +80,16 @@ class OptionVariablesTests {
 	}
 
 	@Test
-	void everyKindWarnsOfAVariableWithoutEffect(CapturedOutput output) {
+	void everyKindRefusesAVariableWithoutEffect() {
 		Map<String, Object> variables = Stream
 			.concat(PrimitiveKinds.ALL.stream().map(PrimitiveKind::group), Stream.of("cache_caches"))
 			.map((group) -> "ATOMIX_" + group.replace("-", "").toUpperCase(Locale.ROOT))
 			.flatMap((group) -> Stream.of(group + "_CODES_COLOR", group + "_LOGIN_CODES_NAME"))
 			.collect(Collectors.toMap((variable) -> variable, (variable) -> "x"));
-		runner(variables).run((context) -> assertThat(context).hasNotFailed());
-		variables.keySet().forEach((variable) -> assertThat(output).contains("'" + variable + "' has no effect"));
+		runner(variables).run((context) -> assertThat(context).getFailure()
+			.cause()
+			.isInstanceOfSatisfying(UnboundConfigurationPropertiesException.class,
+					(cause) -> assertThat(cause.getUnboundProperties()).hasSize(variables.size())));
 	}
 
 	@ParameterizedTest
@@ -95,11 +97,12 @@ class OptionVariablesTests {
 			"ATOMIX_MAPS_LOGINCODES_TTL, ATOMIX_MAPS_LOGINCODES_TIMETOLIVE",
 			"ATOMIX_MAPS_LOGIN_CODES_TIME_TO_LVIE, ATOMIX_MAPS_LOGINCODES_TIMETOLIVE",
 			"ATOMIX_MAPS_GIFT_CARDS_TIME_TO_LIVE, under 'atomix.maps'", "ATOMIX_CLUSTER_MEMBERS_A, a=10.0.0.1:5679" })
-	void warningSaysWhatToWrite(String variable, String advice, CapturedOutput output) {
+	void refusalSaysWhatToWrite(String variable, String advice) {
 		runner(variable, "1s").withPropertyValues("atomix.maps.login-codes.value-type=java.lang.String")
-			.run((context) -> {
-			});
-		assertThat(output).containsSubsequence("'" + variable + "' has no effect", advice);
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContaining(variable)
+				.isInstanceOfSatisfying(InvalidConfigurationException.class,
+						(failure) -> assertThat(failure.getAction()).contains(advice)));
 	}
 
 	@Test

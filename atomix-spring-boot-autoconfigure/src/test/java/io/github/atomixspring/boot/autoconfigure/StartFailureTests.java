@@ -193,7 +193,7 @@ class StartFailureTests {
 
 	@Test
 	void timeoutWithoutUnit() {
-		assertFails("--atomix.session.timeout=5").contains("'atomix.session.timeout' is '5ms'").contains("write 5s");
+		assertFails("--atomix.session.timeout=5").contains("'atomix.session.timeout' is '5'").contains("Write '5s'");
 	}
 
 	@Test

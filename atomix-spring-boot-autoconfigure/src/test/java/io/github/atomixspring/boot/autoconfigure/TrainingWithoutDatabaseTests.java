@@ -118,8 +118,7 @@ class TrainingWithoutDatabaseTests {
 
 	@ParameterizedTest
 	@CsvSource({ "replica, false", "client, true" })
-	@ExtendWith(OutputCaptureExtension.class)
-	void everyPropertyThatChoosesNoBeanMayBeUnresolved(String mode, boolean localCaches, CapturedOutput output) {
+	void everyPropertyThatChoosesNoBeanMayBeUnresolved(String mode, boolean localCaches) {
 		List<String> entries = List.of("atomix.maps.codes.value-type=java.lang.String",
 				"atomix.cache.caches.prices.value-type=java.lang.String", "atomix.semaphores.printers.permits=1",
 				"atomix.locks.jobs.name=jobs");
@@ -149,7 +148,6 @@ class TrainingWithoutDatabaseTests {
 				.hasBean("jobs")
 				.hasBean("atomixExactlyOnceMethods")
 				.hasBean((localCaches) ? "atomixCoherentCacheManager" : "atomixCacheManager"));
-		assertThat(output).doesNotContain("is used literally");
 	}
 
 	@Test

@@ -110,11 +110,12 @@ class LimitAnnotationsTests {
 	}
 
 	@Test
-	void mistakesThatUsedToStartAreWarnedOf(CapturedOutput output) {
-		this.runner.withBean(Mistakes.class).run((context) -> {
-			context.getBean(Mistakes.class).bareNumber();
-			assertThat(output).containsOnlyOnce("\"60s\"").contains("means 5 milliseconds");
-		});
+	void periodWithoutAUnitFailsTheStart() {
+		this.runner.withBean(BareNumber.class)
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("'period'", "bareNumber")
+				.isInstanceOfSatisfying(InvalidAnnotationException.class,
+						(failure) -> assertThat(failure.getAction()).contains("'60s'")));
 	}
 
 	@Test
@@ -186,9 +187,9 @@ class LimitAnnotationsTests {
 
 	}
 
-	static class Mistakes {
+	static class BareNumber {
 
-		@RateLimited(name = "${id}", limit = 2, period = "60", maxWait = "5")
+		@RateLimited(name = "logins", limit = 2, period = "60")
 		void bareNumber() {
 		}
 

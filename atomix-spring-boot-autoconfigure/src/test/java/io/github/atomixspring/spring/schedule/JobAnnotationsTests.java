@@ -64,10 +64,10 @@ class JobAnnotationsTests {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void timeoutWithoutAUnitIsAWarning(CapturedOutput output) {
-		scheduleIsRead("hasty", "job: fixed rate 5s");
-		assertThat(output).containsOnlyOnce("no unit").contains("'timeout'", "30s");
+	void timeoutNeedsAUnitButARateDoesNot() {
+		assertThatExceptionOfType(InvalidAnnotationException.class).isThrownBy(() -> read("hasty"))
+			.withMessageContainingAll("'timeout'", "no unit");
+		scheduleIsRead("inMilliseconds", "job: fixed rate 5s");
 	}
 
 	@ParameterizedTest
@@ -134,6 +134,10 @@ class JobAnnotationsTests {
 
 		@ClusterScheduled(name = "job", fixedRate = "5000", timeout = "30")
 		void hasty() {
+		}
+
+		@ClusterScheduled(name = "job", fixedRate = "5000", initialDelay = "0", timeout = "30s")
+		void inMilliseconds() {
 		}
 
 		@Scheduled(cron = "0 0 9 * * *", zone = "GMT+5:30")

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.boot.test;
 
+import io.github.atomixspring.internal.spring.diagnostics.DurationAttributes;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -47,6 +48,7 @@ class WithAtomixClusterExtension
 		WithAtomixCluster annotation = AnnotationSupport
 			.findAnnotation(context.getRequiredTestClass(), WithAtomixCluster.class, context.getEnclosingTestClasses())
 			.orElseThrow();
+		DurationAttributes.checkUnit("@WithAtomixCluster", "sessionTimeout", annotation.sessionTimeout());
 		AtomixTestCluster cluster = AtomixTestCluster.builder()
 			.members(annotation.members())
 			.sessionTimeout(DurationStyle.detectAndParse(annotation.sessionTimeout()))

@@ -217,7 +217,7 @@ final class PublicApi {
 			try (InputStream stream = url.openStream()) {
 				for (JsonNode property : JsonMapper.shared().readTree(stream).path("properties")) {
 					String name = property.path("name").asString();
-					if (name.startsWith("atomix.")) {
+					if (name.startsWith("atomix.") && !property.at("/deprecation/level").asString("").equals("error")) {
 						lines.add(name + ": " + property.path("type").asString());
 					}
 				}

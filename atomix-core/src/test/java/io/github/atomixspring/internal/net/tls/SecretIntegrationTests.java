@@ -84,6 +84,16 @@ class SecretIntegrationTests {
 		}
 	}
 
+	@Test
+	void memberWithAPathAsItsPreviousSecretAdmitsMembersThatOnlyHaveThatPath() {
+		String path = "/run/secrets/atomix-cluster-secret";
+		Member member = this.members.get(0);
+		start(member, Impostor.SECRET, path);
+		assertThat(call(member, Impostor.node(KeyRole.MEMBER, path), false)).isInstanceOfSatisfying(
+				CallFailedException.class,
+				(ex) -> assertThat(ex.reason()).isEqualTo(CallFailedException.Reason.INVALID_ARGUMENT));
+	}
+
 	private long updateUnderLoad(String secretOfClient, @Nullable String previous) {
 		try (AtomixClient client = AtomixClient.builder()
 			.clusterName(Impostor.CLUSTER)

@@ -21,6 +21,7 @@ import java.time.Duration;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
+import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
 import io.github.atomixspring.spring.bucket4j.AtomixProxyManager;
 import io.github.atomixspring.spring.limit.NameBudget;
 import io.github.bucket4j.distributed.ExpirationAfterWriteStrategy;
@@ -31,7 +32,6 @@ import io.github.bucket4j.distributed.proxy.ProxyManager;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -46,7 +46,7 @@ import org.springframework.util.StringUtils;
 @AutoConfiguration(after = AtomixAutoConfiguration.class)
 // Old versions lack the second, and cannot let buckets expire in this way.
 @ConditionalOnClass(value = ProxyManager.class, name = "io.github.bucket4j.distributed.proxy.ExpiredEntriesCleaner")
-@ConditionalOnBooleanProperty(name = "atomix.bucket4j.enabled", matchIfMissing = true)
+@ConditionalOnSwitch(value = "atomix.bucket4j.enabled", matchIfMissing = true)
 @ConditionalOnBean(Atomix.class)
 @ConditionalOnMissingBean({ ProxyManager.class, AsyncProxyManager.class })
 @EnableConfigurationProperties(AtomixBucket4jProperties.class)

@@ -20,6 +20,7 @@ import java.util.List;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
+import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.AtomixCacheResolver;
@@ -34,7 +35,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
@@ -64,7 +64,7 @@ import org.springframework.core.io.ResourceLoader;
 @AutoConfiguration(after = AtomixAutoConfiguration.class,
 		beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
 @ConditionalOnClass({ CacheManagerCustomizers.class, AbstractTransactionSupportingCacheManager.class })
-@ConditionalOnBooleanProperty("atomix.cache.enabled")
+@ConditionalOnSwitch("atomix.cache.enabled")
 @Conditional(OnAtomixCacheCondition.class)
 @ConditionalOnBean({ Atomix.class, CacheAspectSupport.class })
 @ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")

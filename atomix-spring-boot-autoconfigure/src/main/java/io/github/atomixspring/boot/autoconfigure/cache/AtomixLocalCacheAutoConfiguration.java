@@ -22,6 +22,7 @@ import java.util.Map;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
+import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
 import io.github.atomixspring.internal.spring.cache.wrapper.CoherentCacheManagerUnwrapper;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import io.github.atomixspring.internal.spring.node.BuildBindHandler;
@@ -38,7 +39,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindHandler;
@@ -112,7 +112,7 @@ public final class AtomixLocalCacheAutoConfiguration {
 	 * Wraps the manager where the property asks for it.
 	 */
 	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnBooleanProperty(ENABLED)
+	@ConditionalOnSwitch(ENABLED)
 	@EnableConfigurationProperties(AtomixCacheProperties.class)
 	static class ManagerConfiguration {
 

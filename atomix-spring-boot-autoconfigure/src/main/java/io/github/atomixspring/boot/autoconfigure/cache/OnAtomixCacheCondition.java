@@ -16,24 +16,22 @@
 
 package io.github.atomixspring.boot.autoconfigure.cache;
 
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.autoconfigure.condition.NoneNestedConditions;
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Matches unless one of the caches of Spring Boot was chosen.
  */
-class OnAtomixCacheCondition extends NoneNestedConditions {
+class OnAtomixCacheCondition extends SpringBootCondition {
 
-	OnAtomixCacheCondition() {
-		super(ConfigurationPhase.REGISTER_BEAN);
-	}
-
-	/**
-	 * Matches if a cache was chosen, also none.
-	 */
-	@ConditionalOnProperty("spring.cache.type")
-	static class Chosen {
-
+	@Override
+	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+		// For Spring Boot, an empty value chooses nothing.
+		String type = Binder.get(context.getEnvironment()).bind("spring.cache.type", String.class).orElseGet(() -> "");
+		return new ConditionOutcome(type.isBlank(), "spring.cache.type is '" + type + "'");
 	}
 
 }

@@ -21,12 +21,12 @@ import java.time.Duration;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
+import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.bootstrap.BootstrapContext;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -44,7 +44,7 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration(after = AtomixAutoConfiguration.class,
 		afterName = "org.springframework.cloud.autoconfigure.RefreshAutoConfiguration")
 @ConditionalOnClass(ContextRefresher.class)
-@ConditionalOnBooleanProperty(name = "atomix.config.refresh.enabled", matchIfMissing = true)
+@ConditionalOnSwitch(value = "atomix.config.refresh.enabled", matchIfMissing = true)
 @ConditionalOnBean({ Atomix.class, ContextRefresher.class })
 @EnableConfigurationProperties(AtomixConfigProperties.class)
 public final class AtomixConfigAutoConfiguration {

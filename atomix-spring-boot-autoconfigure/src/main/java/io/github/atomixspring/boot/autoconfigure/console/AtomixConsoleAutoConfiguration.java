@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure.console;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesConfiguration;
+import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -27,7 +28,6 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -173,7 +173,7 @@ import org.springframework.context.annotation.Import;
  * @since 0.1.0
  */
 @AutoConfiguration(after = AtomixAutoConfiguration.class)
-@ConditionalOnBooleanProperty("atomix.console.enabled")
+@ConditionalOnSwitch("atomix.console.enabled")
 @ConditionalOnBean(Atomix.class)
 @EnableConfigurationProperties(AtomixConsoleProperties.class)
 @Import({ AtomixPropertiesConfiguration.class, ServletConsoleConfiguration.class, ReactiveConsoleConfiguration.class })

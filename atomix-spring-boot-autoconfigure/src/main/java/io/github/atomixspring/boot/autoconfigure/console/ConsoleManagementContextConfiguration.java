@@ -16,10 +16,11 @@
 
 package io.github.atomixspring.boot.autoconfigure.console;
 
+import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextType;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
@@ -33,7 +34,7 @@ import org.springframework.web.servlet.function.RouterFunction;
  * disabled.
  */
 @ManagementContextConfiguration(value = ManagementContextType.CHILD, proxyBeanMethods = false)
-@ConditionalOnBooleanProperty({ "atomix.console.enabled", "atomix.console.use-management-port" })
+@ConditionalOnSwitch({ "atomix.console.enabled", "atomix.console.use-management-port" })
 class ConsoleManagementContextConfiguration {
 
 	/**

@@ -17,6 +17,7 @@
 package io.github.atomixspring.boot.autoconfigure.diagnostics;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.Switches;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.spring.annotation.Primitive;
 import org.jspecify.annotations.Nullable;
@@ -66,8 +67,7 @@ class MissingPrimitiveFailureAnalyzer extends AbstractInjectionFailureAnalyzer<N
 		}
 		String required = ((description != null) ? description : "A component") + " required a bean of type '"
 				+ type.getName() + "'";
-		String enabled = this.environment.getProperty("atomix.enabled", "true");
-		if (!"true".equalsIgnoreCase(enabled)) {
+		if (!Switches.isOn(this.environment, "atomix.enabled", true)) {
 			return new FailureAnalysis(
 					required + ", but there is no Atomix instance: "
 							+ new PropertySource(this.environment).describe("atomix.enabled") + " switches it off.",

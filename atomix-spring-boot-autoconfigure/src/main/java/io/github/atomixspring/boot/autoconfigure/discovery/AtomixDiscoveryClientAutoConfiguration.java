@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure.discovery;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
+import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
 import io.github.atomixspring.spring.discovery.AtomixDiscoveryClient;
 import io.github.atomixspring.spring.discovery.AtomixReactiveDiscoveryClient;
 import io.github.atomixspring.spring.discovery.AtomixServiceCatalog;
@@ -27,7 +28,6 @@ import reactor.core.publisher.Flux;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -51,7 +51,7 @@ import org.springframework.util.StringUtils;
 				"org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration" })
 @ConditionalOnClass(DiscoveryClient.class)
 @ConditionalOnDiscoveryEnabled
-@ConditionalOnBooleanProperty(name = "atomix.discovery.enabled", matchIfMissing = true)
+@ConditionalOnSwitch(value = "atomix.discovery.enabled", matchIfMissing = true)
 @ConditionalOnBean(Atomix.class)
 @EnableConfigurationProperties(AtomixDiscoveryProperties.class)
 public final class AtomixDiscoveryClientAutoConfiguration {

@@ -17,6 +17,7 @@
 package io.github.atomixspring.boot.autoconfigure.discovery;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
 import io.github.atomixspring.spring.discovery.AtomixAutoServiceRegistration;
 import io.github.atomixspring.spring.discovery.AtomixRegistration;
 import io.github.atomixspring.spring.discovery.AtomixServiceCatalog;
@@ -26,7 +27,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -54,7 +54,7 @@ import org.springframework.core.env.Environment;
 				"org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegistryAutoConfiguration" },
 		beforeName = "org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration")
 @ConditionalOnClass(ServiceRegistry.class)
-@ConditionalOnBooleanProperty(name = "spring.cloud.service-registry.enabled", matchIfMissing = true)
+@ConditionalOnSwitch(value = "spring.cloud.service-registry.enabled", matchIfMissing = true)
 @ConditionalOnBean(AtomixServiceCatalog.class)
 @ConditionalOnMissingBean({ ServiceRegistry.class, AutoServiceRegistration.class })
 public final class AtomixServiceRegistryAutoConfiguration {
@@ -71,8 +71,8 @@ public final class AtomixServiceRegistryAutoConfiguration {
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(WebServerInitializedEvent.class)
-	@ConditionalOnBooleanProperty(
-			name = { "spring.cloud.service-registry.auto-registration.enabled", "atomix.discovery.register" },
+	@ConditionalOnSwitch(
+			value = { "spring.cloud.service-registry.auto-registration.enabled", "atomix.discovery.register" },
 			matchIfMissing = true)
 	@EnableConfigurationProperties(AutoServiceRegistrationProperties.class)
 	static class AutoRegistrationConfiguration {

@@ -20,6 +20,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesConfiguration;
+import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
 import io.github.atomixspring.internal.spring.actuate.GaugeRemoval;
 import io.github.atomixspring.spring.metrics.AtomixMetrics;
 import io.github.atomixspring.spring.metrics.LimitMetrics;
@@ -28,7 +29,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -43,7 +43,7 @@ import org.springframework.context.annotation.Import;
 		afterName = "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration")
 @ConditionalOnClass(MeterRegistry.class)
 @ConditionalOnBean({ Atomix.class, MeterRegistry.class })
-@ConditionalOnBooleanProperty(name = "atomix.metrics.enabled", matchIfMissing = true)
+@ConditionalOnSwitch(value = "atomix.metrics.enabled", matchIfMissing = true)
 @Import(AtomixPropertiesConfiguration.class)
 public final class AtomixMetricsAutoConfiguration {
 

@@ -19,13 +19,13 @@ package io.github.atomixspring.boot.autoconfigure.shedlock;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
+import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
 import io.github.atomixspring.spring.shedlock.AtomixLockProvider;
 import net.javacrumbs.shedlock.core.LockProvider;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -39,7 +39,7 @@ import org.springframework.util.StringUtils;
  */
 @AutoConfiguration(after = AtomixAutoConfiguration.class)
 @ConditionalOnClass(LockProvider.class)
-@ConditionalOnBooleanProperty(name = "atomix.shedlock.enabled", matchIfMissing = true)
+@ConditionalOnSwitch(value = "atomix.shedlock.enabled", matchIfMissing = true)
 @ConditionalOnBean(Atomix.class)
 @ConditionalOnMissingBean(LockProvider.class)
 @EnableConfigurationProperties(AtomixShedLockProperties.class)

@@ -23,6 +23,7 @@ import javax.lang.model.element.Modifier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.ProblemRegister;
+import io.github.atomixspring.internal.spring.Switches;
 import io.github.atomixspring.internal.spring.diagnostics.MisspelledProperties;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -35,7 +36,6 @@ import org.springframework.beans.factory.aot.BeanFactoryInitializationAotProcess
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.core.env.Environment;
@@ -51,16 +51,15 @@ public final class BuildTimeSwitches implements BeanFactoryInitializationAotProc
 
 	private static final String ENABLED = "atomix.enabled";
 
-	private static final String FENCING = "atomix.fencing.enabled";
-
 	static final List<String> OFF_BY_DEFAULT = List.of("atomix.cache.enabled", "atomix.cache.local.enabled",
 			"atomix.console.enabled", "atomix.console.use-management-port");
 
 	static final List<String> ON_BY_DEFAULT = List.of(ENABLED, "atomix.bucket4j.enabled",
 			"atomix.cluster-events.enabled", "atomix.config.refresh.enabled", "atomix.discovery.enabled",
-			"atomix.discovery.register", "atomix.integration.enabled", "atomix.integration.leader-events.enabled",
-			"atomix.integration.locks.enabled", "atomix.integration.metadata-store.enabled", "atomix.kafka.enabled",
-			"atomix.metrics.enabled", "atomix.rabbitmq.enabled", "atomix.shedlock.enabled");
+			"atomix.discovery.register", "atomix.fencing.enabled", "atomix.integration.enabled",
+			"atomix.integration.leader-events.enabled", "atomix.integration.locks.enabled",
+			"atomix.integration.metadata-store.enabled", "atomix.kafka.enabled", "atomix.metrics.enabled",
+			"atomix.rabbitmq.enabled", "atomix.shedlock.enabled");
 
 	@Override
 	public @Nullable BeanFactoryInitializationAotContribution processAheadOfTime(
@@ -97,17 +96,12 @@ public final class BuildTimeSwitches implements BeanFactoryInitializationAotProc
 	}
 
 	private static Stream<String> all() {
-		return Stream.of(ON_BY_DEFAULT, List.of(FENCING), OFF_BY_DEFAULT).flatMap(List::stream);
+		return Stream.concat(ON_BY_DEFAULT.stream(), OFF_BY_DEFAULT.stream());
 	}
 
 	// What the build has turned on need not be turned on again at the start.
 	private static boolean isOn(Environment environment, String name, boolean built) {
-		if (FENCING.equals(name)) {
-			// Its condition accepts all that the binder does.
-			return !Boolean.FALSE.equals(Binder.get(environment).bind(name, Boolean.class).orElse(true));
-		}
-		String value = environment.getProperty(name);
-		return (value != null) ? Boolean.parseBoolean(value) : built || ON_BY_DEFAULT.contains(name);
+		return Switches.isOn(environment, name, built || ON_BY_DEFAULT.contains(name));
 	}
 
 	private static List<String> problems(Environment environment, List<String> built) {

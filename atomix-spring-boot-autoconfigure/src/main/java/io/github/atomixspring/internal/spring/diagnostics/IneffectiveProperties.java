@@ -24,6 +24,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.settings.SettingRules.Violation;
+import io.github.atomixspring.internal.spring.Switches;
+
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -52,7 +55,7 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 		.compile("(atomix\\.(?:cache\\.caches|[\\w-]+))\\.([^.\\[]+)(\\..*)?");
 
 	Stream<String> ofCaches(Predicate<String> hasBean) {
-		if (isSet("atomix.enabled", "false") || isSet("spring.cache.type", "none")) {
+		if (!Switches.isOn(this.environment, "atomix.enabled", true) || isSet("spring.cache.type", "none")) {
 			return Stream.empty();
 		}
 		if (isSet("spring.cache.type", "atomix")) {
@@ -68,7 +71,8 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 			.collect(Collectors.groupingBy((name) -> name.startsWith("atomix.cache.local.") ? LOCAL : SHARED))
 			.entrySet()
 			.stream()
-			.filter((kind) -> !(LOCAL.equals(kind.getKey()) ? local : shared) && !isSet(kind.getKey(), "false"))
+			.filter((kind) -> !(LOCAL.equals(kind.getKey()) ? local : shared)
+					&& Switches.isOn(this.environment, kind.getKey(), true))
 			.map((kind) -> "The properties " + kind.getValue() + " apply to no cache. "
 					+ advice(kind.getKey(), local || shared));
 	}
@@ -112,7 +116,7 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 					: "They are for shared caches, but yours are local. Configure those with their own properties, "
 							+ "such as 'spring.cache.caffeine.spec=expireAfterWrite=1h'";
 		}
-		if (!isSet(enabled, "true")) {
+		if (!Switches.isOn(this.environment, enabled, false)) {
 			return "Set '" + enabled + "=true', or set it to false if you want no such caches";
 		}
 		return "They need spring-boot-starter-cache and @EnableCaching, and give way to "
@@ -121,32 +125,32 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 	}
 
 	private boolean isSet(String property, String value) {
-		return value.equalsIgnoreCase(this.environment.getProperty(property));
+		return value.equalsIgnoreCase(value(property).strip());
 	}
 
 	/**
-	 * Finds the names of caches and primitives from which Spring Boot drops characters.
+	 * Refuses the names of caches and primitives from which Spring Boot drops characters,
+	 * so that their options would apply to another name.
 	 */
-	Stream<String> ofShortenedNames() {
-		return this.environment.getPropertySources()
+	void refuseShortenedNames(Violation violation) {
+		this.environment.getPropertySources()
 			.stream()
 			.flatMap((source) -> (source instanceof EnumerablePropertySource<?> listed)
 					? Stream.of(listed.getPropertyNames()) : Stream.empty())
 			.map(MAP_KEY::matcher)
 			.filter(Matcher::matches)
-			.flatMap((key) -> ofName(key.group(1), key.group(2)))
-			.distinct();
+			.forEach((key) -> checkName(key.group(), key.group(1), key.group(2), violation));
 	}
 
-	private Stream<String> ofName(String group, String name) {
+	private void checkName(String property, String group, String name, Violation violation) {
 		String bound = name.replaceAll("[^\\w-]", "");
-		if (bound.equals(name) || this.known.types().get(ConfigurationPropertyName.adapt(group, '.')) != Map.class
-				|| this.environment.containsProperty(group + "." + name + ".name")) {
-			return Stream.empty();
+		if (!bound.equals(name) && this.known.types().get(ConfigurationPropertyName.adapt(group, '.')) == Map.class
+				&& !this.environment.containsProperty(group + "." + name + ".name")) {
+			throw violation.of(property, value(ConfigurationPropertyName.adapt(property, '.').toString()),
+					"Spring Boot reads '" + name + "' as the name '" + bound + "'",
+					"For the name '" + name + "', write " + SettingNames.spell(group, name)
+							+ ". If you have data under the name '" + bound + "', write " + group + "." + bound);
 		}
-		return Stream.of("Spring Boot reads '" + group + "." + name + "' as the name '" + bound
-				+ "'. If you have data under that name, write it so. For the name '" + name + "', write "
-				+ SettingNames.spell(group, name));
 	}
 
 }

@@ -57,7 +57,7 @@ final class SimilarNames {
 		String letters = known.replace("-", "");
 		String initials = known.replaceAll("([^-])[^-]*-?", "$1");
 		return typos(word, letters) <= letters.length() / CHARACTERS_PER_TYPO
-				|| (word.length() >= MIN_INITIALS && word.equals(initials));
+				|| (word.length() >= MIN_INITIALS && (word.equals(initials) || letters.startsWith(word)));
 	}
 
 	/**

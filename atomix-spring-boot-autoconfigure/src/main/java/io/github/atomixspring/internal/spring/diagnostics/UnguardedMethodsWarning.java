@@ -20,6 +20,7 @@ import java.lang.reflect.AnnotatedElement;
 import java.util.Arrays;
 import java.util.List;
 
+import io.github.atomixspring.internal.spring.Switches;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
 import org.apache.commons.logging.Log;
@@ -43,7 +44,7 @@ class UnguardedMethodsWarning implements ApplicationListener<ApplicationStartedE
 	@Override
 	public void onApplicationEvent(ApplicationStartedEvent event) {
 		ConfigurableApplicationContext context = event.getApplicationContext();
-		if ("true".equalsIgnoreCase(context.getEnvironment().getProperty("atomix.enabled", "true"))) {
+		if (Switches.isOn(context.getEnvironment(), "atomix.enabled", true)) {
 			return;
 		}
 		List<String> beans = Arrays.stream(context.getBeanDefinitionNames())

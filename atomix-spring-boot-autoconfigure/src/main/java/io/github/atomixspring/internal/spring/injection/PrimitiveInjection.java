@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.concurrent.locks.Lock;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.diagnostics.Placeholders;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.spring.annotation.InjectablePrimitive;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
@@ -119,7 +120,7 @@ public final class PrimitiveInjection implements ObjectFactory<Object> {
 		String name = point.name();
 		String resolved;
 		try {
-			resolved = this.valueResolver.resolveStringValue(name);
+			resolved = Placeholders.resolve(this.valueResolver, name);
 		}
 		catch (IllegalArgumentException | BeansException ex) {
 			throw new InvalidAnnotationException("The name '" + name + "' of @Primitive on " + point.describe()

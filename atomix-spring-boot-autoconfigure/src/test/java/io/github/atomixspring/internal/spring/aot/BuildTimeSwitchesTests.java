@@ -21,11 +21,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -61,10 +61,8 @@ class BuildTimeSwitchesTests {
 			.getResources("classpath*:io/github/atomixspring/boot/autoconfigure/**/*Configuration*.class")) {
 			AnnotationMetadata type = new SimpleMetadataReaderFactory().getMetadataReader(file).getAnnotationMetadata();
 			Stream.concat(Stream.of(type), type.getDeclaredMethods().stream())
-				.flatMap((element) -> element.getAnnotations().stream(ConditionalOnBooleanProperty.class))
-				.forEach((condition) -> Stream.of("name", "value")
-					.map(condition::getStringArray)
-					.flatMap(Stream::of)
+				.flatMap((element) -> element.getAnnotations().stream(ConditionalOnSwitch.class))
+				.forEach((condition) -> Stream.of(condition.getStringArray("value"))
 					.filter((name) -> name.startsWith("atomix."))
 					.forEach((name) -> defaults.put(name, condition.getBoolean("matchIfMissing"))));
 		}

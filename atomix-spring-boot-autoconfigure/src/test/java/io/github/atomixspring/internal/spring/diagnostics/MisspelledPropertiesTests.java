@@ -16,21 +16,31 @@
 
 package io.github.atomixspring.internal.spring.diagnostics;
 
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.test.util.TestPropertyValues;
-import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link MisspelledProperties}.
@@ -39,25 +49,55 @@ class MisspelledPropertiesTests {
 
 	private final StandardEnvironment environment = new StandardEnvironment();
 
+	private ClassLoader loader = getClass().getClassLoader();
+
 	@ParameterizedTest
-	@CsvSource({ "ATOMIX_CLUSTER_MEMBER, ATOMIX_CLUSTER_MEMBERS (atomix.cluster.members)",
-			"ATOMIX_MEMBERS, ATOMIX_CLUSTER_MEMBERS (atomix.cluster.members)",
-			"atomix_cluster_memebrs, ATOMIX_CLUSTER_MEMBERS (atomix.cluster.members)",
-			"ATOMIX_CLUSTER_REGISTY, ATOMIX_CLUSTER_REGISTRY (atomix.cluster.registry)",
-			"ATOMIX_REGISTRY_JDBC_TABLNAME, ATOMIX_REGISTRY_JDBC_TABLENAME (atomix.registry.jdbc.table-name)",
-			"ATOMIX_FENCING_ENABLE, ATOMIX_FENCING_ENABLED (atomix.fencing.enabled)",
-			"ATOMIX_REGISTRY, ATOMIX_CLUSTER_REGISTRY (atomix.cluster.registry)",
-			"ATOMIX_NODEID, ATOMIX_NODE_ID (atomix.node.id)",
-			"ATOMIX_STORAGE_DIR_ECTORY, ATOMIX_STORAGE_DIRECTORY (atomix.storage.directory)" })
-	void variableOfNoPropertyIsToldWithTheOneThatWasMeant(String variable, String meant) {
-		assertThat(find(variable, "x")).singleElement()
-			.asString()
-			.contains("'" + variable.toUpperCase() + "' has no effect", "Did you mean " + meant + "?");
+	@CsvSource({ "ATOMIX_CLUSTER_MEMBER, ATOMIX_CLUSTER_MEMBERS", "atomix_cluster_memebrs, ATOMIX_CLUSTER_MEMBERS",
+			"ATOMIX_CLUSTER_REGISTY, ATOMIX_CLUSTER_REGISTRY", "ATOMIX_ENABLE, ATOMIX_ENABLED",
+			"ATOMIX_REGISTRY_JDBC_TABLNAME, ATOMIX_REGISTRY_JDBC_TABLENAME", "ATOMIX_CONSOLE, ATOMIX_CONSOLE_ENABLED",
+			"ATOMIX_FENCING_ENABLE, ATOMIX_FENCING_ENABLED", "ATOMIX_NODEID, ATOMIX_NODE_ID",
+			"ATOMIX_STORAGE_DIR, ATOMIX_STORAGE_DIRECTORY", "ATOMIX_STORAGE_DIR_ECTORY, ATOMIX_STORAGE_DIRECTORY" })
+	void misspelledVariableIsRefusedWithTheOneThatWasMeant(String variable, String meant) {
+		assertRefused(() -> find(variable, "true"), variable, "Write " + meant + " instead");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "ATOMIX_HOME, /opt", "ATOMIX_VERSION, 3", "ATOMIX_CONFIG, /etc/a.conf", "ATOMIX_PATH, /opt",
+			"ATOMIX_PORT, 5679", "ATOMIX_CONFIG_FILES, a.conf", "ATOMIX_DATA_DIR, /data", "ATOMIX_REGISTRY, ghcr.io" })
+	void variableThatMayBeForAnotherProgramOnlyGetsAWarning(String variable, String value) {
+		assertThat(find(variable, value)).singleElement().asString().contains(variable, "with ATOMIX_");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "atomix.cluster.members=${ATOMIX_CLUSTER_MEMBER}", "atomix.cluster.members=a:1",
+			"shop.peer=x-${atomix.cluster.member:none}" })
+	void variableThatTheApplicationPassesOnIsAccepted(String use) {
+		TestPropertyValues.of(use).applyTo(this.environment);
+		assertThat(find("ATOMIX_CLUSTER_MEMBER", "a:1")).isEmpty();
 	}
 
 	@Test
-	void variableThatIsLikeNoneIsToldWithoutAGuess() {
-		assertThat(find("ATOMIX_HOME", "/opt")).singleElement().asString().contains("with ATOMIX_");
+	void misspelledVariableThatWouldOverrideAFileIsRefused() {
+		TestPropertyValues.of("atomix.cluster.name=staging").applyTo(this.environment);
+		assertRefused(() -> find("ATOMIX_CLUSTER_NAM", "shop"), "ATOMIX_CLUSTER_NAM", "ATOMIX_CLUSTER_NAME");
+	}
+
+	@Test
+	void removedPropertyIsRefusedWithItsReplacement(@TempDir Path directory) throws IOException {
+		Files.writeString(
+				Files.createDirectory(directory.resolve("META-INF"))
+					.resolve("additional-spring-configuration-metadata.json"),
+				"""
+						{ "properties": [
+						  { "name": "atomix.old-way", "deprecation": { "level": "error", "replacement": "atomix.mode" } },
+						  { "name": "atomix.maps.*.old-way", "deprecation": { "level": "error", "reason": "It is automatic." } }
+						] }""");
+		try (URLClassLoader metadata = new URLClassLoader(new URL[] { directory.toUri().toURL() }, this.loader)) {
+			this.loader = metadata;
+			assertRefused(() -> find("ATOMIX_OLDWAY", "x"), "ATOMIX_OLDWAY", "Use 'atomix.mode' instead");
+			TestPropertyValues.of("atomix.maps[a.b].oldWay=x").applyTo(this.environment);
+			assertRefused(() -> find("A", "x"), "atomix.maps[a.b].oldway", "It is automatic. Remove");
+		}
 	}
 
 	@ParameterizedTest
@@ -66,15 +106,35 @@ class MisspelledPropertiesTests {
 			"ATOMIX_RAFT_PROPERTIES_RAFT_X, y", "ATOMIX_SERVICE_HOST, 10.0.0.1", "ATOMIX_SERVICE_PORT, 5679",
 			"ATOMIX_SERVICE_PORT_RAFT, 5679", "ATOMIX_PORT, tcp://10.0.0.1:8080",
 			"ATOMIX_PORT_8080_TCP, tcp://10.0.0.1:8080", "ATOMIX_PORT_8080_TCP_ADDR, 10.0.0.1",
-			"ATOMIX_WEB_PORT_8080_TCP_PROTO, tcp", "ATOMIX_WEB_SERVICE_HOST, 10.0.0.1", "SHOP_ATOMIX_X, y" })
+			"ATOMIX_WEB_PORT_8080_TCP_PROTO, tcp", "ATOMIX_WEB_SERVICE_HOST, 10.0.0.1", "SHOP_ATOMIX_X, y",
+			"ATOMIX_NAME, /web/atomix", "ATOMIX_ENV_CLUSTER_NAME, x" })
 	void variableThatSetsAPropertyOrTellsOfAServiceIsNotTold(String variable, String value) {
 		assertThat(find(variable, value)).isEmpty();
 	}
 
-	@Test
-	void whiteSpaceAroundTheClusterNameGetsAWarning() {
-		assertThat(find("ATOMIX_CLUSTER_NAME", "shop ")).singleElement().asString().contains("'shop '");
-		assertThat(find("ATOMIX_CLUSTER_NAME", "tea shop-${unset:test}")).isEmpty();
+	@ParameterizedTest
+	@CsvSource(delimiter = ';', textBlock = """
+			ATOMIX_CLUSTER_NAME;       atomix.cluster.name;       'shop ';        ${literal:shop }
+			ATOMIX_CLUSTER_NAME;       atomix.cluster.name;       shop-${STAGE};  shop-\\${STAGE}
+			ATOMIX_CLUSTER_NAME;       atomix.cluster.name;       $(STAGE);       ${literal:$(STAGE)}
+			ATOMIX_CLUSTER_NAME;       atomix.cluster.name;       @project.name@; ${literal:@project.name@}
+			ATOMIX_NODE_ID;            atomix.node.id;            $HOSTNAME;      ${literal:$HOSTNAME}
+			ATOMIX_CACHE_PREFIX;       atomix.cache.prefix;       {{ .Stage }};   ${literal:{{ .Stage }}}
+			ATOMIX_LOCKS_JOBS_NAME;    atomix.locks.jobs.name;    ${LOCK};        \\${LOCK}
+			ATOMIX_SHEDLOCK_MAP;       atomix.shedlock.map;       ${MAP};         \\${MAP}
+			ATOMIX_LEADER_ELECTIONS_0; atomix.leader.elections;   ${ELECTION};    \\${ELECTION}
+			""")
+	void unresolvedNameIsRefusedWithAFormThatKeepsIt(String variable, String property, String value, String kept) {
+		assertRefused(() -> find(variable, value), property, kept);
+		assertThat(find(variable, kept)).isEmpty();
+		assertThat(Binder.get(this.environment).bind(property, Bindable.listOf(String.class)).get())
+			.containsExactly(value.strip());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "tea shop-${unset:test}", "shop@eu", "a$b", "Shop$Orders" })
+	void otherNamesAreAccepted(String name) {
+		assertThat(find("ATOMIX_CLUSTER_NAME", name)).isEmpty();
 	}
 
 	@Test
@@ -102,19 +162,21 @@ class MisspelledPropertiesTests {
 		TestPropertyValues.of(properties.split(" ")).applyTo(this.environment);
 		List<String> warnings = new MisspelledProperties(this.environment, AtomixProperties.class,
 				InvalidConfigurationException::new)
-			.find((type) -> true, manager::equals);
+			.check((type) -> true, manager::equals, this.loader);
 		assertThat(warnings).hasSize((remedy != null) ? 1 : 0)
 			.allSatisfy((warning) -> assertThat(warning).contains("Property 'spring.cache.", "Set '" + remedy));
 	}
 
 	@Test
-	void propertyUnderSpringIsToldWithItsRightName() {
-		this.environment.getPropertySources()
-			.addFirst(new MapPropertySource("test",
-					Map.of("spring.atomix.cluster.members", "a:1", "atomix.node.id", "a")));
-		assertThat(find("SPRING_ATOMIX_NODE_ID", "a")).satisfiesExactly(
-				(text) -> assertThat(text).contains("'spring.atomix.cluster.members'", "'atomix.cluster.members'"),
-				(text) -> assertThat(text).contains("'spring.atomix.node.id'", "'atomix.node.id'"));
+	void propertyUnderSpringIsRefusedWithItsRightName() {
+		assertRefused(() -> find("SPRING_ATOMIX_NODE_ID", "a"), "spring.atomix.node.id", "'atomix.node.id'");
+	}
+
+	private static void assertRefused(ThrowingCallable check, String property, String action) {
+		assertThatExceptionOfType(InvalidConfigurationException.class).isThrownBy(check).satisfies((failure) -> {
+			assertThat(failure.getProperty()).isEqualTo(property);
+			assertThat(failure.getAction()).contains(action);
+		});
 	}
 
 	private List<String> find(String variable, String value) {
@@ -122,7 +184,7 @@ class MisspelledPropertiesTests {
 			.replace(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, new SystemEnvironmentPropertySource(
 					StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, Map.of(variable, value)));
 		return new MisspelledProperties(this.environment, AtomixProperties.class, InvalidConfigurationException::new)
-			.find((type) -> true, (bean) -> true);
+			.check((type) -> true, (bean) -> true, this.loader);
 	}
 
 }

@@ -16,10 +16,13 @@
 
 package io.github.atomixspring.internal.spring.diagnostics;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import io.github.atomixspring.Atomix;
+import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesCheckAutoConfiguration;
@@ -27,14 +30,19 @@ import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsProperties;
+import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.testing.FreePorts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -48,8 +56,7 @@ import org.springframework.core.type.filter.AnnotationTypeFilter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a misspelled property fails the start if its feature is on. Otherwise it is
- * warned of, as is a questionable value.
+ * Tests that a misspelled property, or a value that cannot be meant, fails the start.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class UnknownPropertiesTests {
@@ -72,7 +79,7 @@ class UnknownPropertiesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "locks.nightly-report.lease", "locks.nightly-report.fair", "queues.outgoing-mails.size",
-			"semaphores.pdf-printers.count", "maps.login-codes.time", "registry.jdbc.pool" })
+			"semaphores.pdf-printers.count", "registry.jdbc.pool" })
 	void unknownPropertyThatResemblesNoneGetsNoGuess(String name) {
 		this.contextRunner.withPropertyValues("atomix." + name + "=1")
 			.run((context) -> assertThat(context).getFailure()
@@ -81,7 +88,7 @@ class UnknownPropertiesTests {
 	}
 
 	@Test
-	void unknownPropertyThatNothingBindsIsWarnedOfWithTheRightSpelling(CapturedOutput output) {
+	void unknownPropertyOfAFeatureThatIsOffFailsWithTheRightSpelling() {
 		Map<String, String> spellings = Map.of("fencing.enable", "fencing.enabled", "cache.local.enable",
 				"cache.local.enabled", "console.enable", "console.enabled", "cache.caches.prices.time-to-life",
 				"cache.caches.prices.time-to-live", "shedlock.mapp", "shedlock.map", "bucket4j.enabeld",
@@ -91,27 +98,74 @@ class UnknownPropertiesTests {
 		this.contextRunner.withPropertyValues("atomix.registry.voters=3", "atomix.fencing.retention=7d")
 			.withPropertyValues(
 					spellings.keySet().stream().map((wrong) -> "atomix." + wrong + "=true").toArray(String[]::new))
-			.run((context) -> assertThat(context).hasNotFailed());
-		spellings.forEach((wrong, right) -> assertThat(output)
-			.contains("Write 'atomix." + right + "' instead of 'atomix." + wrong + "'"));
+			.run((context) -> assertThat(context).getFailure()
+				.isInstanceOfSatisfying(InvalidConfigurationException.class,
+						(failure) -> spellings.forEach((wrong, right) -> assertThat(failure.getAction())
+							.contains("Write 'atomix." + right + "' instead of 'atomix." + wrong + "'"))));
 	}
 
 	@Test
-	void unknownPropertyIsWarnedOfWhenAtomixIsDisabled(CapturedOutput output) {
-		new ApplicationContextRunner()
+	void unknownPropertyFailsWhenAtomixIsDisabled() {
+		ApplicationContextRunner disabled = new ApplicationContextRunner()
 			.withConfiguration(
 					AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixPropertiesCheckAutoConfiguration.class))
-			.withPropertyValues("atomix.enabled=false", "atomix.node.id=${unset}", "atomix.partitions=${unset}",
-					"atomix.cluster.nam=shop")
-			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("'atomix.cluster.name'", "'atomix.cluster.nam'");
+			.withPropertyValues("atomix.enabled=no", "atomix.node.id=${unset}", "atomix.partitions=${unset}");
+		disabled.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(Atomix.class));
+		disabled.withPropertyValues("atomix.cluster.nam=shop")
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("'atomix.cluster.name'", "'atomix.cluster.nam'"));
 	}
 
 	@Test
-	void unknownSystemPropertyIsWarnedOf(CapturedOutput output) {
-		this.contextRunner.withSystemProperties("atomix.cluster.nam=shop", "atomix.version=1")
+	void systemPropertyOnlyFailsIfItResemblesAProperty() {
+		this.contextRunner.withSystemProperties("atomix.version=1", "atomix.repository=file:/a")
 			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("'atomix.version' has no effect", "'atomix.cluster.name'");
+		this.contextRunner.withSystemProperties("atomix.cluster.nam=shop")
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("'atomix.cluster.name'"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "true ", "1", "Yes" })
+	void switchIsReadAsTheBinderReadsIt(String value) {
+		withRaw("atomix.enabled", value).run((context) -> assertThat(context).hasSingleBean(Atomix.class));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "ture", "${unset:}" })
+	void switchThatIsNoBooleanFails(String value) {
+		withRaw("atomix.enabled", value).run((context) -> assertThat(context).getFailure()
+			.cause()
+			.isInstanceOf(BindException.class)
+			.hasMessageContaining("'atomix.enabled'"));
+	}
+
+	private ApplicationContextRunner withRaw(String name, String value) {
+		return this.contextRunner.withInitializer((context) -> context.getEnvironment()
+			.getPropertySources()
+			.addFirst(new MapPropertySource("raw", Map.of(name, value))));
+	}
+
+	@Test
+	@Tag("full-length")
+	void clusterThatIsStoredUnderAPlaceholderKeepsItsData(@TempDir Path directory) {
+		String members = "a=127.0.0.1:" + FreePorts.find();
+		try (Atomix before = AtomixReplica.builder()
+			.clusterName("${SHOP}")
+			.nodeId("a")
+			.members(Member.parseAll(members))
+			.storageDirectory(directory)
+			.build()) {
+			before.start();
+			before.map("prices", String.class, String.class).put("tea", "3");
+		}
+		ApplicationContextRunner stored = new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
+			.withPropertyValues("atomix.storage.directory=" + directory, "atomix.node.id=a",
+					"atomix.cluster.members=" + members);
+		stored.withPropertyValues("atomix.cluster.name=\\${SHOP}", "SHOP=other")
+			.run((context) -> assertThat(
+					context.getBean(Atomix.class).map("prices", String.class, String.class).get("tea"))
+				.isEqualTo("3"));
 	}
 
 	@Test
@@ -122,21 +176,22 @@ class UnknownPropertiesTests {
 					"atomix.cache.caches[a.b].time-to-live=1m", "atomix.discovery.metadata.a.b=2", "atomix.console=",
 					"atomix.locks.jobs=", "atomix.maps.Prices_2.value-type=java.lang.String",
 					"atomix.raft.properties.raft.server.x=1", "atomix.cache.time-to-live=0", "atomix.ssl.enabled=no",
-					"atomix.shedlock.enabled=FALSE")
+					"atomix.shedlock.enabled=FALSE", "atomix.discovery.service-name=${unset}")
 			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).doesNotContain("Property 'atomix");
+		assertThat(output).doesNotContain("no effect");
 	}
 
 	@ParameterizedTest
 	@CsvSource(quoteCharacter = '"',
-			value = { "cache.enabled, yes, exactly 'true' or 'false'", "cache.local.enabled, ture, exactly 'true'",
-					"cache.time-to-live, 60, '60s' for seconds", "cache.caches.prices.time-to-live, 60, '60ms'",
-					"storage.min-free-space, 64, '64MB'", "cluster.name, shop-${unset}, placeholder",
-					"storage.directory, data/${unset}, placeholder" })
-	void questionableValueStartsWithAWarning(String property, String value, String advice, CapturedOutput output) {
+			value = { "cache.time-to-live, 60, '60s' for seconds", "cache.caches.prices.time-to-live, 60, '60ms'",
+					"session.timeout, +30, '+30s'", "storage.min-free-space, 64, '64MB'",
+					"cluster.name, shop-${unset}, Set that", "storage.directory, data/${unset}, Set that" })
+	void valueThatCannotBeMeantFails(String property, String value, String advice) {
 		this.contextRunner.withPropertyValues("atomix." + property + "=" + value)
-			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("Property 'atomix." + property + "' is '" + value + "'", advice);
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContaining("'atomix." + property + "' is '" + value + "'")
+				.isInstanceOfSatisfying(InvalidConfigurationException.class,
+						(failure) -> assertThat(failure.getAction()).contains(advice)));
 	}
 
 	@ParameterizedTest

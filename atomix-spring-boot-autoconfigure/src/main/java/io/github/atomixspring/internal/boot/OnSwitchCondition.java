@@ -14,29 +14,32 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.boot.autoconfigure.fencing;
+package io.github.atomixspring.internal.boot;
+
+import java.util.List;
+
+import io.github.atomixspring.internal.spring.Switches;
 
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.ConditionContext;
-import org.springframework.core.env.Environment;
+import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Matches unless {@code atomix.fencing.enabled} is false. Spring Boot's condition
- * compares text, and would take {@code true} with a trailing space for false.
+ * The condition of {@link ConditionalOnSwitch}.
  */
-class OnFencingCondition extends SpringBootCondition {
+class OnSwitchCondition extends SpringBootCondition {
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		boolean enabled = isOn(context.getEnvironment(), "atomix.fencing.enabled");
-		return new ConditionOutcome(enabled, "atomix.fencing.enabled is " + enabled);
-	}
-
-	static boolean isOn(Environment environment, String property) {
-		return !Boolean.FALSE.equals(Binder.get(environment).bind(property, Boolean.class).orElse(true));
+		MergedAnnotation<ConditionalOnSwitch> annotation = metadata.getAnnotations().get(ConditionalOnSwitch.class);
+		List<String> names = List.of(annotation.getStringArray("value"));
+		return names.stream()
+			.filter((name) -> !Switches.isOn(context.getEnvironment(), name, annotation.getBoolean("matchIfMissing")))
+			.findFirst()
+			.map((name) -> ConditionOutcome.noMatch(name + " is false"))
+			.orElseGet(() -> ConditionOutcome.match(String.join(" and ", names) + " is true"));
 	}
 
 }
