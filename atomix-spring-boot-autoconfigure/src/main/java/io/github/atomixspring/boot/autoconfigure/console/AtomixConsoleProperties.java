@@ -29,7 +29,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixConsoleProperties {
 
 	/**
-	 * Whether to serve the console. It has no login of its own, so protect its path.
+	 * Whether to serve the console. It needs an authenticated user, unless it is on the
+	 * management port, or 'server.address' is a loopback address.
 	 */
 	private boolean enabled;
 
@@ -46,7 +47,7 @@ public class AtomixConsoleProperties {
 
 	/**
 	 * Whether to serve the console on 'management.server.port' instead of the port of the
-	 * application.
+	 * application. It needs no user there, so keep that port private.
 	 */
 	private boolean useManagementPort;
 

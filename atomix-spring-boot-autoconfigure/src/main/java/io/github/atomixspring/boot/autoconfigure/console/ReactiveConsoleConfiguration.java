@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.boot.autoconfigure.console;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.security.Principal;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -30,6 +32,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 import org.springframework.security.web.server.csrf.CsrfToken;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
@@ -49,8 +52,23 @@ class ReactiveConsoleConfiguration {
 
 	@Bean
 	@Order(0)
-	RouterFunction<ServerResponse> atomixConsoleRoutes(Console console, AtomixConsoleProperties properties) {
-		return routes((properties.isUseManagementPort()) ? null : console);
+	RouterFunction<ServerResponse> atomixConsoleRoutes(Console console, AtomixConsoleProperties properties,
+			Environment environment) {
+		ConsoleAccess access = new ConsoleAccess(environment);
+		return routes((properties.isUseManagementPort()) ? null : console).filter((request, next) -> request.principal()
+			.filter(ConsoleAccess::isAuthenticated)
+			.hasElement()
+			.flatMap((user) -> (user || isLocal(access, request)) ? next.handle(request)
+					: send(() -> ConsoleAccess.REFUSAL)));
+	}
+
+	private static boolean isLocal(ConsoleAccess access, ServerRequest request) {
+		// An address that was taken from the header of a proxy is unresolved.
+		String caller = request.remoteAddress()
+			.map(InetSocketAddress::getAddress)
+			.map(InetAddress::getHostAddress)
+			.orElse(null);
+		return access.isLocal(caller, request.uri().getHost(), request.headers().asHttpHeaders()::containsHeader);
 	}
 
 	/**

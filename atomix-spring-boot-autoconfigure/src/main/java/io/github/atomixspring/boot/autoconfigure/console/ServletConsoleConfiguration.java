@@ -20,6 +20,8 @@ import java.security.Principal;
 import java.util.Map;
 import java.util.Optional;
 
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -28,6 +30,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 import org.springframework.security.web.csrf.CsrfToken;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
@@ -47,8 +50,24 @@ class ServletConsoleConfiguration {
 
 	@Bean
 	@Order(0)
-	RouterFunction<ServerResponse> atomixConsoleRoutes(Console console, AtomixConsoleProperties properties) {
-		return routes((properties.isUseManagementPort()) ? null : console);
+	RouterFunction<ServerResponse> atomixConsoleRoutes(Console console, AtomixConsoleProperties properties,
+			Environment environment) {
+		ConsoleAccess access = new ConsoleAccess(environment);
+		return routes((properties.isUseManagementPort()) ? null : console).filter((request,
+				next) -> admits(access, request.servletRequest()) ? next.handle(request) : send(ConsoleAccess.REFUSAL));
+	}
+
+	private static boolean admits(ConsoleAccess access, HttpServletRequest request) {
+		// A filter that applies the headers of a proxy also hides them.
+		HttpServletRequest received = unwrap(request);
+		return ConsoleAccess.isAuthenticated(request.getUserPrincipal())
+				|| ConsoleAccess.isAuthenticated(ConsoleAccess.userOfThread()) || access.isLocal(
+						received.getRemoteAddr(), received.getServerName(), (name) -> received.getHeader(name) != null);
+	}
+
+	private static HttpServletRequest unwrap(HttpServletRequest request) {
+		return (request instanceof HttpServletRequestWrapper wrapper)
+				? unwrap((HttpServletRequest) wrapper.getRequest()) : request;
 	}
 
 	/**

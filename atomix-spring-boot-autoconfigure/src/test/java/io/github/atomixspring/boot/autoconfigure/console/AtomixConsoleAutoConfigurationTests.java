@@ -75,8 +75,10 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.reactive.ContextPathCompositeHandler;
 import org.springframework.http.server.reactive.HttpHandler;
+import org.springframework.mock.env.MockEnvironment;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.config.annotation.web.configuration.EnableWebSecurity;
 import org.springframework.security.config.annotation.web.reactive.EnableWebFluxSecurity;
 import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.config.web.server.ServerHttpSecurity;
@@ -89,7 +91,9 @@ import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.server.SecurityWebFilterChain;
+import org.springframework.web.filter.ForwardedHeaderFilter;
 import org.springframework.web.reactive.config.EnableWebFlux;
+import org.springframework.web.server.adapter.ForwardedHeaderTransformer;
 import org.springframework.web.server.adapter.WebHttpHandlerBuilder;
 import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.config.annotation.EnableWebMvc;
@@ -199,6 +203,44 @@ class AtomixConsoleAutoConfigurationTests {
 		}, OPERATIONS);
 	}
 
+	@ParameterizedTest
+	@ValueSource(classes = { Mvc.class, WebFlux.class, PermissiveMvc.class, PermissiveWebFlux.class })
+	void needsAUserOnAnAddressThatOthersReach(Class<?> web) {
+		String form = hold();
+		serve(web, () -> {
+			for (String path : List.of("", "/", "/console.js", "/state", "/tasks", "/history", "/csrf")) {
+				HttpResponse<String> answer = get("/atomix" + path, SCRIPT);
+				assertThat(answer.statusCode()).as(path).isEqualTo(403);
+				assertThat(answer.body()).contains("login", "use-management-port", "server.address");
+			}
+			assertThat(post(RELEASE, form, SCRIPT)).isEqualTo(403);
+			assertThat(this.lock.isLocked()).isTrue();
+			boolean login = web.getSuperclass() != Object.class;
+			assertThat(post(RELEASE, form, SCRIPT, as("otto"))).isEqualTo((login) ? 200 : 403);
+		}, OPERATIONS, "server.address=");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Mvc.class, WebFlux.class, ProxiedMvc.class, ProxiedWebFlux.class })
+	void needsAUserBehindAProxyOnTheSameMachine(Class<?> web) {
+		serve(web, () -> {
+			assertThat(get("/atomix/state").statusCode()).isEqualTo(200);
+			for (String header : List.of("X-Forwarded-For: 192.0.2.7", "X-Forwarded-For: 127.0.0.1, 192.0.2.7",
+					"Forwarded: for=192.0.2.7", "X-Forwarded-Host: shop.example")) {
+				assertThat(get("/atomix/state", header).statusCode()).as(header).isEqualTo(403);
+			}
+		});
+	}
+
+	@Test
+	void onlyARequestFromLoopbackForLoopbackIsLocal() {
+		ConsoleAccess access = new ConsoleAccess(new MockEnvironment().withProperty("server.address", "::1"));
+		assertThat(access.isLocal("0:0:0:0:0:0:0:1", "[::1]", (header) -> false)).isTrue();
+		assertThat(access.isLocal("127.0.0.1", "localhost", (header) -> false)).isTrue();
+		assertThat(access.isLocal("127.0.0.1", "localhost.example", (header) -> false)).isFalse();
+		assertThat(access.isLocal("192.0.2.7", "localhost", (header) -> false)).isFalse();
+	}
+
 	@Tag("slow")
 	@ParameterizedTest
 	@ValueSource(classes = { SecureMvc.class, SinglePageMvc.class, SecureWebFlux.class })
@@ -274,6 +316,8 @@ class AtomixConsoleAutoConfigurationTests {
 			this.origin = "http://127.0.0.1:" + context.getEnvironment().getProperty("local.management.port");
 			this.basePath = "/private";
 			assertThat(get("/atomix/state").statusCode()).isEqualTo(401);
+			assertThat(get("/atomix/icon.svg", "X-Forwarded-For: 192.0.2.7").statusCode())
+				.isEqualTo((web == ManagedMvc.class) ? 401 : 200);
 			assertThat(get("/atomix", as("vera")).body()).contains("src=\"./atomix/console.js\"");
 			assertThat(get("/atomix/state", as("vera")).body()).contains("\"application\":\"orders\"");
 			assertThat(post(RELEASE, form, SCRIPT, as("otto"))).isEqualTo(403);
@@ -320,16 +364,20 @@ class AtomixConsoleAutoConfigurationTests {
 				HttpResponse.BodyHandlers.ofString());
 	}
 
-	private void serve(Class<?> web, Executable test, String property) {
+	private void serve(Class<?> web, Executable test, String... properties) {
 		AbstractApplicationContextRunner<?, ?, ?> runner = (Mvc.class.isAssignableFrom(web))
 				? withNode(new WebApplicationContextRunner(AnnotationConfigServletWebServerApplicationContext::new))
 				: withNode(new ReactiveWebApplicationContextRunner(
 						AnnotationConfigReactiveWebServerApplicationContext::new));
-		runner.withUserConfiguration(web).withPropertyValues(ENABLED, property).run((context) -> {
-			this.origin = "http://127.0.0.1:"
-					+ ((WebServerApplicationContext) context.getSourceApplicationContext()).getWebServer().getPort();
-			test.execute();
-		});
+		runner.withUserConfiguration(web)
+			.withPropertyValues(ENABLED, "server.address=127.0.0.1")
+			.withPropertyValues(properties)
+			.run((context) -> {
+				this.origin = "http://127.0.0.1:"
+						+ ((WebServerApplicationContext) context.getSourceApplicationContext()).getWebServer()
+							.getPort();
+				test.execute();
+			});
 	}
 
 	private static <R extends AbstractApplicationContextRunner<R, ?, ?>> R withNode(R runner) {
@@ -381,6 +429,62 @@ class AtomixConsoleAutoConfigurationTests {
 				.addFilterAfter((request, response, chain) -> response.getWriter().write("front end"),
 						AuthorizationFilter.class)
 				.build();
+		}
+
+	}
+
+	@EnableWebSecurity
+	static class PermissiveMvc extends Mvc {
+
+		@Bean
+		SecurityFilterChain security(HttpSecurity http) {
+			return http.authorizeHttpRequests((requests) -> requests.anyRequest().permitAll())
+				.csrf((csrf) -> csrf.disable())
+				.servletApi((api) -> api.disable())
+				.httpBasic(Customizer.withDefaults())
+				.build();
+		}
+
+		@Bean
+		InMemoryUserDetailsManager userDetails() {
+			return new InMemoryUserDetailsManager(users());
+		}
+
+	}
+
+	@EnableWebFluxSecurity
+	static class PermissiveWebFlux extends WebFlux {
+
+		@Bean
+		MapReactiveUserDetailsService userDetails() {
+			return new MapReactiveUserDetailsService(users());
+		}
+
+		@Bean
+		SecurityWebFilterChain security(ServerHttpSecurity http) {
+			return http.authorizeExchange((exchanges) -> exchanges.anyExchange().permitAll())
+				.anonymous(Customizer.withDefaults())
+				.csrf((csrf) -> csrf.disable())
+				.httpBasic(Customizer.withDefaults())
+				.build();
+		}
+
+	}
+
+	static class ProxiedMvc extends Mvc {
+
+		@Bean
+		ForwardedHeaderFilter forwardedHeaderFilter() {
+			return new ForwardedHeaderFilter();
+		}
+
+	}
+
+	static class ProxiedWebFlux extends WebFlux {
+
+		@Bean
+		ForwardedHeaderTransformer forwardedHeaderTransformer() {
+			return new ForwardedHeaderTransformer();
 		}
 
 	}
@@ -454,6 +558,8 @@ class AtomixConsoleAutoConfigurationTests {
 			return http
 				.authorizeExchange((exchanges) -> exchanges.pathMatchers(HttpMethod.POST, "/atomix/**")
 					.hasRole("OPERATOR")
+					.pathMatchers("/atomix/icon.svg")
+					.permitAll()
 					.anyExchange()
 					.authenticated())
 				.httpBasic(Customizer.withDefaults())
