@@ -21,6 +21,7 @@ import java.time.Duration;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
 import io.github.atomixspring.internal.spring.ShutdownTimeouts;
+import io.github.atomixspring.internal.spring.events.ClusteredListeners;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
@@ -39,6 +40,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
+import org.springframework.context.event.EventListenerFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
@@ -89,6 +91,13 @@ class ListenerConfiguration {
 			.map((kind) -> new InjectedPrimitives<>(kind, properties, codecs))
 			.findFirst()
 			.orElseThrow();
+	}
+
+	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	@ConditionalOnSwitch(value = "atomix.cluster-events.enabled", matchIfMissing = true)
+	static ClusteredListeners atomixClusteredListeners(ObjectProvider<EventListenerFactory> factories) {
+		return new ClusteredListeners(factories);
 	}
 
 	@Bean

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * An application event on its way to the other nodes.
  *
@@ -23,7 +25,9 @@ package io.github.atomixspring.spring.messaging;
  * @param node the name of its node
  * @param type the name of the class of the event
  * @param event the event as JSON
+ * @param withoutTransaction true if it was published outside a transaction, where Spring
+ * skips transactional listeners
  */
-record ClusterMessage(String origin, String node, String type, String event) {
+record ClusterMessage(String origin, String node, String type, String event, @Nullable Boolean withoutTransaction) {
 
 }

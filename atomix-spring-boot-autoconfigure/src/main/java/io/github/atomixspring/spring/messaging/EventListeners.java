@@ -16,13 +16,17 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.PresentAnnotations;
+import io.github.atomixspring.internal.spring.events.ClusteredListeners;
+import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.event.RemoteEvent;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -33,36 +37,72 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
 /**
- * Finds the types of events that the beans of an application listen to, without making
- * any bean.
+ * Finds the listeners among the beans of an application, without making any bean.
  *
  * @param beanFactory knows the beans
  */
 record EventListeners(ConfigurableListableBeanFactory beanFactory) {
 
-	/**
-	 * Returns the types of events.
-	 * @return the types as declared, without what Spring wraps around them
-	 */
-	List<Class<?>> types() {
-		return Stream.of(this.beanFactory.getBeanNamesForType(Object.class)).flatMap(this::typesOf).distinct().toList();
+	private static final String TRANSACTIONAL_LISTENER = "org.springframework.transaction.event.TransactionalEventListener";
+
+	private static final String TRANSACTIONAL = "org.springframework.transaction.annotation.Transactional";
+
+	private static final String SECOND_EVENT = "For work that belongs to the publisher's transaction, or that must happen "
+			+ "once, publish a second event without @Clustered, and listen to that";
+
+	List<Listener> find() {
+		return Stream.of(this.beanFactory.getBeanNamesForType(Object.class)).flatMap(this::listenersOf).toList();
 	}
 
-	private Stream<Class<?>> typesOf(String beanName) {
+	private Stream<Listener> listenersOf(String beanName) {
 		Class<?> type = AutoProxyUtils.determineTargetClass(this.beanFactory, beanName);
 		if (type == null) {
 			return Stream.empty();
 		}
-		Stream<ResolvableType> declared = Stream.empty();
+		Stream<Listener> listeners = Stream.empty();
 		if (PresentAnnotations.contains(type, EventListener.class)) {
-			declared = methods(type).stream().flatMap((method) -> declaredBy(method, type));
+			listeners = methods(type).stream()
+				.flatMap((method) -> declaredBy(method, type)
+					.map((event) -> new Listener(type.getName() + "." + method.getName(), withoutWrapper(event),
+							obstacle(method, type), SECOND_EVENT)));
 		}
 		if (ApplicationListener.class.isAssignableFrom(type)) {
-			declared = Stream.concat(declared, Stream.of(declaredBy(beanName, type)));
+			ResolvableType event = declaredBy(beanName, type);
+			listeners = Stream.concat(listeners,
+					Stream.of(new Listener("'" + beanName + "'", withoutWrapper(event),
+							(event.toClass() == PayloadApplicationEvent.class)
+									? "it is an ApplicationListener, which would hear of it before the commit" : null,
+							"Use a method with @EventListener or @TransactionalEventListener instead")));
 		}
-		return declared.map(EventListeners::withoutWrapper);
+		return listeners;
+	}
+
+	private static @Nullable String obstacle(Method method, Class<?> type) {
+		if (ClusteredListeners.isOfModulith(method)) {
+			return "an @ApplicationModuleListener only runs on the publishing instance";
+		}
+		String phase = attribute(TRANSACTIONAL_LISTENER, "phase", method);
+		if (phase != null && !phase.equals("AFTER_COMMIT")) {
+			return "it has the phase " + phase + ", and the other instances only learn of a commit, afterward";
+		}
+		return "MANDATORY".equals(attribute(TRANSACTIONAL, "propagation", method, type))
+				? "it has the propagation MANDATORY, and no instance calls it in the publisher's transaction" : null;
+	}
+
+	// The annotations are given by name, because spring-tx may be absent.
+	private static @Nullable String attribute(String annotation, String name, AnnotatedElement... elements) {
+		return Stream.of(elements)
+			.map((element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).get(annotation))
+			.filter(MergedAnnotation::isPresent)
+			.findFirst()
+			.flatMap((found) -> found.getValue(name))
+			.map(Object::toString)
+			.orElse(null);
 	}
 
 	private static Set<Method> methods(Class<?> type) {
@@ -109,6 +149,27 @@ record EventListeners(ConfigurableListableBeanFactory beanFactory) {
 		Class<?> type = declared.toClass();
 		return (type == PayloadApplicationEvent.class || type == RemoteEvent.class)
 				? declared.as(PayloadApplicationEvent.class).getGeneric().toClass() : type;
+	}
+
+	/**
+	 * A listener of one type of events.
+	 *
+	 * @param type as declared, without what Spring wraps around it
+	 * @param obstacle why it cannot hear of the same events on all instances, if so
+	 */
+	record Listener(String name, Class<?> type, @Nullable String obstacle, String remedy) {
+
+		/**
+		 * Refuses a clustered type if this listener gets it but has an obstacle. A
+		 * listener of all objects is exempt, because no event could avoid it.
+		 */
+		void check(Class<?> clustered) {
+			if (this.obstacle != null && this.type != Object.class && this.type.isAssignableFrom(clustered)) {
+				throw new InvalidAnnotationException("The listener " + this.name + " cannot get the @Clustered event "
+						+ clustered.getName() + " alike on all instances: " + this.obstacle, this.remedy);
+			}
+		}
+
 	}
 
 }

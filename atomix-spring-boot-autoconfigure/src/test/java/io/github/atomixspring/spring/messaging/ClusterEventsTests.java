@@ -17,11 +17,17 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixClientCustomizer;
 import io.github.atomixspring.codec.Codec;
@@ -34,12 +40,16 @@ import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.event.ClusterEventsResyncEvent;
 import io.github.atomixspring.spring.event.LeadershipGrantedEvent;
 import io.github.atomixspring.spring.event.RemoteEvent;
+import io.r2dbc.spi.ConnectionFactories;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -58,13 +68,20 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.modulith.events.ApplicationModuleListener;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
-import org.springframework.transaction.support.AbstractPlatformTransactionManager;
-import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.reactive.TransactionalEventPublisher;
+import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -204,7 +221,8 @@ class ClusterEventsTests {
 	}
 
 	@Test
-	void eventOfATransactionGoesOutAfterTheCommit() {
+	@Tag("smoke")
+	void allInstancesHearOfWhatHasCommittedAndOfNothingElse() {
 		run(Transactional.class, Transactional.class, (one, two) -> {
 			TransactionTemplate transaction = one.getBean(TransactionTemplate.class);
 			transaction.executeWithoutResult((status) -> {
@@ -213,20 +231,117 @@ class ClusterEventsTests {
 			});
 			transaction.executeWithoutResult((status) -> {
 				publish(one, "first");
+				Object savepoint = status.createSavepoint();
+				publish(one, "undone");
+				status.rollbackToSavepoint(savepoint);
 				publish(one, "second");
-				assertThat(log(one)).containsExactly("rolled back", "first", "second");
+				one.publishEvent(new Local("a"));
+				assertThat(one.getBean(Transactional.class).local).containsExactly("a");
+				assertThat(log(one)).isEmpty();
 			});
+			await().until(() -> log(one).size() == 2 && log(two).size() == 2);
 			publish(one, "without");
-			await().until(() -> log(two).contains("without"));
-			assertThat(log(two)).containsExactly("first", "second", "without");
-			Transactional here = one.getBean(Transactional.class);
-			assertThat(here.committed).containsExactly("first", "second");
-			assertThat(here.fallback).containsExactly("first", "second", "without");
-			// There is no transaction on the other node.
-			Transactional there = two.getBean(Transactional.class);
-			assertThat(there.committed).isEmpty();
-			await().until(() -> there.fallback.size() == 3);
-			assertThat(there.fallback).containsExactly("first", "second", "without");
+			transaction.executeWithoutResult((status) -> publish(one, "last"));
+			for (ApplicationContext context : List.of(one, two)) {
+				Transactional heard = context.getBean(Transactional.class);
+				await().until(() -> log(context).contains("last") && heard.committed.contains("last"));
+				assertThat(log(context)).containsExactly("first", "second", "without", "last");
+				assertThat(heard.fallback).containsExactly("first", "second", "without", "last");
+				assertThat(heard.committed).containsExactly("first", "second", "last");
+			}
+		});
+	}
+
+	@Test
+	void listenerOfThePublisherKeepsItsWritesAndNeedsNoSecondConnection() {
+		cluster.contextRunner().withUserConfiguration(Database.class, Writer.class).run((context) -> {
+			context.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
+				publish(context, "fails");
+				publish(context, "a");
+			});
+			await().untilAsserted(() -> assertThat(
+					context.getBean(JdbcTemplate.class).queryForList("select text from heard", String.class))
+				.containsExactly("a"));
+		});
+	}
+
+	@Test
+	void asynchronousMulticasterAlsoWaitsForTheCommit() {
+		cluster.contextRunner().withUserConfiguration(Database.class, SerialRecorder.class).run((context) -> {
+			TransactionTemplate transaction = context.getBean(TransactionTemplate.class);
+			transaction.executeWithoutResult((status) -> {
+				publish(context, "rolled back");
+				status.setRollbackOnly();
+			});
+			transaction.executeWithoutResult((status) -> publish(context, "a"));
+			await().until(() -> log(context).contains("a"));
+			assertThat(log(context)).containsExactly("a");
+		});
+	}
+
+	@Test
+	void eventFollowsAReactiveTransaction() {
+		run(Transactional.class, Transactional.class, (one, two) -> {
+			TransactionalOperator transaction = TransactionalOperator
+				.create(new R2dbcTransactionManager(ConnectionFactories.get("r2dbc:h2:mem:///events")));
+			TransactionalEventPublisher events = new TransactionalEventPublisher(one);
+			transaction.execute((status) -> {
+				status.setRollbackOnly();
+				return events.publishEvent(new Announcement("rolled back"));
+			}).blockLast();
+			transaction.transactional(events.publishEvent(new Announcement("a"))).block();
+			for (ApplicationContext context : List.of(one, two)) {
+				List<String> committed = context.getBean(Transactional.class).committed;
+				await().until(() -> log(context).contains("a") && committed.contains("a"));
+				assertThat(log(context)).containsExactly("a");
+				assertThat(committed).containsExactly("a");
+			}
+		});
+	}
+
+	@Test
+	void transactionalListenerRunsOnAnotherInstanceWithModulithAndStoresNothingThere() {
+		run(Transactional.class, Modulith.class, (one, two) -> {
+			one.getBean(TransactionTemplate.class).executeWithoutResult((status) -> publish(one, "a"));
+			await().until(() -> log(two).contains("skipped"));
+			assertThat(log(two)).doesNotContain("stored for skipped");
+		});
+	}
+
+	@ParameterizedTest
+	@MethodSource("unequalListeners")
+	void listenerThatCannotBeTheSameEverywhereFailsTheStart(Class<?> listener, String reason) {
+		cluster.contextRunner()
+			.withUserConfiguration(Recorder.class, listener)
+			.run((context) -> assertThat(context).getFailure()
+				.isInstanceOf(InvalidAnnotationException.class)
+				.hasMessageContainingAll("@Clustered event " + ClusterEventsTests.class.getName(), reason));
+	}
+
+	static Stream<Arguments> unequalListeners() {
+		return Stream.of(Arguments.of(BeforeCommit.class, "BEFORE_COMMIT"),
+				Arguments.of(AfterRollback.class, "AFTER_ROLLBACK"), Arguments.of(Mandatory.class, "MANDATORY"),
+				Arguments.of(ModuleListener.class, "@ApplicationModuleListener"),
+				Arguments.of(PayloadListener.class, "ApplicationListener"));
+	}
+
+	@Test
+	void listenerOfASupertypeIsOnlyRefusedWithAClusteredEvent() {
+		cluster.contextRunner().withUserConfiguration(AfterRollback.class).run((context) -> {
+			context.publishEvent(new Local("a"));
+			assertThatExceptionOfType(InvalidAnnotationException.class).isThrownBy(() -> publish(context, "a"))
+				.withMessageContaining("AFTER_ROLLBACK");
+		});
+	}
+
+	@Test
+	void listenersOfOtherEventsMayHaveAnyPhase() {
+		cluster.contextRunner().withUserConfiguration(Transactional.class, OtherPhases.class).run((context) -> {
+			context.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
+				publish(context, "a");
+				context.publishEvent(new Local("b"));
+			});
+			assertThat(context.getBean(OtherPhases.class).heard).containsExactly("b");
 		});
 	}
 
@@ -253,7 +368,7 @@ class ClusterEventsTests {
 		run(Transactional.class, Transactional.class, (one, two) -> {
 			one.getBean(TransactionTemplate.class).executeWithoutResult((status) -> publish(one, "answered"));
 			await().until(() -> log(two).contains("answer"));
-			assertThat(log(two)).containsExactly("answered", "answer");
+			assertThat(log(two)).startsWith("answered", "answer");
 		});
 	}
 
@@ -558,7 +673,7 @@ class ClusterEventsTests {
 	static class LambdaListener {
 
 		@Bean
-		ApplicationListener<PayloadApplicationEvent<Announcement>> listener() {
+		ApplicationListener<RemoteEvent<Announcement>> listener() {
 			return (event) -> {
 			};
 		}
@@ -572,6 +687,13 @@ class ClusterEventsTests {
 		private final List<String> committed = new CopyOnWriteArrayList<>();
 
 		private final List<String> fallback = new CopyOnWriteArrayList<>();
+
+		private final List<String> local = new CopyOnWriteArrayList<>();
+
+		@EventListener
+		void on(Local event) {
+			this.local.add(event.text());
+		}
 
 		@EventListener
 		void on(Announcement event) {
@@ -590,8 +712,8 @@ class ClusterEventsTests {
 		}
 
 		@Bean
-		Transactions transactions() {
-			return new Transactions();
+		DataSourceTransactionManager transactions() {
+			return new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
 		}
 
 		@Bean
@@ -601,24 +723,118 @@ class ClusterEventsTests {
 
 	}
 
-	@SuppressWarnings("serial")
-	static class Transactions extends AbstractPlatformTransactionManager {
+	@Configuration(proxyBeanMethods = false)
+	@EnableTransactionManagement
+	static class Database {
 
-		@Override
-		protected Object doGetTransaction() {
-			return new Object();
+		@Bean
+		HikariDataSource dataSource() {
+			HikariDataSource pool = new HikariDataSource();
+			pool.setJdbcUrl("jdbc:h2:mem:" + UUID.randomUUID());
+			pool.setMaximumPoolSize(1);
+			return pool;
 		}
 
-		@Override
-		protected void doBegin(Object transaction, TransactionDefinition definition) {
+		@Bean
+		JdbcTemplate jdbc(DataSource pool) {
+			JdbcTemplate jdbc = new JdbcTemplate(pool);
+			jdbc.execute("create table heard (text varchar(20))");
+			return jdbc;
 		}
 
-		@Override
-		protected void doCommit(DefaultTransactionStatus status) {
+		@Bean
+		DataSourceTransactionManager transactions(DataSource pool) {
+			return new DataSourceTransactionManager(pool);
 		}
 
+		@Bean
+		TransactionTemplate transactionTemplate(PlatformTransactionManager manager) {
+			return new TransactionTemplate(manager);
+		}
+
+	}
+
+	record Writer(JdbcTemplate jdbc, TransactionTemplate transaction) {
+
+		@EventListener
+		void on(Announcement event) {
+			this.transaction.executeWithoutResult((status) -> {
+				this.jdbc.update("insert into heard values (?)", event.text());
+				assertThat(status.isNewTransaction()).isTrue();
+				Assert.state(!event.text().equals("fails"), "Expected");
+			});
+		}
+
+	}
+
+	static class SerialRecorder extends Recorder {
+
+		@Bean
+		ExecutorService eventThread() {
+			return Executors.newSingleThreadExecutor();
+		}
+
+		@Bean
+		ApplicationEventMulticaster applicationEventMulticaster(ExecutorService eventThread) {
+			SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
+			multicaster.setTaskExecutor(eventThread);
+			return multicaster;
+		}
+
+	}
+
+	static class BeforeCommit {
+
+		@TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
+		void on(Event event) {
+		}
+
+	}
+
+	static class AfterRollback {
+
+		@TransactionalEventListener(phase = TransactionPhase.AFTER_ROLLBACK)
+		void on(Record event) {
+		}
+
+	}
+
+	static class Mandatory {
+
+		@EventListener
+		@org.springframework.transaction.annotation.Transactional(propagation = Propagation.MANDATORY)
+		void on(Announcement event) {
+		}
+
+	}
+
+	static class ModuleListener {
+
+		@ApplicationModuleListener
+		void on(Announcement event) {
+		}
+
+	}
+
+	static class PayloadListener implements ApplicationListener<PayloadApplicationEvent<Announcement>> {
+
 		@Override
-		protected void doRollback(DefaultTransactionStatus status) {
+		public void onApplicationEvent(PayloadApplicationEvent<Announcement> event) {
+		}
+
+	}
+
+	static class OtherPhases {
+
+		private final List<String> heard = new CopyOnWriteArrayList<>();
+
+		@TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
+		void on(Local event) {
+			this.heard.add(event.text());
+		}
+
+		@TransactionalEventListener(phase = TransactionPhase.AFTER_COMPLETION)
+		void onAny(Object event) {
 		}
 
 	}
