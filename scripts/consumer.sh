@@ -75,7 +75,9 @@ start
 expect "Atomix is configured: false"
 mv answers answers-without-starter
 build -Pweb -Dother-boot.version="$boot"
-start --atomix.node.address="$address"
+expect_refusal --atomix.node.address="$address"
+expect "atomix.cluster.single: true"
+start --atomix.node.address="$address" --atomix.cluster.single=true
 expect "Atomix is configured: true"
 diff answers-without-starter answers || { echo "The starter has changed these answers" >&2; exit 1; }
 mv answers output
@@ -95,7 +97,7 @@ echo "The same with a jar of Ratis $untested_ratis, which a member and a client 
 build -Dother-ratis.version="$untested_ratis"
 versions="ratis-metrics-api $untested_ratis instead of $(property ratis.version)"
 for mode in replica client; do
-	expect_refusal --atomix.mode="$mode" --atomix.cluster.members="n1=$address"
+	expect_refusal --atomix.mode="$mode" --atomix.cluster.members="n1=$address" --atomix.cluster.single=false
 	expect "$versions"
 done
 start --atomix.node.address="$address" --atomix.raft.allow-untested-ratis=true

@@ -144,9 +144,6 @@ spec:
             # The probes and Prometheus cannot reach loopback.
             - name: SERVER_ADDRESS
               value: 0.0.0.0
-            # A pod that never finishes its start takes no jobs, tasks or leaderships.
-            - name: ATOMIX_WORK_START
-              value: ready
             - name: ATOMIX_NODE_ID
               valueFrom:
                 fieldRef:

@@ -158,9 +158,6 @@ spec:
             # The probes come from the node, not from loopback.
             - name: SERVER_ADDRESS
               value: 0.0.0.0
-            # A pod that never finishes its start takes no jobs, tasks or leaderships.
-            - name: ATOMIX_WORK_START
-              value: ready
             - name: ATOMIX_NODE_ID
               valueFrom:
                 fieldRef:
@@ -169,6 +166,9 @@ spec:
               value: shop
             - name: ATOMIX_CLUSTER_REGISTRY
               value: kubernetes
+            # There is no database, so the data is lost when the last pod stops.
+            - name: ATOMIX_PERSISTENCE_ENABLED
+              value: "false"
             - name: ATOMIX_REGISTRY_HOST
               valueFrom:
                 fieldRef:

@@ -31,10 +31,6 @@ spec:
               value: shop
             - name: ATOMIX_CLUSTER_REGISTRY
               value: jdbc
-            - name: ATOMIX_PERSISTENCE_ENABLED
-              value: "true"
-            - name: ATOMIX_WORK_START
-              value: ready
             - name: ATOMIX_REGISTRY_HOST
               valueFrom:
                 fieldRef:

@@ -3,7 +3,6 @@ atomix:
   cluster:
     name: sample
     registry: jdbc
-  persistence.enabled: true
   registry:
     host: 127.0.0.1                # leave it out for instances on several machines
     lease: 10s                     # the longest wait after most instances were killed

@@ -6,8 +6,6 @@ spring:
 
 atomix:
   session.timeout: 3s              # the others take over when a process is gone for this long
-  outbox.submit-after-commit: true # a task that is submitted in a transaction commits with it
-  work.start: ready                # take jobs and tasks only after a successful start
   console.enabled: true            # read-only, except for the shop on loopback
 
 server.address: 127.0.0.1          # this sample has no authentication
@@ -26,3 +24,8 @@ sample:
 logging.level:
   root: warn
   io.github.atomixspring: info     # includes the important warnings of Raft
+
+---
+# Without a profile or members, the sample runs alone. A server has to be told its cluster.
+spring.config.activate.on-profile: "!server"
+atomix.cluster.registry: none

@@ -6,7 +6,6 @@ atomix:
   cluster:
     name: shop
     registry: jdbc                 # find the other instances through the database
-  work.start: ready                # take jobs and tasks only after a successful start
 
   # The rest is only for this tutorial.
   registry:

@@ -1,3 +1,4 @@
 atomix:
   cluster.name: consumer
+  cluster.single: true
   locks.work.name: work

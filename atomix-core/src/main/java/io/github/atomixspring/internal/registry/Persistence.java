@@ -131,9 +131,7 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 
 	RegistrySetupException noArchive() {
 		return new RegistrySetupException(
-				((isOn()) ? "Persistence is turned on (atomix.persistence.enabled=true)"
-						: "Cluster '" + this.member.cluster() + "' is persistent")
-						+ ", but this instance has no archive",
+				"Cluster '" + this.member.cluster() + "' is to keep its data when all instances stop, but this instance has no archive",
 				"Use the JDBC registry (atomix.cluster.registry=jdbc), or provide a ClusterArchive. Only if the data may"
 						+ " be lost with the last instance, set atomix.persistence.enabled=false",
 				null);

@@ -20,11 +20,13 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.internal.settings.RestoreFile;
 import io.github.atomixspring.internal.spring.diagnostics.SharedClusterWarnings;
+import io.github.atomixspring.internal.spring.node.Launch;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import io.github.atomixspring.registry.ClusterRegistry;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.context.annotation.Bean;
@@ -70,9 +72,8 @@ class ClientConfiguration {
 	}
 
 	@Bean
-	SharedClusterWarnings atomixSharedClusterWarnings(Atomix atomix, AtomixConnectionDetails connectionDetails) {
-		return new SharedClusterWarnings(atomix, connectionDetails.getMembers(),
-				SharedClusterWarnings.Development.detect());
+	SharedClusterWarnings atomixSharedClusterWarnings(Atomix atomix, AtomixConnectionDetails connectionDetails, ConfigurableListableBeanFactory beans) {
+		return new SharedClusterWarnings(atomix, connectionDetails.getMembers(), Launch.of(beans));
 	}
 
 }

@@ -30,6 +30,9 @@ class OnClientCondition extends SpringBootCondition {
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+		if (context.getRegistry().containsBeanDefinition(OwnClusterConfiguration.BEAN_NAME)) {
+			return ConditionOutcome.noMatch("the test has a cluster of its own");
+		}
 		AtomixProperties.Mode value = EnumProperties.read(context.getEnvironment(), "atomix.mode",
 				AtomixProperties.Mode.class);
 		return new ConditionOutcome(value == AtomixProperties.Mode.CLIENT, "atomix.mode is " + value);

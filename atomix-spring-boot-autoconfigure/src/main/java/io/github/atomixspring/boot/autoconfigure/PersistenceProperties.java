@@ -32,8 +32,8 @@ public class PersistenceProperties {
 	/**
 	 * Whether a cluster with a registry keeps its data in an archive, so that the data
 	 * survives the loss of all instances. A running cluster follows during a rolling
-	 * update. By default an existing cluster stays as it is, and a new one is persistent
-	 * if the table of the archive exists or there is a ClusterArchive bean.
+	 * update. With a registry, the default is true, and an instance does not start
+	 * without the table of the archive or a ClusterArchive bean.
 	 */
 	private @Nullable Boolean enabled;
 

@@ -61,6 +61,20 @@ final class RegistrySettings {
 	 */
 	static @Nullable ClusterRegistry choose(AtomixProperties properties, AtomixConnectionDetails details,
 			@Nullable ClusterRegistry bean) {
+		ClusterRegistry registry = find(properties, details, bean);
+		if (registry != null && details.getClusterName() == null && !properties.getCluster().hasName()) {
+			throw new InvalidConfigurationException("atomix.cluster.name", null,
+					"all applications without a name that use the same registry would form one cluster, and take each "
+							+ "other's jobs, tasks and locks. An existing cluster without a name is called 'atomix'",
+					"For a new application, set atomix.cluster.name to a name of its own, such as that of the "
+							+ "application. If it has run before, set atomix.cluster.name=atomix to keep its cluster and "
+							+ "its data, since another name makes a second cluster");
+		}
+		return registry;
+	}
+
+	private static @Nullable ClusterRegistry find(AtomixProperties properties, AtomixConnectionDetails details,
+			@Nullable ClusterRegistry bean) {
 		ClusterRegistry supplied = details.getRegistry();
 		if (supplied != null) {
 			checkContradictions(properties, details, "the registry of the AtomixConnectionDetails");

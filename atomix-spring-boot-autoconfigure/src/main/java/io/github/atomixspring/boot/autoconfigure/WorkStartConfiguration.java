@@ -68,7 +68,7 @@ class WorkStartConfiguration {
 
 	private static void reportUntilReady(Atomix node, ApplicationReadiness readiness) {
 		NodeProblem problem = new NodeProblem(node, logger, ChronoUnit.FOREVER.getDuration());
-		problem.report("This instance takes no jobs, tasks or leaderships yet, because of atomix.work.start=ready: a "
+		problem.report("This instance takes no jobs, tasks or leaderships yet, because a "
 				+ "runner or a listener of the application's start has not returned after "
 				+ ApplicationReadiness.LATE_AFTER.toSeconds() + " s. If it is meant to run forever, or waits for "
 				+ "such work, set atomix.work.start=context");

@@ -104,7 +104,7 @@ class AtomixAutoConfigurationTests {
 		this.contextRunner
 			.withInitializer((context) -> context.getEnvironment()
 				.getPropertySources()
-				.addFirst(new MapPropertySource("spaces",
+				.addFirst(new MapPropertySource("mockProperties",
 						Map.of("atomix.cluster.name", "shop ", "atomix.locks.jobs.name", "nightly jobs "))))
 			.run((context) -> {
 				assertThat(context.getBean(AtomixReplica.class).status().cluster()).isEqualTo("shop");

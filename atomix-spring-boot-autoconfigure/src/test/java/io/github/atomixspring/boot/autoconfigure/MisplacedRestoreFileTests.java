@@ -47,7 +47,7 @@ class MisplacedRestoreFileTests {
 	@Test
 	void instanceWithARegistry() throws IOException {
 		assertRefuses(new ApplicationContextRunner().withBean(MemoryRegistry.class)
-			.withPropertyValues("atomix.registry.host=127.0.0.1"));
+			.withPropertyValues("atomix.cluster.name=shop", "atomix.registry.host=127.0.0.1"));
 	}
 
 	private void assertRefuses(ApplicationContextRunner runner) throws IOException {

@@ -31,7 +31,6 @@ import java.util.regex.Pattern;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.registry.PersistenceStatus.State;
-import io.github.atomixspring.spring.actuate.AtomixEndpoint;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobExecution;
@@ -99,18 +98,16 @@ class PersistenceTests {
 
 	@Test
 	@Tag("slow")
-	void withoutTheTableAClusterRunsAsBeforeUnlessPersistenceIsRequired(CapturedOutput output) {
+	void withoutTheTableAClusterOnlyStartsIfPersistenceIsTurnedOff(CapturedOutput output) {
 		new ResourceDatabasePopulator(new ClassPathResource("io/github/atomixspring/registry/schema-h2.sql"))
 			.execute(this.database);
-		try (ConfigurableApplicationContext context = start(NO_SCHEMA)) {
-			prices(context).put("tea", "300");
+		assertThat(analysis(output, NO_SCHEMA)).contains("CREATE TABLE IF NOT EXISTS ATOMIX_ARCHIVE");
+		try (ConfigurableApplicationContext context = start(NO_SCHEMA, "--atomix.persistence.enabled=false")) {
 			assertThat(health(context)).containsEntry("state", State.OFF);
-			assertThat(context.getBean(AtomixEndpoint.class).cluster().problems())
-				.noneMatch((problem) -> problem.contains("ATOMIX_ARCHIVE"));
-			assertThat(output).contains("CREATE TABLE IF NOT EXISTS ATOMIX_ARCHIVE");
 		}
-		assertThat(analysis(output, NO_SCHEMA, "--atomix.persistence.enabled=true"))
-			.contains("CREATE TABLE IF NOT EXISTS ATOMIX_ARCHIVE");
+		try (ConfigurableApplicationContext context = start()) {
+			await().untilAsserted(() -> assertThat(health(context)).containsEntry("state", State.ON));
+		}
 	}
 
 	@Test
@@ -225,7 +222,7 @@ class PersistenceTests {
 	private SpringApplicationBuilder application() {
 		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.registerShutdownHook(false)
-			.properties("spring.datasource.url=" + this.database.getUrl(), "atomix.cluster.registry=jdbc",
+			.properties("spring.datasource.url=" + this.database.getUrl(), "atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc",
 					"atomix.registry.host=127.0.0.1", "atomix.registry.lease=3s", "atomix.registry.startup-timeout=1m",
 					"atomix.session.timeout=2s", "atomix.jobs.shutdown-timeout=100ms",
 					"management.endpoints.web.exposure.include=health,atomix");

@@ -62,7 +62,7 @@ class RegistrySettingsTests {
 		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
 		.withPropertyValues("atomix.registry.host=127.0.0.1", "atomix.raft.election-timeout=200ms");
 
-	private final ApplicationContextRunner withBean = this.plain.withBean(ClusterRegistry.class, () -> this.registry);
+	private final ApplicationContextRunner withBean = this.plain.withBean(ClusterRegistry.class, () -> this.registry).withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false");
 
 	@TempDir
 	private Path directory;
@@ -91,8 +91,7 @@ class RegistrySettingsTests {
 		int port = FreePorts.find();
 		this.withBean
 			.withPropertyValues("atomix.node.id=a", "atomix.registry.port=" + port,
-					"atomix.storage.directory=" + this.directory, "spring.main.cloud-platform=kubernetes",
-					"spring.application.name=shop")
+					"atomix.storage.directory=" + this.directory, "spring.main.cloud-platform=kubernetes")
 			.run((replica) -> {
 				replica.getBean(Atomix.class).atomicLong("count").set(7);
 				assertThat(this.directory).isNotEmptyDirectory();
@@ -105,9 +104,7 @@ class RegistrySettingsTests {
 				assertThat(replica.getBean(Atomix.class).session().node()).isEqualTo("a");
 			});
 		assertThat(this.directory).isEmptyDirectory();
-		assertThat(output).doesNotContain("is a cluster of one", "runs alone", "have no effect")
-			.containsOnlyOnce("'atomix.cluster.name' is not set")
-			.contains("set atomix.cluster.name=shop");
+		assertThat(output).doesNotContain("runs alone", "have no effect");
 	}
 
 	@Test
@@ -144,6 +141,7 @@ class RegistrySettingsTests {
 	void connectionDetailsWinOverBeanAndProperties() {
 		AtomixProperties properties = new AtomixProperties();
 		properties.getCluster().setRegistry(RegistryProperties.Type.JDBC);
+		properties.getCluster().setName("shop");
 		ClusterRegistry supplied = new MemoryRegistry();
 		assertThat(RegistrySettings.choose(properties, new Details(List.of(), supplied), this.registry))
 			.isSameAs(supplied);
@@ -164,7 +162,7 @@ class RegistrySettingsTests {
 	void propertiesWithoutARegistryAreTold(CapturedOutput output) {
 		this.plain
 			.withPropertyValues("atomix.storage.directory=" + this.directory,
-					"atomix.node.address=127.0.0.1:" + FreePorts.find())
+					"atomix.cluster.members=127.0.0.1:" + FreePorts.find())
 			.run((context) -> assertThat(output).contains("'atomix.registry' have"));
 	}
 

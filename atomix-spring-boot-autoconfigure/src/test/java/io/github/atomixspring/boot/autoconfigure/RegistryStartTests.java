@@ -70,6 +70,7 @@ class RegistryStartTests {
 
 	private final SpringApplication application = new SpringApplicationBuilder(Application.class)
 		.web(WebApplicationType.NONE)
+		.properties("atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
 		.registerShutdownHook(false)
 		.build();
 

@@ -26,6 +26,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.internal.spring.diagnostics.PropertyNames;
+import io.github.atomixspring.internal.spring.node.Launch;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,10 +105,11 @@ class TrainingWithoutDatabaseTests {
 			"cluster.registry=kubernetes registry.kubernetes.api-server=${SERVER}", "mode=client",
 			"mode=client cluster.members=${PEERS}",
 			"mode=client cluster.members=a=127.0.0.1:1 security.secret=${SECRET}",
-			"semaphores.printers.permits=${PRINTERS}" })
+			"semaphores.printers.permits=${PRINTERS}", "session.timeout=10s", "cluster.registry=kubernetes" })
 	@ExtendWith(OutputCaptureExtension.class)
 	void onlyARealStartNeedsTheVariablesOfTheDeployment(String settings, CapturedOutput output) {
 		ApplicationContextRunner runner = runner()
+			.withInitializer((context) -> context.getBeanFactory().registerSingleton(Launch.BEAN_NAME, Launch.DEPLOYED))
 			.withPropertyValues(Stream.of(settings.split(" ")).map("atomix."::concat).toArray(String[]::new));
 		runner.run((context) -> assertThat(context.getBean(Atomix.class)).matches((node) -> !node.isRunning())
 			.isInstanceOf(settings.contains("client") ? AtomixClient.class : AtomixReplica.class));
@@ -191,7 +193,7 @@ class TrainingWithoutDatabaseTests {
 	private ApplicationContextRunner withDatabase() {
 		return runner().withBean(DataSource.class, () -> this.absent)
 			.withBean(JdbcTransactionManager.class, () -> new JdbcTransactionManager(this.absent))
-			.withPropertyValues("atomix.cluster.registry=jdbc");
+			.withPropertyValues("atomix.cluster.name=shop", "atomix.cluster.registry=jdbc");
 	}
 
 	private static ApplicationContextRunner runner() {

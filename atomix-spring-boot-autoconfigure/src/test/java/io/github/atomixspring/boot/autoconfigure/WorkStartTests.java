@@ -130,11 +130,11 @@ class WorkStartTests {
 	}
 
 	@Test
-	void byDefaultARunnerCanWaitForItsOwnWork() {
+	void withContextARunnerCanWaitForItsOwnWork() {
 		application(() -> {
 			submitWork();
 			awaitAllWork();
-		}).run();
+		}).run("--atomix.work.start=context");
 	}
 
 	@ParameterizedTest
@@ -148,7 +148,7 @@ class WorkStartTests {
 		}).lazyInitialization(lazy)
 			.listeners(GenericApplicationListener.forEventType(ApplicationReadyEvent.class,
 					(event) -> assertThat(running()).isEmpty()))
-			.run("--atomix.work.start=ready");
+			.run();
 		awaitAllWork();
 		assertThat(KeepAliveTests.keepers()).isNotEmpty();
 		this.context.pause();
@@ -178,7 +178,7 @@ class WorkStartTests {
 			assertThat(listeners
 				.addTaskListener("mails", queue(), TaskListenerOptions.of(ConsumerOptions.parallel(1)), mock())
 				.isRunning()).isFalse();
-		}).run("--atomix.work.start=ready");
+		}).run();
 		assertThat(container("mails").isRunning()).isTrue();
 	}
 
@@ -198,7 +198,7 @@ class WorkStartTests {
 
 	@Test
 	void readyDoesNotStartWhatIsSwitchedOff() {
-		application(this::submitWork).run("--atomix.work.start=ready", "--atomix.jobs.auto-startup=false",
+		application(this::submitWork).run("--atomix.jobs.auto-startup=false",
 				"--atomix.listeners.auto-startup=false", "--atomix.leader.campaign=false");
 		await().untilAsserted(() -> assertThat(done()).containsExactly("role"));
 		assertThat(running()).doesNotContain(ClusterJobs.class, MessageListeners.class);
@@ -207,7 +207,7 @@ class WorkStartTests {
 
 	@Test
 	void readyDoesNotStartWhatARunnerHasStopped() {
-		application(() -> TAKERS.forEach((type) -> this.context.getBean(type).stop())).run("--atomix.work.start=ready");
+		application(() -> TAKERS.forEach((type) -> this.context.getBean(type).stop())).run();
 		assertThat(running()).isEmpty();
 	}
 
@@ -216,7 +216,7 @@ class WorkStartTests {
 		application(() -> {
 			this.context.restart();
 			assertOnlyTopicsRun();
-		}).run("--atomix.work.start=ready");
+		}).run();
 		assertThat(running()).isEqualTo(TAKERS);
 	}
 
@@ -225,7 +225,7 @@ class WorkStartTests {
 		application(this::submitWork)
 			.listeners(GenericApplicationListener.forEventType(ApplicationReadyEvent.class,
 					(event) -> this.context.pause()))
-			.run("--atomix.work.start=ready");
+			.run();
 		assertThat(running()).isEmpty();
 		this.context.restart();
 		awaitAllWork();
@@ -245,7 +245,7 @@ class WorkStartTests {
 				child.refresh();
 				assertThat(running()).isEmpty();
 				assertThat(initiator.isRunning()).isFalse();
-			}).run("--atomix.work.start=ready");
+			}).run();
 			assertThat(running()).isEqualTo(TAKERS);
 			assertThat(initiator.isRunning()).isTrue();
 		}
@@ -255,7 +255,7 @@ class WorkStartTests {
 	void contextWithoutSpringApplicationIsReadyWhenItIsRefreshed() {
 		new ApplicationContextRunner().withInitializer(this::initialize)
 			.withUserConfiguration(Shop.class)
-			.withPropertyValues("atomix.work.start=ready", "name=" + this.name)
+			.withPropertyValues("name=" + this.name)
 			.run((started) -> {
 				submitWork();
 				awaitAllWork();
@@ -279,7 +279,7 @@ class WorkStartTests {
 			timeout.getValue().run();
 			assertThat(problems()).singleElement().asString().contains("atomix.work.start=context");
 			assertThat(running()).isEmpty();
-		}).run("--atomix.work.start=ready");
+		}).run();
 		assertThat(problems()).isEmpty();
 		assertThat(output).containsOnlyOnce("atomix.work.start=context");
 	}
@@ -289,7 +289,7 @@ class WorkStartTests {
 		SpringApplicationBuilder application = application(this::submitWork).initializers((starting) -> this.context
 			.registerBean(LeaderLifecycle.class, () -> new LeaderLifecycle(starting.getBean(LeaderElections.class),
 					"main", starting.getBean(ClusterJobs.class))));
-		assertThatException().isThrownBy(() -> application.run("--atomix.work.start=ready"))
+		assertThatException().isThrownBy(() -> application.run())
 			.withStackTraceContaining("auto-startup");
 	}
 

@@ -217,7 +217,7 @@ class DatabaseChangeTests {
 	private static void withStores(ApplicationContext context, ContextConsumer<ApplicationContext> test) {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class))
-			.withPropertyValues("atomix.cluster.registry=jdbc")
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc")
 			.withBean(DataSource.class, () -> context.getBean(DataSource.class))
 			.run(test);
 	}

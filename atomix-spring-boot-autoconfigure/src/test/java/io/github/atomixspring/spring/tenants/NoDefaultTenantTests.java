@@ -76,7 +76,7 @@ class NoDefaultTenantTests {
 	}
 
 	private static ApplicationContextRunner withRegistry(DataSource dataSource) {
-		return application(dataSource).withPropertyValues("atomix.cluster.registry=jdbc",
+		return application(dataSource).withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc",
 				"atomix.registry.host=127.0.0.1");
 	}
 
@@ -117,7 +117,7 @@ class NoDefaultTenantTests {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class))
 			.withBean(DataSource.class, NoDefaultTenantTests::routing)
-			.withPropertyValues("atomix.cluster.registry=jdbc", "atomix.registry.jdbc.initialize-schema=never")
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc", "atomix.registry.jdbc.initialize-schema=never")
 			.run((context) -> assertThatIllegalStateException()
 				.isThrownBy(() -> context.getBean(ClusterRegistry.class).read("shop"))
 				.withMessageNotContaining("tenant"));

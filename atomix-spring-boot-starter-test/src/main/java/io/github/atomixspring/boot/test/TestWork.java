@@ -95,7 +95,7 @@ public final class TestWork {
 		Assert.state(jobs.isRunning(),
 				() -> "The job '" + name
 						+ "' cannot run, because jobs are turned off. Set atomix.jobs.auto-startup=true and "
-						+ "atomix.work.start=context for this test");
+						+ "atomix.work.start=ready for this test");
 		awaitIdle();
 		this.queues.await("the job '" + name + "' to be among the jobs of the cluster",
 				() -> jobs.jobs().stream().map(JobInfo::name).toList(), (names) -> names.contains(name),

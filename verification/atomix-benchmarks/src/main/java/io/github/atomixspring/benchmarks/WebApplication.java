@@ -87,7 +87,6 @@ public final class WebApplication {
 		if (setup == Setup.STARTER) {
 			ApplicationContext context = builder.sources(StarterFeatures.class)
 				.properties(StarterSystem.recommendedSetup(topology, NODE, Path.of(args[1])))
-				.properties("atomix.work.start=ready")
 				.run();
 			AtomixSystem.awaitVote(context.getBean(AtomixReplica.class), true);
 			context.getBean(StarterFeatures.class).writeUnderLock();

@@ -295,6 +295,7 @@ final class MemberChanges {
 			member.disk().wipe();
 		}
 		this.deployment.set("spring.datasource.url", this.database.url());
+		this.deployment.set("atomix.cluster.name", "atomix");
 		this.deployment.set("atomix.cluster.registry", "jdbc");
 		this.deployment.set("atomix.registry.host", "127.0.0.1");
 		this.deployment.startForMaintenance(List.of(leader));

@@ -43,10 +43,8 @@ import io.github.atomixspring.faults.node.SalesProcess;
 final class SalesDeployment {
 
 	private static final String RECOMMENDED = """
-			atomix.persistence.enabled=true
 			atomix.registry.jdbc.initialize-schema=never
 			atomix.outbox.submit-after-commit=true
-			atomix.work.start=ready
 			management.endpoints.web.exposure.include=health,atomix
 			management.endpoint.atomix.access=unrestricted""";
 

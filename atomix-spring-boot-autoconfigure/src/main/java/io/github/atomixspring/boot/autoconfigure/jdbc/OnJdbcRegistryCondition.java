@@ -16,23 +16,36 @@
 
 package io.github.atomixspring.boot.autoconfigure.jdbc;
 
+import io.github.atomixspring.Atomix;
+import io.github.atomixspring.boot.autoconfigure.AtomixConnectionDetails;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
 import io.github.atomixspring.internal.spring.EnumProperties;
+import io.github.atomixspring.internal.spring.node.TestProperties;
 
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Matches if {@code atomix.cluster.registry} is {@code jdbc}.
+ * Matches if {@code atomix.cluster.registry} is {@code jdbc}, except in a test that gets a cluster of its own.
  */
-class OnJdbcRegistryCondition extends SpringBootCondition {
+class OnJdbcRegistryCondition extends SpringBootCondition implements ConfigurationCondition {
+
+	@Override
+	public ConfigurationPhase getConfigurationPhase() {
+		return ConfigurationPhase.REGISTER_BEAN;
+	}
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
 		RegistryProperties.Type value = EnumProperties.read(context.getEnvironment(), "atomix.cluster.registry",
 				RegistryProperties.Type.class);
+		if (value == RegistryProperties.Type.JDBC
+				&& TestProperties.getsOwnCluster(context, Atomix.class, AtomixConnectionDetails.class)) {
+			return ConditionOutcome.noMatch("the test has a cluster of its own");
+		}
 		return new ConditionOutcome(value == RegistryProperties.Type.JDBC, "atomix.cluster.registry is " + value);
 	}
 

@@ -26,13 +26,13 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
-import io.github.atomixspring.boot.autoconfigure.SingleNode;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
 import io.github.atomixspring.internal.spring.jdbc.HikariPools;
 import io.github.atomixspring.internal.spring.jdbc.NoDefaultConnectionException;
 import io.github.atomixspring.internal.spring.jdbc.OwnConnections;
 import io.github.atomixspring.internal.spring.jdbc.PoolCopies;
+import io.github.atomixspring.internal.spring.node.RegistryStorage;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -53,8 +53,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
  * The connections of the registry and the archive. This is no {@link DataSource} bean,
  * which would stand in the way of that of the application.
  */
-@SuppressWarnings("deprecation")
-final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
+final class RegistryDatabase implements RegistryStorage, AutoCloseable {
 
 	private static final Log logger = LogFactory.getLog(RegistryDatabase.class);
 

@@ -83,7 +83,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class,
 				DataSourceAutoConfiguration.class, DataSourceInitializationAutoConfiguration.class))
-		.withPropertyValues("atomix.cluster.registry=jdbc", "atomix.registry.host=127.0.0.1",
+		.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc", "atomix.registry.host=127.0.0.1",
 				"spring.datasource.url=" + this.url);
 
 	private final ApplicationContextRunner withNode = this.runner
@@ -99,7 +99,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 		AtomicReference<HikariDataSource> pool = new AtomicReference<>();
 		this.withNode
 			.withPropertyValues("atomix.registry.jdbc.initialize-schema=never", "atomix.node.id=leaver",
-					"spring.sql.init.schema-locations=classpath:io/github/atomixspring/registry/schema-h2.sql")
+					"spring.sql.init.schema-locations=classpath:io/github/atomixspring/schema-h2.sql")
 			.run((context) -> {
 				pool.set((HikariDataSource) context.getBean(RegistryDatabase.class).dataSource());
 				assertThat(table.read("atomix")).extracting(RegistryEntry::content).asString().contains("leaver");
@@ -119,12 +119,6 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 		});
 		assertThat(table.read("atomix.member-keys").content()).contains(":");
 		assertThat(table.read("atomix.client-keys").content()).contains(":");
-	}
-
-	@Test
-	void inMemoryDatabaseOnACloudPlatformIsAClusterOfOne(CapturedOutput output) {
-		this.withNode.withPropertyValues("spring.main.cloud-platform=kubernetes")
-			.run((context) -> assertThat(output).contains("cluster of one", "in-memory database", "Kubernetes"));
 	}
 
 	@ParameterizedTest
@@ -165,7 +159,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	void applicationWithR2dbcIsToldToDefineADataSource() {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class))
-			.withPropertyValues("atomix.cluster.registry=jdbc", "spring.r2dbc.url=r2dbc:postgresql:shop")
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc", "spring.r2dbc.url=r2dbc:postgresql:shop")
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("creates none beside R2DBC"));
 	}
 
@@ -206,7 +200,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 
 	@Test
 	void stepsBackForARegistryOfTheApplication() {
-		this.runner.withBean(MemoryRegistry.class)
+		this.runner.withBean(MemoryRegistry.class).withPropertyValues("atomix.persistence.enabled=false")
 			.run((context) -> assertThat(context).doesNotHaveBean(RegistryDatabase.class));
 	}
 
@@ -216,7 +210,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 			.withConfiguration(
 					AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class, AtomixAutoConfiguration.class))
 			.withClassLoader(new FilteredClassLoader("org.springframework.boot.jdbc"))
-			.withPropertyValues("atomix.cluster.registry=jdbc")
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc")
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("no JDBC support"));
 	}
 
@@ -276,11 +270,11 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	}
 
 	@Test
-	void archiveThatCannotBeCreatedFailsTheStartOnlyIfPersistenceIsRequired() {
+	void archiveThatCannotBeCreatedFailsTheStartUnlessPersistenceIsOff() {
 		ApplicationContextRunner impossible = this.runner
 			.withPropertyValues("atomix.persistence.jdbc.table-name=MISSING.KEPT");
-		impossible.run(this::assertWorks);
-		impossible.withPropertyValues("atomix.persistence.enabled=true")
+		impossible.withPropertyValues("atomix.persistence.enabled=false").run(this::assertWorks);
+		impossible
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("MISSING.KEPT cannot be created"));
 	}
 
@@ -289,7 +283,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 		operator().execute("CREATE USER ATOMIX PASSWORD 'secret' ADMIN");
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class))
-			.withPropertyValues("atomix.cluster.registry=jdbc", "atomix.registry.jdbc.url=" + this.url,
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc", "atomix.registry.jdbc.url=" + this.url,
 					"atomix.registry.jdbc.user=atomix", "atomix.registry.jdbc.password=secret")
 			.run(this::assertUsesOwnUser);
 	}

@@ -191,7 +191,7 @@ class WrappedPoolTests {
 		return new ApplicationContextRunner()
 			.withConfiguration(
 					AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class, DataSourceAutoConfiguration.class))
-			.withPropertyValues("atomix.cluster.registry=jdbc")
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc")
 			.withBean(DataSource.class, () -> dataSource);
 	}
 

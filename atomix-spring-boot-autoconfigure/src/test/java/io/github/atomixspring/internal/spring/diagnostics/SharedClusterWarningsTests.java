@@ -22,7 +22,7 @@ import java.util.Optional;
 
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.spring.diagnostics.SharedClusterWarnings.Development;
+import io.github.atomixspring.internal.spring.node.Launch;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.SessionListener;
 import io.github.atomixspring.session.SessionState;
@@ -32,7 +32,6 @@ import org.mockito.ArgumentCaptor;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
@@ -51,16 +50,9 @@ class SharedClusterWarningsTests {
 	private final TestAtomix node = TestAtomix.create();
 
 	@Test
-	void testWithFixedMembersOnOtherHostsIsWarned(CapturedOutput output) {
-		new SharedClusterWarnings(this.node.atomix(), List.of(LOCAL, REMOTE), Development.detect())
-			.afterSingletonsInstantiated();
-		assertThat(output).contains("other hosts: [" + REMOTE + "]", "@AutoConfigureAtomix");
-	}
-
-	@Test
 	void votersThatAreFoundLaterAreWarnedOfOnce(CapturedOutput output) {
 		voters(LOCAL);
-		new SharedClusterWarnings(this.node.atomix(), List.of(), Development.DEVTOOLS).afterSingletonsInstantiated();
+		new SharedClusterWarnings(this.node.atomix(), List.of(), Launch.DEVTOOLS).afterSingletonsInstantiated();
 		assertThat(output).doesNotContain("other hosts");
 		voters(LOCAL, REMOTE);
 		ArgumentCaptor<SessionListener> listener = ArgumentCaptor.captor();
@@ -71,52 +63,16 @@ class SharedClusterWarningsTests {
 	}
 
 	@Test
-	void testThatFindsAnotherInstanceOnItsOwnHostIsWarned(CapturedOutput output) {
-		given(this.node.session().node()).willReturn("test");
-		voters(LOCAL, new Member("test", "127.0.0.1", 5680));
-		new SharedClusterWarnings(this.node.atomix(), List.of(), Development.TEST).afterSingletonsInstantiated();
-		assertThat(output).contains("other instances: [" + LOCAL + "]");
-	}
-
-	@Test
-	void testWithAClusterOfItsOwnIsNotWarned(CapturedOutput output) {
-		given(this.node.session().node()).willReturn(LOCAL.id());
-		new SharedClusterWarnings(this.node.atomix(), List.of(new Member("fixed", "127.0.0.1", 5680)), Development.TEST)
-			.afterSingletonsInstantiated();
-		voters(LOCAL);
-		new SharedClusterWarnings(this.node.atomix(), List.of(), Development.TEST).afterSingletonsInstantiated();
-		assertThat(output).doesNotContain("joins a cluster");
-	}
-
-	@Test
 	void deployedInstanceIsNotWarned(CapturedOutput output) {
 		voters(LOCAL, REMOTE);
-		new SharedClusterWarnings(this.node.atomix(), List.of(), Development.of(stack("com.example.Shop")))
+		new SharedClusterWarnings(this.node.atomix(), List.of(), Launch.DEPLOYED)
 			.afterSingletonsInstantiated();
 		assertThat(output).doesNotContain("other hosts");
-	}
-
-	@Test
-	void devToolsAreFoundByTheirLauncher() throws ClassNotFoundException {
-		Class<?> launcher = Class.forName("org.springframework.boot.devtools.restart.RestartLauncher");
-		assertThat(Development.of(stack(launcher.getName()))).isEqualTo(Development.DEVTOOLS);
-	}
-
-	@Test
-	void nameThatWasChosenIsNotWarnedOf(CapturedOutput output) {
-		SharedClusterWarnings.warnOfDefaultName("shop", new MockEnvironment());
-		SharedClusterWarnings.warnOfDefaultName("atomix",
-				new MockEnvironment().withProperty("atomix.cluster.name", "atomix"));
-		assertThat(output).doesNotContain("is not set");
 	}
 
 	private void voters(Member... voters) {
 		given(this.node.atomix().registryStatus()).willReturn(Optional.of(new RegistryStatus("test", null, 1, 1, false,
 				List.of(voters), List.of(), true, Duration.ZERO, false, 0, 0)));
-	}
-
-	private static StackTraceElement[] stack(String className) {
-		return new StackTraceElement[] { new StackTraceElement(className, "run", null, 1) };
 	}
 
 }
