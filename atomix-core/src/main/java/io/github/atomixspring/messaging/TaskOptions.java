@@ -23,7 +23,6 @@ import java.util.Objects;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Names;
-import io.github.atomixspring.internal.text.Texts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,12 +181,6 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 		if (Names.check(name, key).length() > TaskMessages.MAX_KEY_LENGTH) {
 			throw new IllegalArgumentException("'" + name + "' must have at most " + TaskMessages.MAX_KEY_LENGTH
 					+ " characters, not " + key.length());
-		}
-		// No command can carry such a key, so its row would block the outbox of its
-		// queue.
-		if (Texts.indexOfUnpairedSurrogate(key) >= 0) {
-			throw new IllegalArgumentException("'" + name
-					+ "' must not have half a surrogate pair. Do not cut a text inside a character, such as an emoji");
 		}
 		return key;
 	}

@@ -22,6 +22,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storecall.PossiblyTransientException;
@@ -46,8 +48,7 @@ import tools.jackson.databind.node.ObjectNode;
  * client needs {@code get} on all three, and {@code patch} on the last. If you do not
  * want to grant {@code create}, create the three Leases yourself, with a name and nothing
  * else. A pod that may not read its Lease tries for 15 seconds, since an API server that
- * restarts refuses requests too. It then fails to start, and prints the name of that
- * Lease.
+ * restarts refuses requests too. It then fails to start, and prints the three names.
  *
  * @since 0.1.0
  */
@@ -82,42 +83,52 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 
 	@Override
 	public @Nullable RegistryEntry read(String cluster) {
-		String name = leaseName(cluster);
-		Answer answer = this.server.get(this.leases + "/" + name);
-		return (answer.is("NotFound") || isPrepared(answer)) ? null : entry("get", name, answer);
+		Answer answer = this.server.get(this.leases + "/" + leaseName(cluster));
+		return (answer.is("NotFound") || isPrepared(answer)) ? null : entry("get", cluster, answer);
 	}
 
 	@Override
 	public @Nullable String compareAndSet(String cluster, @Nullable String expectedVersion, String content) {
-		String name = leaseName(cluster);
 		ObjectNode lease = JsonNodeFactory.instance.objectNode();
 		lease.put("apiVersion", "coordination.k8s.io/v1").put("kind", "Lease");
-		ObjectNode metadata = lease.putObject("metadata").put("name", name);
+		ObjectNode metadata = lease.putObject("metadata").put("name", leaseName(cluster));
 		// A write that changes nothing would keep the version.
 		metadata.putObject("annotations").put(CONTENT, content).put(WRITE, SCHEDULER.randomUuid().toString());
-		return (expectedVersion != null) ? patch(name, expectedVersion, lease) : create(name, lease);
+		return (expectedVersion != null) ? patch(cluster, expectedVersion, lease) : create(cluster, lease);
 	}
 
-	private @Nullable String create(String name, ObjectNode lease) {
+	private @Nullable String create(String cluster, ObjectNode lease) {
 		Answer created = this.server.create(this.leases, lease);
 		if (!created.is("AlreadyExists") && !created.is("Forbidden")) {
-			return entry("create", name, created).version();
+			return entry("create", cluster, created).version();
 		}
-		Answer existing = this.server.get(this.leases + "/" + name);
+		Answer existing = this.server.get(this.leases + "/" + leaseName(cluster));
 		if (isPrepared(existing)) {
-			return patch(name, versionOf(existing), lease);
+			return patch(cluster, versionOf(existing), lease);
 		}
 		if (created.is("Forbidden") && versionOf(existing).isEmpty()) {
-			throw failure("create", name, (existing.is("NotFound") || existing.is("Forbidden")) ? created : existing);
+			throw failure("create", cluster,
+					(existing.is("NotFound") || existing.is("Forbidden")) ? created : existing);
 		}
 		return null;
 	}
 
-	private @Nullable String patch(String name, String expectedVersion, ObjectNode lease) {
+	private @Nullable String patch(String cluster, String expectedVersion, ObjectNode lease) {
 		lease.withObject("metadata").put("resourceVersion", expectedVersion);
 		// An update would create a Lease that was deleted, whatever version it expects.
-		Answer answer = this.server.patch(this.leases + "/" + name, lease);
-		return (answer.is("Conflict") || answer.is("NotFound")) ? null : entry("patch", name, answer).version();
+		Answer answer = this.server.patch(this.leases + "/" + leaseName(cluster), lease);
+		return (answer.is("Conflict") || answer.is("NotFound")) ? null : entry("patch", cluster, answer).version();
+	}
+
+	/**
+	 * Names all Leases of a cluster at once, since a Role must list them, and nobody can
+	 * guess a hash.
+	 */
+	private static String allLeases(String entry) {
+		String cluster = entry.replaceFirst("\\.(member|client)-keys$", "");
+		return Stream.of("", ".member-keys", ".client-keys")
+			.map((suffix) -> "'" + leaseName(cluster + suffix) + "'")
+			.collect(Collectors.joining(", "));
 	}
 
 	private static String leaseName(String cluster) {
@@ -144,30 +155,31 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 		return answer.body().at("/metadata/annotations").path(CONTENT);
 	}
 
-	private RegistryEntry entry(String verb, String name, Answer answer) {
+	private RegistryEntry entry(String verb, String cluster, Answer answer) {
 		String version = versionOf(answer);
 		if (version.isEmpty()) {
-			throw failure(verb, name, answer);
+			throw failure(verb, cluster, answer);
 		}
 		JsonNode content = contentOf(answer);
 		if (!content.isString()) {
 			throw new RegistrySetupException(
-					"The Lease " + this.namespace + "/" + name
+					"The Lease " + this.namespace + "/" + leaseName(cluster)
 							+ " is not that of a cluster: it has a holder, and no annotation " + CONTENT,
 					"Choose another atomix.cluster.name, or delete the Lease if nothing uses it", null);
 		}
 		return new RegistryEntry(version, content.asString(), Duration.ZERO);
 	}
 
-	private RegistryException failure(String verb, String name, Answer answer) {
-		String problem = "Cannot " + verb + " the Lease " + this.namespace + "/" + name + ": " + this.server
-				+ " answers " + answer.status() + " (" + answer.body().path("message").asString("no Lease") + ")";
+	private RegistryException failure(String verb, String cluster, Answer answer) {
+		String problem = "Cannot " + verb + " the Lease " + this.namespace + "/" + leaseName(cluster) + ": "
+				+ this.server + " answers " + answer.status() + " ("
+				+ answer.body().path("message").asString("no Lease") + ")";
 		// An API server that has just started does not know all roles and resources yet.
 		if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
 			return new RegistrySetupException(problem,
 					"Bind the service account of the pod to a Role in the namespace '" + this.namespace
-							+ "' that allows create on leases of coordination.k8s.io, and get and patch on '" + name
-							+ "'",
+							+ "' that allows create on leases of coordination.k8s.io, and get and patch on "
+							+ allLeases(cluster),
 					new PossiblyTransientException(problem));
 		}
 		if (answer.is("NotFound")) {

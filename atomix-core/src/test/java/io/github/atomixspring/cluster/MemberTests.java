@@ -69,6 +69,12 @@ class MemberTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(strings = { "- h1\n- h2\n", "- h1 - h2", "- a=h1:1\n- b=h2:1", "h1, --" })
+	void dashesOfAYamlListAreNoHosts(String list) {
+		assertThatIllegalArgumentException().isThrownBy(() -> Member.parseAll(list)).withMessageContaining("entry ");
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "", "5679", "b=", "b=h:", "fd00::1", "b=::1", "b: h", "b=my host", "b=h;c=i", "\"b\"" })
 	void ambiguousEntryIsRefusedWithItsPosition(String entry) {
 		assertThatIllegalArgumentException().isThrownBy(() -> Member.parseAll("a=h," + entry + ",z=h:1"))

@@ -73,6 +73,13 @@ class ElectionProxyTests {
 	}
 
 	@Test
+	void candidateWithHalfAnEmojiIsRefused() {
+		assertThatIllegalArgumentException().isThrownBy(() -> this.election.campaign("worker \uD83D"))
+			.withMessageContaining("surrogate");
+		assertThat(this.election.campaign("worker \uD83D\uDE80").isLedBy("worker \uD83D\uDE80")).isTrue();
+	}
+
+	@Test
 	void firstCandidateLeadsAndOthersFollowInOrder() {
 		Leadership first = this.election.campaign("a");
 		assertThat(first.isLedBy("a")).isTrue();

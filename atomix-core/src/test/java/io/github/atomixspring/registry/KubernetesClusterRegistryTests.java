@@ -161,6 +161,15 @@ class KubernetesClusterRegistryTests extends ClusterRegistryContract {
 			.withMessageContainingAll("shop/atomix-shop", action);
 	}
 
+	@Test
+	void missingRightNamesAllLeasesOfTheCluster() {
+		this.server.handler = (exchange) -> FakeApiServer.refuse(exchange, 403, "Forbidden");
+		assertThatExceptionOfType(RegistrySetupException.class)
+			.isThrownBy(() -> this.registry.read("order_service.member-keys"))
+			.withMessageContainingAll(EntryName.of("order_service"), EntryName.of("order_service.member-keys"),
+					EntryName.of("order_service.client-keys"));
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "404, <html>", "404, {}", "409, {}", "429, Too many requests", "500, {}", "200, {}" })
 	void otherAnswersAreNeitherAMissingEntryNorARefusal(int status, String body) {

@@ -146,8 +146,9 @@ public enum SqlDialect {
 	public String selectCurrentUser() {
 		return switch (this) {
 			case POSTGRESQL -> "SELECT QUOTE_IDENT(CURRENT_USER)";
-			case MYSQL, MARIADB -> "SELECT CONCAT(QUOTE(SUBSTRING_INDEX(CURRENT_USER(), '@', 1)), '@',"
-					+ " QUOTE(SUBSTRING_INDEX(CURRENT_USER(), '@', -1)))";
+			// The name of a user can have an @ of its own.
+			case MYSQL, MARIADB -> "SELECT CONCAT(QUOTE(LEFT(CURRENT_USER(), CHAR_LENGTH(CURRENT_USER())"
+					+ " - LOCATE('@', REVERSE(CURRENT_USER())))), '@', QUOTE(SUBSTRING_INDEX(CURRENT_USER(), '@', -1)))";
 			case ORACLE -> "SELECT USER FROM DUAL";
 			case SQLSERVER -> "SELECT QUOTENAME(USER_NAME())";
 			case H2 -> "SELECT CURRENT_USER";

@@ -130,7 +130,7 @@ public final class Mailbox {
 	 */
 	public <T extends @Nullable Object> CompletableFuture<T> start(Supplier<CompletableFuture<T>> operation) {
 		CompletableFuture<T> outcome = new CompletableFuture<>();
-		execute(() -> Futures.relay(operation.get(), outcome));
+		execute(() -> Futures.relay(Futures.attempt(operation), outcome));
 		return outcome;
 	}
 

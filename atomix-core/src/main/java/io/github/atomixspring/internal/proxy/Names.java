@@ -18,6 +18,8 @@ package io.github.atomixspring.internal.proxy;
 
 import java.util.Objects;
 
+import io.github.atomixspring.internal.text.Texts;
+
 /**
  * Checks names that users give. A name may have all characters but those that are not to
  * be seen: with a line break it could forge lines of the logs that have it.
@@ -31,7 +33,8 @@ public final class Names {
 	 * Checks a name.
 	 * @param what what it is the name of, for the exception
 	 * @return the name
-	 * @throws IllegalArgumentException if it is blank or has a control character
+	 * @throws IllegalArgumentException if it is blank, or has a control character or half
+	 * a surrogate pair
 	 */
 	public static String check(String what, String name) {
 		Objects.requireNonNull(name, () -> "'" + what + "' must not be null");
@@ -45,6 +48,11 @@ public final class Names {
 						String.format("'%s' must not have line breaks or control characters, but has U+%04X at %d",
 								what, (int) found, i));
 			}
+		}
+		// No command can carry such a name.
+		if (Texts.indexOfUnpairedSurrogate(name) >= 0) {
+			throw new IllegalArgumentException("'" + what
+					+ "' must not have half a surrogate pair. Do not cut a text inside a character, such as an emoji");
 		}
 		return name;
 	}

@@ -28,6 +28,7 @@ import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
@@ -37,6 +38,14 @@ import static org.mockito.Mockito.times;
  * Tests for {@link Mailbox}.
  */
 class MailboxTests {
+
+	@Test
+	void operationThatThrowsFailsItsCall() {
+		IllegalArgumentException failure = new IllegalArgumentException("cannot be sent");
+		assertThat(new Mailbox(mock(PrimitiveSession.class)).start(() -> {
+			throw failure;
+		})).failsWithin(Duration.ofSeconds(10)).withThrowableThat().havingCause().isSameAs(failure);
+	}
 
 	@Test
 	void commandThatHasTimedOutWaitsForTheNextLinkAtOnce() {

@@ -38,6 +38,8 @@ public final class ShutdownTimeouts {
 
 	private static final String PHASE = "spring.lifecycle.timeout-per-shutdown-phase";
 
+	private static final String AWAITS = "spring.task.scheduling.shutdown.await-termination";
+
 	private static final String SCHEDULER = "spring.task.scheduling.shutdown.await-termination-period";
 
 	/** How long Spring Boot waits for a phase, and Kubernetes for a pod, by default. */
@@ -56,11 +58,11 @@ public final class ShutdownTimeouts {
 	}
 
 	public Optional<Duration> ofJobs() {
-		return read("atomix.jobs.shutdown-timeout").or(() -> ofSpring(PHASE, SCHEDULER));
+		return read("atomix.jobs.shutdown-timeout").or(() -> ofScheduler());
 	}
 
 	public Optional<Duration> ofLeader() {
-		return read("atomix.leader.shutdown-timeout").or(() -> ofSpring(PHASE, SCHEDULER));
+		return read("atomix.leader.shutdown-timeout").or(() -> ofScheduler());
 	}
 
 	public Optional<Duration> ofListeners() {
@@ -82,6 +84,12 @@ public final class ShutdownTimeouts {
 				AbstractApplicationContext.LIFECYCLE_PROCESSOR_BEAN_NAME) instanceof DefaultLifecycleProcessor processor) {
 			processor.setTimeoutForShutdownPhase(phase, needed.get().plus(MARGIN).toMillis());
 		}
+	}
+
+	// Without the switch, Spring interrupts its own scheduled methods, whatever the
+	// period is.
+	private Optional<Duration> ofScheduler() {
+		return (this.binder.bind(AWAITS, Boolean.class).orElse(false)) ? ofSpring(PHASE, SCHEDULER) : ofSpring(PHASE);
 	}
 
 	private Optional<Duration> ofSpring(String... properties) {

@@ -53,15 +53,17 @@ class ShutdownTimeoutsTests {
 
 	private static final String PHASE = "spring.lifecycle.timeout-per-shutdown-phase=";
 
-	private static final String SCHEDULER = "spring.task.scheduling.shutdown.await-termination-period=";
+	private static final String PERIOD = "spring.task.scheduling.shutdown.await-termination-period=";
+
+	private static final String SCHEDULER = "spring.task.scheduling.shutdown.await-termination=true " + PERIOD;
 
 	private final ApplicationContextRunner runner = SharedNode.contextRunner()
 		.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class, LifecycleAutoConfiguration.class));
 
 	@ParameterizedTest
 	@CsvSource({ "'', 20, 20, 20, 30", PHASE + "30s, 20, 20, 20, 30", PHASE + "5s, 20, 20, 20, 5",
-			SCHEDULER + "30s, 20, 20, 20, 30", PHASE + "2m, 120, 120, 120, 130", SCHEDULER + "2m, 120, 20, 120, 130",
-			PHASE + "3m " + SCHEDULER + "2m, 180, 180, 180, 190",
+			SCHEDULER + "30s, 20, 20, 20, 30", PERIOD + "2m, 20, 20, 20, 30", PHASE + "2m, 120, 120, 120, 130",
+			SCHEDULER + "2m, 120, 20, 120, 130", PHASE + "3m " + SCHEDULER + "2m, 180, 180, 180, 190",
 			PHASE + "2m atomix.jobs.shutdown-timeout=5s atomix.leader.shutdown-timeout=20s, 5, 120, 20, 130",
 			"atomix.jobs.shutdown-timeout=2m atomix.listeners.shutdown-timeout=1m, 120, 60, 20, 130",
 			"atomix.jobs.shutdown-timeout=1m atomix.listeners.shutdown-timeout=2m, 60, 120, 20, 130",

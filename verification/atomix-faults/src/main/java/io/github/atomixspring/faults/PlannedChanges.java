@@ -53,8 +53,10 @@ final class PlannedChanges {
 	static final String RESTORED = "Cluster '%s' was restored";
 
 	static final String DELETE_CLUSTER = """
-			DELETE FROM ATOMIX_ARCHIVE WHERE NAME = 'shop';
-			DELETE FROM ATOMIX_CLUSTER WHERE NAME IN ('shop', 'shop.member-keys', 'shop.client-keys');
+			DELETE FROM ATOMIX_ARCHIVE
+			WHERE NAME = 'shop' OR RIGHT(NAME, 16) = LEFT(ENCODE(SHA256(CONVERT_TO('shop', 'UTF8')), 'hex'), 16);
+			DELETE FROM ATOMIX_CLUSTER USING UNNEST(ARRAY['shop', 'shop.member-keys', 'shop.client-keys']) AS N
+			WHERE NAME = N OR RIGHT(NAME, 16) = LEFT(ENCODE(SHA256(CONVERT_TO(N, 'UTF8')), 'hex'), 16);
 			DELETE FROM ATOMIX_OUTBOX WHERE CLUSTER_NAME = 'shop';""";
 
 	static final String MAKE_READ_ONLY = """

@@ -17,7 +17,7 @@
 package io.github.atomixspring.internal.net.tls;
 
 import java.util.Arrays;
-import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -29,7 +29,9 @@ import java.util.stream.Collectors;
  */
 public record NamePattern(boolean commonName, Pattern pattern) {
 
-	private static final String COMMON_NAME = "cn=";
+	/** The kinds of names, as OpenSSL and keytool print them. */
+	private static final Pattern PREFIX = Pattern
+		.compile("^\\s*((?<common>CN\\s*=)|(DNS(Name)?|URI(Name)?|IP( ?Address)?):)", Pattern.CASE_INSENSITIVE);
 
 	/**
 	 * Parses a name.
@@ -37,9 +39,9 @@ public record NamePattern(boolean commonName, Pattern pattern) {
 	 * and {@code /}; {@code CN=} before it means the common name of the subject
 	 */
 	public static NamePattern parse(String text) {
-		String lower = text.trim().toLowerCase(Locale.ROOT);
-		boolean commonName = lower.startsWith(COMMON_NAME);
-		String name = CertificateNames.normalize((commonName) ? lower.substring(COMMON_NAME.length()) : lower);
+		Matcher prefix = PREFIX.matcher(text);
+		boolean commonName = prefix.find() && prefix.group("common") != null;
+		String name = CertificateNames.normalize(prefix.replaceFirst(""));
 		String regex = Arrays.stream(name.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining("[^./]*"));
 		return new NamePattern(commonName, Pattern.compile(regex));
 	}

@@ -77,7 +77,9 @@ class PeerRolesTests {
 					"*.members | n1.members | true", "*.members | *.members | true", "*.members | members | false",
 					"spiffe://a/ns/prod/sa/atomix-* | spiffe://a/ns/prod/sa/atomix-1 | true",
 					"spiffe://a/ns/prod/sa/* | spiffe://a/ns/prod/sa/x/y | false", "CN=x | y | true", "cn=* | y | true",
-					"CN=y | y | false", "x | y | false", "a.b | aXb | false", "10.0.0.* | 10.0.0.7 | true" })
+					"CN=y | y | false", "CN = x | y | true", "DNS:n1.example | n1.example | true", "DNS:x | y | false",
+					"IP Address:10.0.0.7 | 10.0.0.7 | true", "URI:spiffe://a/b | spiffe://a/b | true", "x | y | false",
+					"a.b | aXb | false", "10.0.0.* | 10.0.0.7 | true" })
 	void configuredNamesTellMembersAndClients(String pattern, String name, boolean matches) {
 		List<Member> members = List.of(new Member("n1", (name.contains("/") || name.contains("*")) ? "h" : name, 5000));
 		assertThat(new PeerRoles(this.tls.withMembers(List.of("none", pattern)), members, List::of)

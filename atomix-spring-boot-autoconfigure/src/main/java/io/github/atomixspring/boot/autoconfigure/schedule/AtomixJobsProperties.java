@@ -43,7 +43,7 @@ public class AtomixJobsProperties {
 	 * Maximum time to wait at shutdown for running jobs before they are interrupted.
 	 * Unless it is set, the longer of spring.lifecycle.timeout-per-shutdown-phase and
 	 * spring.task.scheduling.shutdown.await-termination-period applies if that exceeds 30
-	 * seconds.
+	 * seconds. That period only counts if await-termination is on.
 	 */
 	private Duration shutdownTimeout = Duration.ofSeconds(20);
 

@@ -18,11 +18,15 @@ package io.github.atomixspring.boot.autoconfigure.jdbc;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.JdbcClusterArchive;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests {@link JdbcClusterArchive} with MariaDB on this machine.
@@ -40,6 +44,19 @@ class MariaDbArchiveTests extends JdbcArchiveContract {
 		this.operator.execute("CREATE USER " + name);
 		return new DriverManagerDataSource(
 				this.owner.getUrl().replace("createDatabaseIfNotExist=true&user=root", "user=" + name));
+	}
+
+	@Test
+	void grantIsForAUserWhoseNameHasAnAtSign() {
+		String user = "shop@example.com";
+		this.operator.execute("CREATE USER '" + user + "'");
+		this.operator.execute("GRANT SELECT ON " + this.table + " TO '" + user + "'");
+		ClusterArchive restricted = new JdbcClusterArchive(
+				new DriverManagerDataSource(
+						this.owner.getUrl().replace("createDatabaseIfNotExist=true&user=root", "user=" + user)),
+				this.table);
+		this.operator.execute(statementToRun(restricted, "GRANT"));
+		assertThat(restricted.list("shop")).isEmpty();
 	}
 
 }
