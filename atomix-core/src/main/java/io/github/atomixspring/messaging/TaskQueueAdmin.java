@@ -165,6 +165,22 @@ public interface TaskQueueAdmin {
 	}
 
 	/**
+	 * Finds what became of the tasks that had a {@linkplain TaskOptions#withKey key}.
+	 * @return up to 100 records, with the newest first. A cluster keeps none below
+	 * feature level 9
+	 */
+	default CompletableFuture<List<FinishedTask>> findFinished(String queue, String key) {
+		return CompletableFuture.completedFuture(List.of());
+	}
+
+	/**
+	 * Like {@link #findFinished}, by the {@linkplain Task#id() id} that the log prints.
+	 */
+	default CompletableFuture<Optional<FinishedTask>> findFinishedById(String queue, long id) {
+		return CompletableFuture.completedFuture(Optional.empty());
+	}
+
+	/**
 	 * Like {@link #tasks}, with the ordering key of each task.
 	 */
 	default CompletableFuture<List<TaskDetails>> details(String queue, TaskState state, int offset, int limit) {

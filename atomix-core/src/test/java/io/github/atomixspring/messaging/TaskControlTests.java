@@ -88,6 +88,50 @@ class TaskControlTests {
 	}
 
 	@Test
+	void finishedTaskIsFoundByItsKeyAndId() {
+		this.queue.submit("first", KEY);
+		this.queue.submit("second", KEY);
+		this.queue.consume(this.received::add);
+		List<FinishedTask> found = this.admin.findFinished("q", "key").join();
+		assertThat(found).extracting(FinishedTask::outcome, FinishedTask::attempts, FinishedTask::instance)
+			.containsExactly(tuple(FinishedTask.Outcome.COMPLETED, 1, "n1"),
+					tuple(FinishedTask.Outcome.REPLACED, 0, "n1"));
+		assertThat(found.get(1).startedAt()).isNull();
+		assertThat(this.admin.findFinishedById("q", this.received.get(0).id()).join()).contains(found.get(0));
+		assertThat(this.admin.findFinishedById("q", 0).join()).isEmpty();
+	}
+
+	@Test
+	void limitsOfRecordsReachTheClusterOnceItsLevelAllows() {
+		FakeCluster old = new FakeCluster(FeatureLevel.TASK_RECORDS - 1);
+		FakeSession node = old.connect("n1");
+		TaskQueueAdmin oldAdmin = new SessionTaskQueueAdmin(Sessions.single(node));
+		TaskQueueOptions<String> options = TaskQueueOptions.of(Codecs.strings());
+		DistributedTaskQueue<String> limited = Messaging.createTaskQueue(node, "q",
+				options.withMaxRecords(2).withRecordRetention(Duration.ofSeconds(2)).withCapacity(5), () -> {
+				});
+		List.of("a", "b").forEach((task) -> limited.submit(task, KEY));
+		assertThat(oldAdmin.findFinished("q", "key").join()).isEmpty();
+		old.raise(FeatureLevel.TASK_RECORDS);
+		old.advance(Duration.ofSeconds(10));
+		List.of("c", "d", "e").forEach((task) -> limited.submit(task, KEY));
+		assertThat(oldAdmin.findFinished("q", "key").join()).hasSize(2);
+		old.advance(Duration.ofSeconds(2));
+		old.tick();
+		assertThat(oldAdmin.findFinished("q", "key").join()).isEmpty();
+	}
+
+	@Test
+	void limitsOfRecordsAreChecked() {
+		TaskQueueOptions<String> options = TaskQueueOptions.of(Codecs.strings());
+		assertThat(options.withMaxRecords(0)).isNotEqualTo(options);
+		assertThatIllegalArgumentException().isThrownBy(() -> options.withMaxRecords(-1))
+			.withMessageContaining("maxRecords");
+		assertThatIllegalArgumentException().isThrownBy(() -> options.withRecordRetention(Duration.ZERO))
+			.withMessageContaining("recordRetention");
+	}
+
+	@Test
 	void submitIfAbsentKeepsTheFirstTaskUntilItIsDone() {
 		assertThat(this.queue.submitIfAbsent("first", KEY)).isTrue();
 		assertThat(this.queue.async().submitIfAbsent("second", KEY).join()).isFalse();

@@ -141,6 +141,16 @@ class SampleApplicationTests {
 		assertThat(this.mvc.get().uri(queue).param("key", " ")).hasStatus(HttpStatus.BAD_REQUEST);
 		assertThat(this.mvc.get().uri(queue + "?key=a&state=dead")).hasStatus(HttpStatus.BAD_REQUEST);
 		node.taskQueueAdmin().forget("shipments").join();
+		long id = node.taskQueueAdmin().findFinished("shipments", key).join().get(0).id();
+		for (MockMvcTester.MockMvcRequestBuilder search : List.of(this.mvc.get().uri(queue).param("key", key),
+				this.mvc.get().uri(queue + "?id=" + id))) {
+			assertThat(search).bodyJson()
+				.extractingPath("finished[0]")
+				.asMap()
+				.containsEntry("key", key)
+				.containsEntry("outcome", "DELETED")
+				.containsKeys("id", "attempts", "submittedAt", "finishedAt", "instance");
+		}
 	}
 
 	@Test

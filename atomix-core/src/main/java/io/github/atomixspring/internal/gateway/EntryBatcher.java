@@ -24,10 +24,12 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
 import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.metrics.ReplicaStatistics.GatewayStatistics;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +83,8 @@ final class EntryBatcher {
 
 	private final LongSupplier nanoClock;
 
+	private final LongSupplier wallClock;
+
 	private final GatewayCounts counts;
 
 	private final DeliveryBacklog backlog;
@@ -117,11 +121,12 @@ final class EntryBatcher {
 	 * Creates a batcher that takes nothing until a serving period starts.
 	 * @param endServingPeriod called without the lock when an entry could not be appended
 	 */
-	EntryBatcher(GatewayInfo info, EventLoop loop, LongSupplier nanoClock, GatewayCounts counts,
-			DeliveryBacklog backlog, Consumer<ServingPeriod> endServingPeriod) {
+	EntryBatcher(GatewayInfo info, EventLoop loop, Scheduler scheduler, GatewayCounts counts, DeliveryBacklog backlog,
+			Consumer<ServingPeriod> endServingPeriod) {
 		this.info = info;
 		this.loop = loop;
-		this.nanoClock = nanoClock;
+		this.nanoClock = scheduler::nanoTime;
+		this.wallClock = scheduler::wallMillis;
 		this.counts = counts;
 		this.backlog = backlog;
 		this.endServingPeriod = endServingPeriod;
@@ -392,10 +397,18 @@ final class EntryBatcher {
 	 */
 	private void append(Batch batch) {
 		ServingPeriod current = batch.servingPeriod();
-		byte[] bytes = batch.encode(current.clock().stamp());
+		byte[] bytes = batch.encode(current.clock().stamp(), readings());
 		this.counts.appended(batch.submissions().size(), bytes.length);
 		long callId = current.addPending(new PendingEntry(batch.submissions()));
 		current.log().append(callId, bytes).whenComplete((index, failure) -> appended(current, callId, index, failure));
+	}
+
+	private LogEntry.@Nullable Readings readings() {
+		if (this.info.level() < FeatureLevel.TASK_RECORDS) {
+			return null;
+		}
+		long room = this.info.heapBudget().recordRoom(this.info.taskFootprint());
+		return new LogEntry.Readings(this.wallClock.getAsLong(), room / this.info.partitions());
 	}
 
 	private void appended(ServingPeriod current, long callId, @Nullable Long index, @Nullable Throwable failure) {
@@ -424,7 +437,7 @@ final class EntryBatcher {
 	private record Batch(ServingPeriod servingPeriod, @Nullable LongFunction<LogEntry.Item> bootstrapItem,
 			List<Submission> submissions, List<CommandFlowControl> deferredLinks) {
 
-		byte[] encode(long stamp) {
+		byte[] encode(long stamp, LogEntry.@Nullable Readings readings) {
 			List<LogEntry.Item> items = new ArrayList<>(this.submissions.size());
 			if (this.bootstrapItem != null) {
 				items.add(this.bootstrapItem.apply(stamp));
@@ -435,7 +448,7 @@ final class EntryBatcher {
 					items.add(item);
 				}
 			}
-			return MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, stamp, items));
+			return MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, stamp, items, readings));
 		}
 
 	}

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.ClusterReport;
@@ -131,8 +132,10 @@ public final class RaftMember implements AutoCloseable {
 		this.lock.lock();
 		try {
 			if (this.running == null) {
-				RunningMember run = new RunningMember(this.config, this.engines, this.filter, this.metrics,
-						new Headroom(this.config, this.space, this.heap, this::taskFootprint), this.space);
+				RunningMember run = new RunningMember(
+						this.config, this.engines, this.filter, this.metrics, new Headroom(this.config, this.space,
+								this.heap, () -> sum(Engine::ownTaskFootprint), () -> sum(Engine::ownRecordFootprint)),
+						this.space);
 				this.lastRun = run;
 				run.start();
 				this.running = run;
@@ -143,10 +146,10 @@ public final class RaftMember implements AutoCloseable {
 		}
 	}
 
-	private long taskFootprint() {
+	private long sum(ToLongFunction<Engine> footprint) {
 		long bytes = 0;
 		for (Engine engine : this.engines) {
-			bytes += engine.ownTaskFootprint();
+			bytes += footprint.applyAsLong(engine);
 		}
 		return bytes;
 	}

@@ -22,20 +22,36 @@ package io.github.atomixspring.internal.peer;
  * @param node the member that has the least room for tasks
  * @param tasks how many bytes the tasks of all queues may take
  * @param limit the smallest heap use at which one of the members rejects new data
+ * @param records how many bytes the records of finished tasks may take
  */
-public record HeapBudget(String node, long tasks, long limit) {
+public record HeapBudget(String node, long tasks, long limit, long records) {
+
+	/**
+	 * The room for records in heaps that are not watched.
+	 */
+	private static final long UNWATCHED_RECORDS = 16 << 20;
 
 	/**
 	 * The budget of members whose heaps are not watched.
 	 */
-	public static final HeapBudget UNLIMITED = new HeapBudget("", Long.MAX_VALUE, Long.MAX_VALUE);
+	public static final HeapBudget UNLIMITED = new HeapBudget("", Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
 
 	/**
 	 * Returns what fits into both budgets.
 	 */
 	public HeapBudget and(HeapBudget other) {
 		HeapBudget smaller = (other.tasks < this.tasks) ? other : this;
-		return new HeapBudget(smaller.node, smaller.tasks, Math.min(this.limit, other.limit));
+		return new HeapBudget(smaller.node, smaller.tasks, Math.min(this.limit, other.limit),
+				Math.min(this.records, other.records));
+	}
+
+	/**
+	 * Returns how many bytes the records may take beside some bytes of tasks. That is
+	 * none by the time that a write is refused.
+	 */
+	public long recordRoom(long taskBytes) {
+		long room = (this.records != UNLIMITED.records) ? this.records : UNWATCHED_RECORDS;
+		return Math.max(0, Math.min(room, this.tasks - taskBytes));
 	}
 
 	/**

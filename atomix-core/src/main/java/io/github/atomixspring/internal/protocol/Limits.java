@@ -32,12 +32,26 @@ public final class Limits {
 	private static final Set<String> NAMES = Set.of(Setting.CAPACITY, Setting.TIME_TO_LIVE, Setting.PERMITS,
 			GroupMessages.MEMBER_EXPIRATION);
 
+	private static final Set<String> OF_RECORDS = Set.of(TaskRecordMessages.MAX_RECORDS, TaskRecordMessages.RETENTION);
+
 	private static final Pattern NUMBER = Pattern.compile("\\d{1,19}");
 
 	private static final Setting DEFAULT_TASK_CAPACITY = new Setting(Setting.CAPACITY,
 			Long.toString(TaskMessages.DEFAULT_CAPACITY));
 
 	private Limits() {
+	}
+
+	/**
+	 * Returns whether a {@link Command.Limit} may have a setting at a feature level.
+	 */
+	public static boolean canChange(Setting setting, int level) {
+		return isLimit(setting) || (level >= FeatureLevel.TASK_RECORDS && limitsRecords(setting));
+	}
+
+	// No creation has these, because a client of an earlier release could not repeat it.
+	private static boolean limitsRecords(Setting setting) {
+		return OF_RECORDS.contains(setting.name()) && NUMBER.matcher(setting.value()).matches();
 	}
 
 	public static boolean isLimit(Setting setting) {
@@ -62,14 +76,15 @@ public final class Limits {
 	public static List<Setting> shared(PrimitiveId target, List<Setting> settings) {
 		boolean queue = target.type() == PrimitiveType.QUEUE.code();
 		return settings.stream()
-			.filter((setting) -> isLimit(setting) && (queue || !setting.name().equals(Setting.TIME_TO_LIVE)))
+			.filter((setting) -> limitsRecords(setting)
+					|| (isLimit(setting) && (queue || !setting.name().equals(Setting.TIME_TO_LIVE))))
 			.toList();
 	}
 
 	/**
 	 * Returns whether nodes with two configurations may use one primitive. Only a
-	 * capacity may be missing on one side, because a time to live on one side would
-	 * delete what the other side means to keep.
+	 * capacity and the limits of records may be missing on one side, because a time to
+	 * live on one side would delete what the other side means to keep.
 	 */
 	public static boolean areCompatible(List<Setting> one, List<Setting> other) {
 		return withoutLimits(one).equals(withoutLimits(other));
@@ -77,7 +92,8 @@ public final class Limits {
 
 	private static List<Setting> withoutLimits(List<Setting> settings) {
 		return settings.stream()
-			.filter((setting) -> !(isLimit(setting) && setting.name().equals(Setting.CAPACITY)))
+			.filter((setting) -> !(isLimit(setting) && setting.name().equals(Setting.CAPACITY))
+					&& !limitsRecords(setting))
 			.map((setting) -> isLimit(setting) ? new Setting(setting.name(), "") : setting)
 			.toList();
 	}

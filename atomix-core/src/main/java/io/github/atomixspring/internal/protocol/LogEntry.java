@@ -18,23 +18,41 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * One entry of the replicated log: what the leader's gateway merged of all its sessions.
  *
  * @param version the version of the format
  * @param stamp the replicated time of the entry in milliseconds, as the leader counts it
  * @param items what happens, in order
+ * @param readings null below {@link FeatureLevel#TASK_RECORDS}
  */
-public record LogEntry(int version, long stamp, List<Item> items) {
+public record LogEntry(int version, long stamp, List<Item> items, @OmitIfNull @Nullable Readings readings) {
 
 	public LogEntry {
 		items = List.copyOf(items);
+	}
+
+	public LogEntry(int version, long stamp, List<Item> items) {
+		this(version, stamp, items, null);
 	}
 
 	/**
 	 * The version this code writes, and the newest it reads.
 	 */
 	public static final int VERSION = 1;
+
+	/**
+	 * What the records of tasks need from outside the state. Clocks and heaps differ, so
+	 * the leader reads them for all members.
+	 *
+	 * @param wallClock the time of the day, in milliseconds since 1970
+	 * @param recordRoom how many bytes the records may take after this entry
+	 */
+	public record Readings(long wallClock, long recordRoom) {
+
+	}
 
 	/**
 	 * A part of an entry.

@@ -31,7 +31,7 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 		QueueMessages.Page, NavigableMapMessages.RangePage, NavigableMapMessages.RangeSize, TreeMessages.Get,
 		TreeMessages.Children, GroupMessages.Info, MultimapMessages.Size, MultimapMessages.Contains,
 		MultimapMessages.Page, MultimapMessages.Keys, TaskMessages.Page, TaskControlMessages.Find,
-		TaskControlMessages.Export, TaskControlMessages.Oldest {
+		TaskControlMessages.Export, TaskControlMessages.Oldest, TaskRecordMessages.Find {
 
 	/**
 	 * Returns the primitive the query is for, or null if it is for the whole state.
@@ -44,7 +44,7 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 	 */
 	default boolean isMonitoring() {
 		return this instanceof ListSessions || this instanceof Inspect || this instanceof TaskMessages.Page
-				|| this instanceof TaskControlMessages.Find
+				|| this instanceof TaskControlMessages.Find || this instanceof TaskRecordMessages.Find
 				|| (this instanceof TaskMessages.Count count && count.monitoring());
 	}
 

@@ -106,12 +106,26 @@ public final class TaskMessages {
 	 * @param target the queue
 	 * @param token the token of the assignment
 	 * @param done whether the task is done; otherwise it is assigned again
+	 * @param dropped not null if the task is done although it has failed
 	 */
 	@Kind(77)
-	public record Settle(PrimitiveId target, long token, boolean done) implements Command, Releasing {
+	public record Settle(PrimitiveId target, long token, boolean done,
+			@OmitIfNull @Nullable Dropped dropped) implements Command, Releasing {
 		public Settle {
 			RequiredFields.check(target);
 		}
+
+		public Settle(PrimitiveId target, long token, boolean done) {
+			this(target, token, done, null);
+		}
+
+	}
+
+	/**
+	 * That a consumer has dropped a task. It only changes the record of the task, so all
+	 * members ignore it below {@link FeatureLevel#TASK_RECORDS}.
+	 */
+	public record Dropped() {
 
 	}
 

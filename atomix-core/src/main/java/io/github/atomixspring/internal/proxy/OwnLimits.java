@@ -162,7 +162,7 @@ final class OwnLimits {
 			logger.info("The {} keeps {} while an instance with that configuration runs. This instance has {}",
 					this.primitive, describe(existing), describe(this.chosen));
 		}
-		else if (!this.chosen.containsAll(existing)) {
+		else if (!this.chosen.containsAll(Limits.chosenIn(new Command.Create(this.create.target(), existing)))) {
 			logger.info("The {} has {}, as another instance or an earlier version has configured it."
 					+ " To change that, configure the value that you want", this.primitive, describe(existing));
 		}

@@ -37,6 +37,15 @@ interface Context {
 	long time();
 
 	/**
+	 * Returns the time of the day that the leader has written into the current entry. It
+	 * may jump, so it is only for people to read.
+	 * @return the milliseconds since 1970, or zero if the entry has none
+	 */
+	long wallClock();
+
+	FinishedTasks finishedTasks();
+
+	/**
 	 * Returns the level of the cluster.
 	 * @return the {@link io.github.atomixspring.internal.protocol.FeatureLevel}
 	 */

@@ -36,7 +36,7 @@ public final class Footprint {
 	 */
 	public static final int ENTRY = 200;
 
-	private static final int TASK = 170;
+	private static final int TASK = 178;
 
 	/**
 	 * A key, a delay or a failure of a task, with its place in an index.

@@ -189,6 +189,9 @@ final class PrimitiveTable {
 		}
 		if (command instanceof Command.Destroy) {
 			this.marks.remove(target);
+			if (service instanceof TaskService queue) {
+				queue.recordAllAsDeleted(session.id(), this.context);
+			}
 			return destroy(service);
 		}
 		if (command instanceof Command.Create create && service != null && service.isExplicit()
@@ -310,7 +313,7 @@ final class PrimitiveTable {
 		if (!service.isExplicit()) {
 			return service.missing();
 		}
-		if (!limits.stream().allMatch(Limits::isLimit)) {
+		if (!limits.stream().allMatch((limit) -> Limits.canChange(limit, this.context.level()))) {
 			return ErrorCode.ILLEGAL.failure("Only the limits of " + service.describe() + " can be changed");
 		}
 		service.choose(session, limits, this.context);

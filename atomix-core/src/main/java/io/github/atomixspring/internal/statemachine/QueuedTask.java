@@ -39,10 +39,12 @@ import org.jspecify.annotations.Nullable;
  * @param place its ordering key and its place in that key's line, or null
  * @param blocker what it was {@linkplain SetAsideTasks set aside} for, or zero. An int
  * would make every task larger
+ * @param submittedAt when it was created by the leader's wall clock, or zero
  */
 record QueuedTask(long id, long position, int deliveries, int excused, @Nullable Request request, byte[] content,
 		@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
-		@Nullable Suspicion suspicion, long dueAt, @Nullable String headers, @Nullable Place place, short blocker) {
+		@Nullable Suspicion suspicion, long dueAt, @Nullable String headers, @Nullable Place place, short blocker,
+		long submittedAt) {
 
 	@Nullable String orderingKey() {
 		return (this.place != null) ? this.place.key() : null;
@@ -71,8 +73,8 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 
 	private QueuedTask withCounts(int newDeliveries, int newExcused) {
 		return new QueuedTask(this.id, this.position, newDeliveries, newExcused, this.request, this.content, this.key,
-				this.delay, this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place,
-				this.blocker);
+				this.delay, this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place, this.blocker,
+				this.submittedAt);
 	}
 
 	QueuedTask undelivered() {
@@ -82,13 +84,13 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 	QueuedTask withSuspicion(@Nullable Suspicion newSuspicion) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
 				this.key, this.delay, this.failure, this.dead, newSuspicion, this.dueAt, this.headers, this.place,
-				this.blocker);
+				this.blocker, this.submittedAt);
 	}
 
 	QueuedTask withBlocker(int newBlocker) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
 				this.key, this.delay, this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place,
-				(short) newBlocker);
+				(short) newBlocker, this.submittedAt);
 	}
 
 	// Only the ordinary line hands out suspects one at a time.
@@ -99,18 +101,20 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 	QueuedTask pendingAt(long newPosition, long newDueAt) {
 		return new QueuedTask(this.id, newPosition, this.deliveries, this.excused, this.request, this.content, this.key,
 				null, (this.failure != null) ? this.failure.withoutStackTrace() : null, false, this.suspicion, newDueAt,
-				this.headers, (this.place != null) ? this.place.joined(newPosition) : null, this.blocker);
+				this.headers, (this.place != null) ? this.place.joined(newPosition) : null, this.blocker,
+				this.submittedAt);
 	}
 
 	QueuedTask delayed(Delay newDelay) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
 				this.key, newDelay, this.failure, false, this.suspicion, this.dueAt, this.headers, this.place,
-				this.blocker);
+				this.blocker, this.submittedAt);
 	}
 
 	QueuedTask failed(Failure newFailure, boolean nowDead) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.excused, this.request, this.content,
-				this.key, null, newFailure, nowDead, null, this.dueAt, this.headers, this.place, (short) 0);
+				this.key, null, newFailure, nowDead, null, this.dueAt, this.headers, this.place, (short) 0,
+				this.submittedAt);
 	}
 
 	/**

@@ -39,6 +39,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.TaskMessages;
+import io.github.atomixspring.internal.protocol.TaskRecordMessages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,9 +78,16 @@ public final class ReplicatedState {
 
 	private final PrimitiveTable primitives;
 
+	private final FinishedTasks finishedTasks = new FinishedTasks();
+
 	private ApplyResult.Builder outcome = new ApplyResult.Builder(0);
 
 	private long time;
+
+	/**
+	 * The wall clock in the entry that is being applied, and zero between entries.
+	 */
+	private long wallClock;
 
 	private long number;
 
@@ -162,9 +170,15 @@ public final class ReplicatedState {
 				throw new UnknownLevelException(raise.next(), this.known);
 			}
 		}
+		LogEntry.Readings readings = (this.level >= FeatureLevel.TASK_RECORDS) ? entry.readings() : null;
+		this.wallClock = (readings != null) ? readings.wallClock() : 0;
 		advance(entry.stamp());
 		for (LogEntry.Item item : entry.items()) {
 			apply(item);
+		}
+		this.wallClock = 0;
+		if (readings != null) {
+			this.finishedTasks.fitInto(readings.recordRoom());
 		}
 		this.fanout.flush();
 		if (this.level >= FeatureLevel.SESSION_TOTALS) {
@@ -220,7 +234,9 @@ public final class ReplicatedState {
 	}
 
 	private void advance(long stamp) {
-		this.time = Math.max(this.time, timeOf(stamp));
+		long before = this.time;
+		this.time = Math.max(before, timeOf(stamp));
+		this.finishedTasks.advance(before, this.time);
 		while (!this.timers.isEmpty() && this.timers.first().deadline() <= this.time) {
 			Timer timer = this.timers.pollFirst();
 			PrimitiveId primitive = timer.primitive();
@@ -435,6 +451,7 @@ public final class ReplicatedState {
 	private void adopt(ReplicatedState other) {
 		endSessions();
 		this.primitives.replaceBy(other.primitives);
+		this.finishedTasks.replaceBy(other.finishedTasks);
 		this.timers.clear();
 		// The timers move one by one, since the heap may have no room for a second tree.
 		while (!other.timers.isEmpty()) {
@@ -468,6 +485,9 @@ public final class ReplicatedState {
 						.mapToInt((session) -> Revision.ofToken(session.token()))
 						.min()
 						.orElse(Revision.LATEST));
+		}
+		if (query instanceof TaskRecordMessages.Find find) {
+			return this.finishedTasks.find(find, this.time);
 		}
 		PrimitiveId target = query.target();
 		if (target == null) {
@@ -579,6 +599,13 @@ public final class ReplicatedState {
 	}
 
 	/**
+	 * Returns the estimated heap of the records of finished tasks.
+	 */
+	public long recordFootprint() {
+		return this.finishedTasks.bytes();
+	}
+
+	/**
 	 * Returns the {@link Footprint} of a primitive, or zero if it does not exist.
 	 */
 	public long footprint(PrimitiveId primitive) {
@@ -680,6 +707,7 @@ public final class ReplicatedState {
 		if (this.restoration != null) {
 			parts.add(this.restoration.capture());
 		}
+		this.finishedTasks.capture().forEach(parts::add);
 		return this.primitives.capture(parts);
 	}
 
@@ -725,6 +753,9 @@ public final class ReplicatedState {
 			else if (part instanceof SnapshotPart.Restoring restoring) {
 				state.continueRestoration(restoring);
 			}
+			else if (part instanceof FinishedTasks.Part records) {
+				state.finishedTasks.restore(records);
+			}
 			else if (part instanceof DurabilityMarks.CachePart mark) {
 				state.primitives.marks().addCache(mark.map());
 			}
@@ -765,6 +796,16 @@ public final class ReplicatedState {
 		@Override
 		public long time() {
 			return ReplicatedState.this.time;
+		}
+
+		@Override
+		public long wallClock() {
+			return ReplicatedState.this.wallClock;
+		}
+
+		@Override
+		public FinishedTasks finishedTasks() {
+			return ReplicatedState.this.finishedTasks;
 		}
 
 		@Override

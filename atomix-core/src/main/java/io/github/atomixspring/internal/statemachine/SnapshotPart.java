@@ -27,8 +27,9 @@ import io.github.atomixspring.internal.protocol.Setting;
 /**
  * A part of a snapshot. The order of the parts is {@link State}, {@link Level},
  * {@link KeyMigration}, what was {@linkplain Restored restored}, sessions by id, what is
- * {@linkplain Restoring being restored}, the durability marks, and for each primitive by
- * id a {@link Primitive} followed by its chosen limits and the parts of its service.
+ * {@linkplain Restoring being restored}, the records of tasks, the durability marks, and
+ * for each primitive by id a {@link Primitive} followed by its chosen limits and the
+ * parts of its service.
  */
 public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Session, SnapshotPart.Primitive,
 		SnapshotPart.Level, SnapshotPart.KeyMigration, SnapshotPart.Restored, SnapshotPart.Restoring, ChosenLimits.Part,
@@ -36,7 +37,7 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 		SemaphoreService.Part, IdService.Part, TopicService.Part, TaskSnapshot.Part, TaskSnapshot.Tasks,
 		BusService.Part, BusService.Messages, LatchService.Part, BarrierService.Part, QueueService.Part,
 		GroupMembers.Part, GroupMail.QueuePart, GroupMail.MessagePart, GroupRequests.Part, MultimapService.Part,
-		DurabilityMarks.CachePart, DurabilityMarks.BestEffortPart {
+		DurabilityMarks.CachePart, DurabilityMarks.BestEffortPart, FinishedTasks.Part {
 
 	/**
 	 * The state as a whole.

@@ -48,15 +48,19 @@ import io.github.atomixspring.internal.protocol.TaskControlMessages;
 import io.github.atomixspring.internal.protocol.TaskControlMessages.WholeTask;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
+import io.github.atomixspring.internal.protocol.TaskRecordMessages;
+import io.github.atomixspring.internal.protocol.TaskRecordMessages.Finished;
 import io.github.atomixspring.internal.statemachine.QueuedTask.Delay;
 import io.github.atomixspring.internal.statemachine.QueuedTask.Place;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Attempt;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.ConsumerEntry;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Details;
+import io.github.atomixspring.internal.statemachine.TaskSnapshot.Ending;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Limit;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Part;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.TaskEntry;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Tasks;
+import io.github.atomixspring.internal.statemachine.TaskSnapshot.Trail;
 import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -159,10 +163,10 @@ final class TaskService extends Service {
 			return forward(forward, session, context);
 		}
 		if (command instanceof TaskMessages.Withdraw withdraw) {
-			return new Result.Flag(withdraw(withdraw.key(), context));
+			return new Result.Flag(withdraw(withdraw.key(), Ending.of(Finished.CANCELED, session, context), context));
 		}
 		if (command instanceof TaskMessages.Settle settle) {
-			return new Result.Flag(settle(session, settle.token(), settle.done(), context));
+			return new Result.Flag(settle(settle, session, context));
 		}
 		if (command instanceof TaskMessages.Fail fail) {
 			return fail(fail, session, context);
@@ -194,7 +198,7 @@ final class TaskService extends Service {
 			return retry(retry.id(), context);
 		}
 		if (command instanceof TaskMessages.Delete delete) {
-			return delete(delete.id(), context);
+			return delete(delete.id(), session, context);
 		}
 		if (command instanceof TaskMessages.CatchUp catchUp) {
 			this.backlog.catchUp(context.node(session), catchUp.now(), context);
@@ -258,7 +262,7 @@ final class TaskService extends Service {
 			return this.admission.full(context);
 		}
 		if (key != null) {
-			withdraw(key, context);
+			withdraw(key, Ending.of(Finished.REPLACED, session, context), context);
 		}
 		QueuedTask task = newTask(null, call, call.delay() == 0, context);
 		this.backlog.add(withDelay(task, call, session, context), context);
@@ -288,7 +292,7 @@ final class TaskService extends Service {
 	private void importOne(WholeTask whole, long session, Context context) {
 		Call call = whole.call();
 		if (call.key() != null) {
-			withdraw(call.key(), context);
+			withdraw(call.key(), Ending.of(Finished.REPLACED, session, context), context);
 		}
 		// Only the first task of an ordering key can be dead or delayed. If another task
 		// holds the key, a dead task joins the line only when it is retried, and a task
@@ -329,7 +333,8 @@ final class TaskService extends Service {
 		boolean keepsOrigin = context.level() >= FeatureLevel.TASK_CONTROL;
 		Place place = (call.orderingKey() != null) ? new Place(call.orderingKey(), joins ? id : 0, call.dueAt()) : null;
 		return new QueuedTask(id, id, 0, 0, request, Objects.requireNonNull(call.task()), call.key(), null, null, false,
-				null, keepsOrigin ? call.dueAt() : 0, keepsOrigin ? call.headers() : null, place, (short) 0);
+				null, keepsOrigin ? call.dueAt() : 0, keepsOrigin ? call.headers() : null, place, (short) 0,
+				context.wallClock());
 	}
 
 	private static Delay delay(long millis, long dueAt, long session, Context context) {
@@ -343,12 +348,14 @@ final class TaskService extends Service {
 	}
 
 	/**
-	 * Withdraws the task with the given key.
+	 * Withdraws the task with the given key. A running task only gets its record when its
+	 * attempt ends, since that may still complete it.
 	 * @return whether such a task existed and had never been delivered
 	 */
-	private boolean withdraw(String key, Context context) {
+	private boolean withdraw(String key, @Nullable Ending ending, Context context) {
 		Long token = this.runningKeys.remove(key);
 		if (token != null) {
+			this.running.put(token, running(token).withdrawn(ending));
 			this.backlog.exports().remove(running(token).task());
 		}
 		QueuedTask task = this.backlog.withKey(key);
@@ -356,7 +363,40 @@ final class TaskService extends Service {
 			return false;
 		}
 		this.backlog.discard(task, context);
+		record(task, 0, ending, context);
 		return !task.wasDelivered();
+	}
+
+	private void record(QueuedTask task, long startedAt, @Nullable Ending ending, Context context) {
+		if (ending != null) {
+			Finished finished = new Finished(task.id(), task.key(), ending.outcome(), task.deliveries(),
+					task.submittedAt(), startedAt, ending.time(), ending.instance(), context.time());
+			context.finishedTasks().add(id(), finished, maxRecords(), retention());
+		}
+	}
+
+	private long maxRecords() {
+		return setting(TaskRecordMessages.MAX_RECORDS, TaskRecordMessages.DEFAULT_MAX_RECORDS);
+	}
+
+	private long retention() {
+		return setting(TaskRecordMessages.RETENTION, TaskRecordMessages.DEFAULT_RETENTION);
+	}
+
+	@Override
+	void limitsChanged(Context context) {
+		context.finishedTasks().limit(id(), maxRecords(), retention());
+	}
+
+	/**
+	 * Records the end of all tasks, before a session destroys the queue.
+	 */
+	void recordAllAsDeleted(long session, Context context) {
+		Ending deletion = Ending.of(Finished.DELETED, session, context);
+		this.running.values()
+			.forEach((assigned) -> record(assigned.task(), 0,
+					(assigned.withdrawal() != null) ? assigned.withdrawal() : deletion, context));
+		this.backlog.all().forEach((task) -> record(task, 0, deletion, context));
 	}
 
 	private boolean isWithdrawn(long token, QueuedTask task) {
@@ -372,10 +412,11 @@ final class TaskService extends Service {
 		return new Result.Number(tasks.size());
 	}
 
-	private Result delete(long id, Context context) {
+	private Result delete(long id, long session, Context context) {
 		List<QueuedTask> tasks = select(id);
 		for (QueuedTask task : tasks) {
 			this.backlog.discard(task, context);
+			record(task, 0, Ending.of(Finished.DELETED, session, context), context);
 			endWait(task, context);
 		}
 		return new Result.Number(tasks.size());
@@ -454,19 +495,22 @@ final class TaskService extends Service {
 		return assigned != null && assigned.consumer().session() == session;
 	}
 
-	private boolean settle(long session, long token, boolean done, Context context) {
+	private boolean settle(TaskMessages.Settle settle, long session, Context context) {
+		long token = settle.token();
 		if (!isAssigned(token, session)) {
 			return false;
 		}
 		QueuedTask task = running(token).task();
 		this.backlog.attemptEnded(task, context);
-		boolean wanted = unassign(token);
-		if (done) {
+		if (settle.done()) {
+			String outcome = (settle.dropped() != null) ? Finished.DELETED : Finished.COMPLETED;
+			record(task, running(token).startedAt(), Ending.of(outcome, session, context), context);
+			unassign(token);
 			this.completed++;
 			this.backlog.releaseKey(task);
 			this.receipts.done(task.request(), task.id(), context);
 		}
-		else if (wanted) {
+		else if (takeBack(token, task, context)) {
 			this.backlog.append(task.withSuspicion(null), context);
 		}
 		return true;
@@ -484,7 +528,7 @@ final class TaskService extends Service {
 		QueuedTask task = running(fail.token()).task()
 			.failed(keepsStackTrace(fail) ? failure : failure.withoutStackTrace(), fail.dead());
 		this.backlog.attemptEnded(running(fail.token()).task(), context);
-		if (!unassign(fail.token())) {
+		if (!takeBack(fail.token(), task, context)) {
 			return new Result.Flag(true);
 		}
 		if (fail.dead()) {
@@ -506,8 +550,7 @@ final class TaskService extends Service {
 		if (!isAssigned(token, session) || isWithdrawn(token, running(token).task())) {
 			return false;
 		}
-		Running assigned = running(token);
-		this.running.put(token, new Running(assigned.task(), assigned.consumer(), false, true));
+		this.running.put(token, running(token).begun());
 		return true;
 	}
 
@@ -517,7 +560,7 @@ final class TaskService extends Service {
 			return new Result.Flag(false);
 		}
 		QueuedTask task = count.apply(running(token).task().withBlocker(0));
-		if (unassign(token)) {
+		if (takeBack(token, task, context)) {
 			this.backlog.add((delay > 0) ? task.delayed(delay(delay, dueAt, session, context)) : task, context);
 		}
 		return new Result.Flag(true);
@@ -542,6 +585,16 @@ final class TaskService extends Service {
 		else {
 			this.ready.remove(request);
 		}
+	}
+
+	/**
+	 * Ends an assignment that has not completed its task.
+	 * @param task the task with its final count of deliveries
+	 * @return whether the task is still wanted
+	 */
+	private boolean takeBack(long token, QueuedTask task, Context context) {
+		record(task, 0, running(token).withdrawal(), context);
+		return unassign(token);
 	}
 
 	/**
@@ -614,7 +667,7 @@ final class TaskService extends Service {
 				// cleared, because the state machine has no wall clock to set a new one.
 				task = task.pendingAt(task.position(), 0);
 			}
-			if (unassign(token)) {
+			if (takeBack(token, task, context)) {
 				this.backlog.add(task, context);
 			}
 		}
@@ -650,7 +703,7 @@ final class TaskService extends Service {
 		long token = context.nextNumber();
 		int level = (task.deliveries() > 1) ? FeatureLevel.FAIR_DELIVERY_COUNTS : FeatureLevel.SUSPECT_TASKS;
 		boolean sessionWasSilent = context.level() >= level && context.isSilent(request.session());
-		start(token, new Running(task, request, sessionWasSilent, false), consumer, false);
+		start(token, new Running(task, request, sessionWasSilent, false, context.wallClock(), null), consumer, false);
 		this.backlog.exports().update(task);
 		updateTurn(request, consumer);
 		context.send(request.session(), new DeliveryMessages.Assigned(id(), request.number(),
@@ -842,8 +895,11 @@ final class TaskService extends Service {
 		Details details = new Details(task.key(), task.delay(), task.failure(), task.dead(), withdrawn,
 				assigned != null && assigned.sessionWasSilent(),
 				Attempt.of(task, assigned != null && assigned.announced()));
+		Trail trail = (assigned != null) ? new Trail(task.submittedAt(), assigned.startedAt(), assigned.withdrawal())
+				: new Trail(task.submittedAt(), 0, null);
 		return new TaskEntry(task.id(), task.position(), task.deliveries(), awaited ? request : null, task.content(),
-				token, (assigned != null) ? assigned.consumer() : null, details.equals(Details.NONE) ? null : details);
+				token, (assigned != null) ? assigned.consumer() : null, details.equals(Details.NONE) ? null : details,
+				trail.equals(Trail.NONE) ? null : trail);
 	}
 
 	@Override
@@ -871,7 +927,8 @@ final class TaskService extends Service {
 			if (owner != null && consumer != null) {
 				this.backlog.lines().admit(task);
 				start(entry.token(),
-						new Running(task, owner, details.sessionWasSilent(), details.attemptOrNone().announced()),
+						new Running(task, owner, details.sessionWasSilent(), details.attemptOrNone().announced(),
+								entry.trailOrNone().startedAt(), entry.trailOrNone().withdrawal()),
 						consumer, details.withdrawn());
 			}
 			else {
@@ -886,8 +943,19 @@ final class TaskService extends Service {
 	 * @param sessionWasSilent whether the consumer's session was already silent, so that
 	 * the task is not to blame if the session ends
 	 * @param announced whether the consumer has said that it begins the task
+	 * @param startedAt when it was assigned by the leader's wall clock, or zero
+	 * @param withdrawal what its record says unless this attempt completes it, or null
 	 */
-	private record Running(QueuedTask task, Request consumer, boolean sessionWasSilent, boolean announced) {
+	private record Running(QueuedTask task, Request consumer, boolean sessionWasSilent, boolean announced,
+			long startedAt, @Nullable Ending withdrawal) {
+
+		Running begun() {
+			return new Running(this.task, this.consumer, false, true, this.startedAt, this.withdrawal);
+		}
+
+		Running withdrawn(@Nullable Ending ending) {
+			return new Running(this.task, this.consumer, this.sessionWasSilent, this.announced, this.startedAt, ending);
+		}
 
 	}
 

@@ -84,12 +84,17 @@ final class TaskSnapshot {
 	 * @param token the token of the assignment, or zero
 	 * @param consumer who has it, or null
 	 * @param details what earlier releases do not know, or null if there is nothing
+	 * @param trail what its record will need, or null if there is nothing
 	 */
 	record TaskEntry(long id, long position, int deliveries, @Nullable Request request, byte[] content, long token,
-			@Nullable Request consumer, @OmitIfNull @Nullable Details details) {
+			@Nullable Request consumer, @OmitIfNull @Nullable Details details, @OmitIfNull @Nullable Trail trail) {
 
 		Details detailsOrNone() {
 			return Objects.requireNonNullElse(this.details, Details.NONE);
+		}
+
+		Trail trailOrNone() {
+			return Objects.requireNonNullElse(this.trail, Trail.NONE);
 		}
 
 		QueuedTask toTask() {
@@ -98,7 +103,7 @@ final class TaskSnapshot {
 			return new QueuedTask(this.id, this.position, this.deliveries, Excused.count(attempt.excused()),
 					this.request, this.content, known.key(), known.delay(), known.failure(), known.dead(),
 					attempt.suspicion(), attempt.dueAt(), attempt.headers(), attempt.place(),
-					(attempt.blocker() != null) ? (short) attempt.blocker().number() : 0);
+					(attempt.blocker() != null) ? (short) attempt.blocker().number() : 0, trailOrNone().submittedAt());
 		}
 
 		int size() {
@@ -135,6 +140,33 @@ final class TaskSnapshot {
 			Attempt attempt = new Attempt(task.suspicion(), announced, task.dueAt(), task.headers(), task.place(),
 					Excused.of(task.excused()), (task.blocker() != 0) ? new Blocker(task.blocker()) : null);
 			return attempt.equals(NONE) ? null : attempt;
+		}
+
+	}
+
+	/**
+	 * What a task can have from {@link FeatureLevel#TASK_RECORDS} on.
+	 *
+	 * @param startedAt when it was assigned, or zero
+	 * @param withdrawal how it has lost its key while it was assigned, or null
+	 */
+	record Trail(long submittedAt, long startedAt, @Nullable Ending withdrawal) {
+
+		static final Trail NONE = new Trail(0, 0, null);
+
+	}
+
+	/**
+	 * What has ended a task, on whose command, and when by the leader's wall clock.
+	 */
+	record Ending(String outcome, String instance, long time) {
+
+		/**
+		 * Returns the ending by the current command, or null if the cluster keeps no
+		 * records yet.
+		 */
+		static @Nullable Ending of(String outcome, long session, Context context) {
+			return (context.wallClock() != 0) ? new Ending(outcome, context.node(session), context.wallClock()) : null;
 		}
 
 	}

@@ -46,6 +46,8 @@ public final class Headroom implements FreeSpace {
 
 	private final LongSupplier tasks;
 
+	private final LongSupplier records;
+
 	/**
 	 * Restricted if the other members with room are too few for a majority.
 	 */
@@ -58,10 +60,12 @@ public final class Headroom implements FreeSpace {
 	/**
 	 * Creates the headroom of a member.
 	 * @param tasks returns the estimated heap of the tasks in all partitions
+	 * @param records returns that of the records of finished tasks
 	 */
-	public Headroom(MemberConfig config, SpaceProbe space, HeapProbe heap, LongSupplier tasks) {
+	public Headroom(MemberConfig config, SpaceProbe space, HeapProbe heap, LongSupplier tasks, LongSupplier records) {
 		this.probe = heap;
 		this.tasks = tasks;
+		this.records = records;
 		this.disk = new StorageGuard(config, space);
 		this.heap = new MemoryGuard(config, heap, config.scheduler()::nanoTime);
 	}
@@ -72,7 +76,7 @@ public final class Headroom implements FreeSpace {
 	public void measure() {
 		this.disk.measure();
 		long taskBytes = taskFootprint();
-		this.heap.measure(taskBytes);
+		this.heap.measure(taskBytes, this.records.getAsLong());
 		reportBacklog(taskBytes, budget());
 	}
 

@@ -42,6 +42,9 @@ import org.slf4j.LoggerFactory;
  * a queue that drains has room again without a collection. The limit for other data rises
  * with a backlog, so that the backlog does not cause a shortage.
  * <p>
+ * The records of finished tasks only get what is left below the limit. They never count
+ * against a write, because the leader drops them when it is told that they have no room.
+ * <p>
  * A shortage ends well below the limit at which it began, so that it does not flap. One
  * thread measures periodically, and any thread may read.
  */
@@ -64,6 +67,11 @@ class MemoryGuard {
 	 */
 	private static final long BACKLOG_PAUSE = TimeUnit.MINUTES.toNanos(1);
 
+	/**
+	 * The records of finished tasks take at most this share of the limit.
+	 */
+	private static final int RECORD_BUDGETS_PER_LIMIT = 10;
+
 	private final String node;
 
 	private final int percent;
@@ -82,13 +90,17 @@ class MemoryGuard {
 
 	private long tasksAtCollection;
 
+	private long records;
+
+	private long recordsAtCollection;
+
 	/**
 	 * The fewest bytes that tasks have taken since the last requested collection.
 	 */
 	private long fewestTasks;
 
 	/**
-	 * The live bytes that are not tasks.
+	 * The live bytes that are neither tasks nor their records.
 	 */
 	private long otherObjects;
 
@@ -120,12 +132,14 @@ class MemoryGuard {
 	/**
 	 * Measures the heap.
 	 * @param taskBytes the estimated heap of all tasks
+	 * @param recordBytes the estimated heap of the records of finished tasks
 	 */
-	void measure(long taskBytes) {
+	void measure(long taskBytes, long recordBytes) {
 		if (this.percent == 0 || this.percent == ALL_PERCENT) {
 			return;
 		}
 		this.tasks = taskBytes;
+		this.records = recordBytes;
 		this.fewestTasks = Math.min(this.fewestTasks, taskBytes);
 		HeapUse use = read();
 		if (isCollectionDue(use)) {
@@ -145,8 +159,9 @@ class MemoryGuard {
 			this.lastCollected = use.collected();
 			this.nextCollection = this.nanoClock.getAsLong() + this.pause;
 			this.tasksAtCollection = this.tasks;
+			this.recordsAtCollection = this.records;
 			// A collection that was not requested may have left garbage behind.
-			long others = use.collected() - this.tasks;
+			long others = use.collected() - this.tasks - this.records;
 			this.otherObjects = this.requested ? others : Math.min(this.otherObjects, others);
 			this.requested = false;
 			this.live = use.collected();
@@ -168,6 +183,15 @@ class MemoryGuard {
 
 	private long taskBudget(HeapUse use) {
 		return Math.max(margin(use) / 2, limit(use) - this.otherObjects);
+	}
+
+	private long recordBudget(HeapUse use) {
+		long free = limit(use) - liveWithoutRecords(use);
+		return Math.max(0, Math.min(free, limit(use) / RECORD_BUDGETS_PER_LIMIT));
+	}
+
+	private long liveWithoutRecords(HeapUse use) {
+		return use.live() - this.recordsAtCollection;
 	}
 
 	private long bound(HeapUse use) {
@@ -214,7 +238,7 @@ class MemoryGuard {
 		this.pause = Math.max(MIN_PAUSE, (end - start) * PAUSE_FACTOR);
 		this.requested = true;
 		// If the JVM ignores the request, this is the best figure until it collects.
-		this.otherObjects = this.lastCollected - this.tasksAtCollection;
+		this.otherObjects = this.lastCollected - this.tasksAtCollection - this.recordsAtCollection;
 		this.live = this.lastCollected;
 		this.fewestTasks = this.tasks;
 		this.lastRequest = end;
@@ -225,10 +249,12 @@ class MemoryGuard {
 
 	private void updateStatus(HeapUse use) {
 		boolean before = this.admission.isRestricted();
-		boolean tooMuch = use.max() > 0 && use.live() > bound(use);
+		boolean tooMuch = use.max() > 0 && liveWithoutRecords(use) > bound(use);
 		String shortage = tooMuch ? describe(use) : null;
 		this.status = new MemoryStatus(use.live(), ceiling(use), shortage);
-		this.budget = (use.max() > 0) ? new HeapBudget(this.node, taskBudget(use), limit(use)) : HeapBudget.UNLIMITED;
+		this.budget = (use.max() > 0)
+				? new HeapBudget(this.node, taskBudget(use), limit(use), tooMuch ? 0 : recordBudget(use))
+				: HeapBudget.UNLIMITED;
 		this.admission = (shortage != null) ? Admission.during(Admission.Level.REMOVALS, shortage) : Admission.ALL;
 		if (shortage != null && !before) {
 			logger.warn("{}: it rejects new data until more heap is free", shortage);

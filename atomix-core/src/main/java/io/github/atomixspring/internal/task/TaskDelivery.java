@@ -51,6 +51,12 @@ public interface TaskDelivery {
 	CompletableFuture<Boolean> acknowledge();
 
 	/**
+	 * Like {@link #acknowledge()}, for a task that has failed. Its record says that it
+	 * was deleted.
+	 */
+	CompletableFuture<Boolean> drop();
+
+	/**
 	 * Gives the task back, so that this delivery does not count. A cluster whose feature
 	 * level is too low for that leaves it with this consumer, which gets it again later.
 	 * @param delay the least time before the next delivery, or zero to put the task back

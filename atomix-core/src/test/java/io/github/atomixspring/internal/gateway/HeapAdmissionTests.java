@@ -85,7 +85,7 @@ class HeapAdmissionTests {
 		for (int level = FeatureLevel.REFUSALS; level < FeatureLevel.BLOCKED_KEY_NAMES; level++) {
 			raise(level);
 		}
-		this.member.heapBudget(new HeapBudget("small", 4 * MB, 10 * MB));
+		this.member.heapBudget(new HeapBudget("small", 4 * MB, 10 * MB, 0));
 		this.link = TestLink.open(this.member, "t");
 	}
 
@@ -106,12 +106,26 @@ class HeapAdmissionTests {
 	}
 
 	@Test
+	void recordsAreGoneBeforeATaskIsRefused() {
+		for (int level = FeatureLevel.BLOCKED_KEY_NAMES; level <= FeatureLevel.TASK_RECORDS; level++) {
+			raise(level);
+		}
+		this.member.heapBudget(new HeapBudget("small", 4 * MB, 10 * MB, 1_000));
+		for (int i = 0; i < 20; i++) {
+			assertAccepted(task(MAILS, "k", 1));
+		}
+		assertThat(this.member.gateway().recordFootprint()).isBetween(500L, 1_000L);
+		assertThat(fill((i) -> task(MAILS, "k" + i, 100_000))).isEqualTo(42);
+		assertThat(this.member.gateway().recordFootprint()).isZero();
+	}
+
+	@Test
 	void importMayExceedTheBudgetALittleUnlessTheHeapIsShort() {
 		fill((i) -> task(MAILS, null, 100_000));
 		Call call = new Call(null, new byte[100_000], 0, 0, null, null, false);
 		Command imported = new TaskControlMessages.Import(MAILS, List.of(new WholeTask(call, 0, null, false, false)));
 		assertThat(fill((i) -> imported)).isBetween(5, 7);
-		this.member.heapBudget(new HeapBudget("small", 10 * MB, 10 * MB));
+		this.member.heapBudget(new HeapBudget("small", 10 * MB, 10 * MB, 0));
 		shortage();
 		assertRefused(imported);
 	}
@@ -256,7 +270,7 @@ class HeapAdmissionTests {
 		assertThat(refusal(ordered("d", 1))).contains("capacity").doesNotContain("'b'");
 		raise(FeatureLevel.BLOCKED_KEY_NAMES);
 		assertThat(refusal(ordered("d", 1))).contains("capacity", "'b'", " 3 of");
-		this.member.heapBudget(new HeapBudget("small", MB, 10 * MB));
+		this.member.heapBudget(new HeapBudget("small", MB, 10 * MB, 0));
 		assertThat(refusal(ordered("d", 1))).contains("heap", "'b'");
 	}
 

@@ -123,7 +123,8 @@ class ClusterHealthMonitorTests {
 			MemberList members = new MemberList(config, storage);
 			NodeClient client = mock(NodeClient.class);
 			MemberView view = new MemberView(config, List.of(mock(Engine.class, Answers.RETURNS_MOCKS)), storage,
-					members, client, new Headroom(config, SpaceProbe.FILE_STORE, new OldGenerationProbe(), () -> 0));
+					members, client,
+					new Headroom(config, SpaceProbe.FILE_STORE, new OldGenerationProbe(), () -> 0, () -> 0));
 			MemberContext context = new MemberContext(config, List.of(), storage, members, client, view);
 			PeerMonitor peers = new PeerMonitor(members, view,
 					(member, request, timeout) -> answer(member, partitions.length), config.scheduler());

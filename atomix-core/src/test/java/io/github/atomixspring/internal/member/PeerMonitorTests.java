@@ -93,7 +93,7 @@ class PeerMonitorTests {
 		this.client = Transports.calls("a", null, Scheduler.system("a"));
 		MemberList memberList = new MemberList(config, this.storage);
 		MemberView view = new MemberView(config, List.of(), this.storage, memberList, this.client,
-				new Headroom(config, SpaceProbe.FILE_STORE, new OldGenerationProbe(), () -> 0));
+				new Headroom(config, SpaceProbe.FILE_STORE, new OldGenerationProbe(), () -> 0, () -> 0));
 		this.monitor = new PeerMonitor(memberList, view, (member, request, timeout) -> describe(member, request),
 				config.scheduler());
 	}

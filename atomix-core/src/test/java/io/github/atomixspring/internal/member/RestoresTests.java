@@ -107,7 +107,7 @@ class RestoresTests {
 			.build();
 		List<Engine> engines = IntStream.range(0, PARTITIONS).mapToObj(this::engine).toList();
 		given(this.heap.use()).willReturn(new HeapUse(0, 0, HEAP));
-		Headroom headroom = new Headroom(config, (path) -> this.space.free(path), this.heap, () -> 0);
+		Headroom headroom = new Headroom(config, (path) -> this.space.free(path), this.heap, () -> 0, () -> 0);
 		headroom.measure();
 		this.restores = new Restores(config, engines, this.leaders, headroom);
 	}

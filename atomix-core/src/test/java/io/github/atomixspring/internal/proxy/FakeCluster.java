@@ -211,8 +211,8 @@ public final class FakeCluster {
 
 	private synchronized ApplyResult append(List<LogEntry.Item> items) {
 		long stamp = this.nanos.get() / 1_000_000;
-		ApplyResult applied = this.state
-			.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, stamp, items)));
+		ApplyResult applied = this.state.apply(MessageCodec.LOG_ENTRY
+			.encode(new LogEntry(LogEntry.VERSION, stamp, items, new LogEntry.Readings(stamp, Long.MAX_VALUE))));
 		this.index++;
 		applied.deliveries().forEach((id, delivery) -> {
 			FakeSession session = this.sessions.get(id);

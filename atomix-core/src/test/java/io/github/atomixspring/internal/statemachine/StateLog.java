@@ -43,6 +43,11 @@ import io.github.atomixspring.internal.protocol.Sequenced;
  */
 final class StateLog {
 
+	/**
+	 * The wall clock at the start of the log.
+	 */
+	static final long EPOCH = 1_800_000_000_000L;
+
 	private static final MessageCodec<SnapshotPart> PARTS = MessageCodec.of(SnapshotPart.class);
 
 	private final List<byte[]> entries = new ArrayList<>();
@@ -60,6 +65,8 @@ final class StateLog {
 	private long now;
 
 	private int tokens;
+
+	private long recordRoom = Long.MAX_VALUE;
 
 	StateLog() {
 		this(false);
@@ -93,8 +100,13 @@ final class StateLog {
 		return this.now;
 	}
 
+	void recordRoom(long bytes) {
+		this.recordRoom = bytes;
+	}
+
 	ApplyResult append(LogEntry.Item... items) {
-		byte[] entry = MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, this.now, List.of(items)));
+		byte[] entry = MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, this.now, List.of(items),
+				new LogEntry.Readings(EPOCH + this.now, this.recordRoom)));
 		if (this.recording) {
 			this.entries.add(entry);
 		}

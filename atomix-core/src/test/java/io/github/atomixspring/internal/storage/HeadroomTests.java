@@ -55,7 +55,7 @@ class HeadroomTests {
 				public void collect() {
 				}
 
-			}, () -> this.tasks);
+			}, () -> this.tasks, () -> 0);
 
 	private Admission.Level levelAt(long bytes, long percent) {
 		this.free = bytes;
@@ -80,7 +80,7 @@ class HeadroomTests {
 
 	@Test
 	void backlogIsAProblemUntilItIsWellBelowTheSmallestBudget() {
-		this.headroom.budgetOfOthers(new HeapBudget("n2", 40, 50));
+		this.headroom.budgetOfOthers(new HeapBudget("n2", 40, 50, 0));
 		this.tasks = 40;
 		assertThat(levelAt(1000, 50)).isEqualTo(Admission.Level.ALL);
 		assertThat(this.headroom.problem()).contains("tasks", "'n2'", "atomix.memory.max-heap-use");

@@ -46,6 +46,8 @@ class MemoryGuardTests {
 
 	private long tasks;
 
+	private long records;
+
 	private final MemoryGuard guard = guard(80);
 
 	private MemoryGuard guard(int percent) {
@@ -56,7 +58,7 @@ class MemoryGuardTests {
 	}
 
 	private Admission.Level level() {
-		this.guard.measure(this.tasks);
+		this.guard.measure(this.tasks, this.records);
 		return this.guard.admission().level();
 	}
 
@@ -308,11 +310,40 @@ class MemoryGuardTests {
 	}
 
 	@Test
+	void recordsOnlyGetWhatIsLeftAndNeverCauseAShortage() {
+		this.records = 80;
+		levelAt(500 + 80);
+		assertThat(this.guard.budget().records()).isEqualTo(80);
+		assertThat(this.guard.status().used()).isEqualTo(580);
+		levelAt(770 + 80);
+		assertThat(this.guard.budget().records()).isEqualTo(30);
+		assertThat(levelAt(800 + 80)).isEqualTo(Admission.Level.ALL);
+		assertThat(this.guard.budget().records()).isZero();
+		// The dropped records count as live until the next collection.
+		this.records = 0;
+		this.heap.live = 800;
+		this.heap.garbage = 40;
+		assertThat(level()).isEqualTo(Admission.Level.ALL);
+		assertThat(levelAt(801)).isEqualTo(Admission.Level.REMOVALS);
+		assertThat(levelAt(750)).isEqualTo(Admission.Level.REMOVALS);
+		assertThat(this.guard.budget().records()).isZero();
+	}
+
+	@Test
+	void recordsTakeNothingFromTheBudgetOfTasks() {
+		this.records = 80;
+		this.heap.live = 500 + 80;
+		this.heap.garbage = 400;
+		level();
+		assertThat(this.guard.budget().tasks()).isEqualTo(300);
+	}
+
+	@Test
 	void nothingIsWatchedWithoutALimitOrWithoutAMeasure() {
 		for (int percent : new int[] { 0, 100 }) {
 			MemoryGuard unlimited = guard(percent);
 			this.heap.live = 1000;
-			unlimited.measure(0);
+			unlimited.measure(0, 0);
 			assertThat(unlimited.admission()).isEqualTo(Admission.ALL);
 			assertThat(unlimited.status().limit()).isZero();
 		}

@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.fail;
  */
 class RestoreGuardTests {
 
-	private static final HeapBudget OWN = new HeapBudget("n1", 0, 800);
+	private static final HeapBudget OWN = new HeapBudget("n1", 0, 800, 0);
 
 	private long live;
 
@@ -97,7 +97,7 @@ class RestoreGuardTests {
 	void growthMustFitIntoTheRoomOfASmallerHeap(boolean hasData) {
 		// The application of the leader alone exceeds the limit of the other member.
 		this.live = 500;
-		RestoreGuard guard = new RestoreGuard(this.heap, OWN, new HeapBudget("n2", 150, 400), 50, () -> hasData);
+		RestoreGuard guard = new RestoreGuard(this.heap, OWN, new HeapBudget("n2", 150, 400, 0), 50, () -> hasData);
 		this.live = (hasData) ? 600 : 660;
 		guard.checkRead();
 		this.live++;

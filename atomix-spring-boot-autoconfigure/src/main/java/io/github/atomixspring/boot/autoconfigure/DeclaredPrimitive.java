@@ -556,6 +556,17 @@ public abstract class DeclaredPrimitive {
 		private @Nullable Long capacity;
 
 		/**
+		 * Maximum number of finished tasks of which a record is kept, or 0 for none.
+		 * Defaults to 10000.
+		 */
+		private @Nullable Integer maxRecords;
+
+		/**
+		 * How long the record of a finished task is kept. Defaults to 7 days.
+		 */
+		private @Nullable Duration recordRetention;
+
+		/**
 		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
@@ -570,6 +581,22 @@ public abstract class DeclaredPrimitive {
 
 		public void setCapacity(@Nullable Long capacity) {
 			this.capacity = capacity;
+		}
+
+		public @Nullable Integer getMaxRecords() {
+			return this.maxRecords;
+		}
+
+		public void setMaxRecords(@Nullable Integer maxRecords) {
+			this.maxRecords = maxRecords;
+		}
+
+		public @Nullable Duration getRecordRetention() {
+			return this.recordRetention;
+		}
+
+		public void setRecordRetention(@Nullable Duration recordRetention) {
+			this.recordRetention = recordRetention;
 		}
 
 	}

@@ -200,8 +200,12 @@ final class PrimitiveKinds {
 	}
 
 	private static TaskQueueOptions<Object> taskQueueOptions(PrimitiveSpec<TaskQueue> spec) {
-		return spec.with(TaskQueueOptions.of(spec.codec(0)), "capacity", spec.properties().getCapacity(),
-				TaskQueueOptions::withCapacity);
+		TaskQueue properties = spec.properties();
+		TaskQueueOptions<Object> options = TaskQueueOptions.of(spec.codec(0));
+		options = spec.with(options, "capacity", properties.getCapacity(), TaskQueueOptions::withCapacity);
+		options = spec.with(options, "max-records", properties.getMaxRecords(), TaskQueueOptions::withMaxRecords);
+		return spec.withDuration(options, "record-retention", properties.getRecordRetention(),
+				TaskQueueOptions::withRecordRetention);
 	}
 
 	private static GroupOptions groupOptions(PrimitiveSpec<Group> spec) {

@@ -18,12 +18,14 @@ package io.github.atomixspring.spring.actuate;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.github.atomixspring.messaging.FinishedTask;
 import io.github.atomixspring.messaging.TaskDetails;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
@@ -55,7 +57,10 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * The parameters {@code state} and {@code offset} select other tasks. Each task has its
  * {@code state} and its {@code orderingKey}.</li>
  * <li><b>{@code GET /mails?key=order-17}:</b> Lists the task with exactly this key, in
- * any state, or no task. The key must be URL-encoded.</li>
+ * any state, or no task. Under {@code finished}, it lists {@linkplain FinishedTask what
+ * became of} earlier tasks with this key, with the newest first. The key must be
+ * URL-encoded.</li>
+ * <li><b>{@code GET /mails?id=17}:</b> Does the same for the ID that the log prints.</li>
  * <li><b>{@code POST /mails/pause}, {@code POST /mails/resume}:</b> Pause or resume the
  * queue in the whole cluster. They change no task.</li>
  * <li><b>{@code POST /mails/retry} with {@code {"id": 17}}:</b> Delivers a dead or
@@ -145,6 +150,28 @@ public class TasksEndpoint {
 						Objects.requireNonNullElse(offset, 0), PAGE_SIZE))
 					.stream();
 		return new DetailsDescriptor(found.map(TaskDescriptor::of).toList());
+	}
+
+	/**
+	 * Finds the task that has a key or an id, and the records of finished tasks that had
+	 * it.
+	 * @param queue the name of the queue
+	 * @param key the key, or null to find the id
+	 * @param id the id, or null to find the key
+	 * @return the tasks
+	 */
+	public SearchDescriptor search(String queue, @Nullable String key, @Nullable Long id) {
+		// The records are read last, so that a task that ends meanwhile is not missed.
+		if (key != null && id == null) {
+			return SearchDescriptor.of(await(() -> this.admin.find(queue, key)),
+					await(() -> this.admin.findFinished(queue, key)));
+		}
+		if (id != null && key == null) {
+			return SearchDescriptor.of(await(() -> this.admin.findById(queue, id)),
+					await(() -> this.admin.findFinishedById(queue, id)).stream().toList());
+		}
+		String reason = "A search takes either a 'key' or an 'id'";
+		throw new InvalidEndpointRequestException(reason, reason);
 	}
 
 	/**
@@ -273,6 +300,21 @@ public class TasksEndpoint {
 	 * A page of tasks with their states and ordering keys.
 	 */
 	public record DetailsDescriptor(List<TaskDescriptor> tasks) implements OperationResponseBody {
+
+	}
+
+	/**
+	 * What a search has found.
+	 *
+	 * @param tasks the task that is still in the queue, if there is one
+	 * @param finished the records of finished tasks, with the newest first
+	 */
+	public record SearchDescriptor(List<TaskDescriptor> tasks,
+			List<FinishedTask> finished) implements OperationResponseBody {
+
+		static SearchDescriptor of(Optional<TaskDetails> task, List<FinishedTask> finished) {
+			return new SearchDescriptor(task.map(TaskDescriptor::of).stream().toList(), finished);
+		}
 
 	}
 

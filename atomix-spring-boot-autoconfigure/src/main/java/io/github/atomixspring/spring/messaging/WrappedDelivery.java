@@ -50,6 +50,11 @@ record WrappedDelivery(Task<?> task) implements TaskDelivery {
 	}
 
 	@Override
+	public CompletableFuture<Boolean> drop() {
+		return acknowledge();
+	}
+
+	@Override
 	public void postpone(Duration delay, Duration consumerPause) {
 		this.task.fail();
 	}

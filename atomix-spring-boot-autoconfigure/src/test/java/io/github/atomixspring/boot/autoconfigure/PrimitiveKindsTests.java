@@ -236,9 +236,14 @@ class PrimitiveKindsTests {
 				with(Topic.class, (atomix) -> atomix.topic("jobs", Codecs.ints()), "atomix.topics.declared.name=jobs",
 						"atomix.topics.declared.type=java.lang.Integer"),
 				with(TaskQueue.class,
-						(atomix) -> atomix.taskQueue("jobs", TaskQueueOptions.of(Codecs.ints()).withCapacity(8)),
+						(atomix) -> atomix.taskQueue("jobs",
+								TaskQueueOptions.of(Codecs.ints())
+									.withCapacity(8)
+									.withMaxRecords(0)
+									.withRecordRetention(MINUTE)),
 						"atomix.task-queues.declared.name=jobs", "atomix.task-queues.declared.type=java.lang.Integer",
-						"atomix.task-queues.declared.capacity=8"),
+						"atomix.task-queues.declared.capacity=8", "atomix.task-queues.declared.max-records=0",
+						"atomix.task-queues.declared.record-retention=1m"),
 				with(MessageBus.class, (atomix) -> atomix.messageBus("jobs"),
 						"atomix.message-buses.declared.name=jobs"));
 	}

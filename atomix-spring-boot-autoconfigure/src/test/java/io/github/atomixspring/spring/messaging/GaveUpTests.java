@@ -22,6 +22,8 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 
+import io.github.atomixspring.messaging.FinishedTask;
+import io.github.atomixspring.messaging.TaskOptions;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
@@ -127,6 +129,15 @@ class GaveUpTests {
 		submit("is obsolete");
 		this.runner.run((context) -> await().until(() -> counts().completed() == 1));
 		assertThat(notes()).isEmpty();
+	}
+
+	@Test
+	void droppedTaskIsNotRecordedAsCompleted() {
+		cluster.replica().taskQueue(this.queue, String.class).submit("is obsolete", TaskOptions.now().withKey("key"));
+		this.runner.run((context) -> await().until(() -> counts().completed() == 1));
+		assertThat(cluster.replica().taskQueueAdmin().findFinished(this.queue, "key").join())
+			.extracting(FinishedTask::outcome)
+			.containsExactly(FinishedTask.Outcome.DELETED);
 	}
 
 	private void submit(String task) {

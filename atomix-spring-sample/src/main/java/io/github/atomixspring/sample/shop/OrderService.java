@@ -61,7 +61,7 @@ class OrderService {
 	long place(String customer, String article) {
 		long id = this.repository.addOrder(customer, article);
 		this.shipments.submit(id);
-		this.mails.submit(new Mail(customer, "Thank you for order " + id));
+		this.mails.submit(new Mail(customer, "Thank you for order " + id), TaskOptions.now().withKey("thanks-" + id));
 		this.mails.submit(new Mail(customer, "How do you like your " + article + "?"),
 				TaskOptions.after(Duration.ofMinutes(5)).withKey("review-" + id));
 		// This comes last, because other orders of the article wait for its row.

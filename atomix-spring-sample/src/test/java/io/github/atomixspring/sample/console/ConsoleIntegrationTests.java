@@ -258,6 +258,17 @@ class ConsoleIntegrationTests {
 		this.failures.bookingsMayEnd.countDown();
 		this.browser.press("[aria-label='Due tasks: bookings']");
 		this.browser.awaitText("#tasks .inset", "No task is due");
+		findsAFinishedTask();
+	}
+
+	private void findsAFinishedTask() {
+		this.browser.find("#tasks input").sendKeys(KEY + "7");
+		this.browser.awaitText("#tasks .records tbody", "Completed " + KEY + "7");
+		long id = this.atomix.taskQueueAdmin().findFinished("bookings", KEY + "0").join().get(0).id();
+		this.browser.press("[aria-label='Due tasks: bookings']");
+		this.browser.find("#tasks input").sendKeys(Long.toString(id));
+		this.browser.awaitText("#tasks .records tbody", "Deleted " + KEY + "0");
+		this.browser.press("[aria-label='Due tasks: bookings']");
 	}
 
 	private void pagesThroughTasks() {

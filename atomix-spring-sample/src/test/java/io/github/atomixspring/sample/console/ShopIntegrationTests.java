@@ -111,6 +111,39 @@ class ShopIntegrationTests {
 	}
 
 	@Test
+	void sentMailIsFoundByItsKeyAlsoAfterARestartOfAllInstances() throws IOException {
+		SampleProcess launcher = start("--three-instances");
+		try (Browser browser = new Browser()) {
+			open(browser, launcher.awaitPrinted("Open the console: +(.*)"));
+			browser.awaitText("#verdict", "if 1 instance fails");
+			String key = "thanks-" + browser
+				.evaluate("fetch('/orders?article=tea', { method: 'POST' }).then((answer) => answer.text())");
+			String sent = findSentMail(browser, key);
+			assertThat(sent).containsPattern("ID \\d+ .* shop-[123]");
+			browser.screenshot("search", "light", 1280, 900);
+			assertThat(browser.complaints()).isEmpty();
+
+			List<ProcessHandle> instances = launcher.children();
+			launcher.stop();
+			assertThat(instances).hasSize(3).noneMatch(ProcessHandle::isAlive);
+			open(browser, start("--three-instances").awaitPrinted("Open the console: +(.*)"));
+			assertThat(findSentMail(browser, key)).isEqualTo(sent);
+		}
+	}
+
+	/**
+	 * Returns the key, the ID, the times and the instance that the console shows.
+	 */
+	private static String findSentMail(Browser browser, String key) {
+		browser.press("[aria-label='Tasks: order-mails']");
+		browser.find("#tasks input").sendKeys(key);
+		browser.awaitText(".records tbody", "Completed " + key + "ID");
+		return browser.text(".records tbody th") + " "
+				+ browser.evaluate("[...document.querySelectorAll('.records time')].map((each) => each.dateTime)") + " "
+				+ browser.text(".records td[data-label=Instance]");
+	}
+
+	@Test
 	void instancesEndWhenTheLauncherIsKilled() {
 		SampleProcess launcher = start("--three-instances");
 		launcher.awaitPrinted("shop-1 \\| Console: (.*)");

@@ -17,6 +17,7 @@
 package io.github.atomixspring.boot.autoconfigure.console;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.console.ClusterView.Part;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.messaging.FinishedTask;
 import io.github.atomixspring.messaging.TaskDetails;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskState;
@@ -75,21 +77,32 @@ final class DetailQueries {
 
 	private static Tasks readTasks(TaskQueueAdmin admin, TaskSelection selection) {
 		String key = selection.key();
+		if (key != null) {
+			return search(admin, selection, key);
+		}
 		return new Tasks(selection,
-				(key != null) ? search(admin, selection.queue(), key)
-						: admin.details(selection.queue(), selection.state(), selection.offset(), ClusterView.PAGE_SIZE)
-							.join());
+				admin.details(selection.queue(), selection.state(), selection.offset(), ClusterView.PAGE_SIZE).join(),
+				List.of());
 	}
 
-	// A number can be the key of one task and the id of another.
-	private static List<TaskDetails> search(TaskQueueAdmin admin, String queue, String text) {
-		Optional<TaskDetails> byKey = admin.find(queue, text).join();
-		Optional<TaskDetails> byId = Optional.of(text.strip())
+	// A number can be the key of one task and the id of another. The records are read
+	// last, so that a task that ends meanwhile is not missed.
+	private static Tasks search(TaskQueueAdmin admin, TaskSelection selection, String text) {
+		String queue = selection.queue();
+		Optional<Long> id = Optional.of(text.strip())
 			.filter((digits) -> digits.matches("\\d{1,18}"))
-			.map(Long::valueOf)
-			.filter((id) -> byKey.isEmpty() || byKey.get().task().id() != id)
-			.flatMap((id) -> admin.findById(queue, id).join());
-		return Stream.concat(byKey.stream(), byId.stream()).toList();
+			.map(Long::valueOf);
+		Map<Long, TaskDetails> tasks = new LinkedHashMap<>();
+		Stream.of(admin.find(queue, text).join(), id.flatMap((number) -> admin.findById(queue, number).join()))
+			.flatMap(Optional::stream)
+			.forEach((found) -> tasks.put(found.task().id(), found));
+		List<FinishedTask> finished = Stream
+			.concat(admin.findFinished(queue, text).join().stream(),
+					id.flatMap((number) -> admin.findFinishedById(queue, number).join()).stream())
+			.distinct()
+			.toList();
+		finished.forEach((task) -> tasks.remove(task.id()));
+		return new Tasks(selection, List.copyOf(tasks.values()), finished);
 	}
 
 	/**
@@ -112,8 +125,10 @@ final class DetailQueries {
 
 	/**
 	 * The selected tasks. The page goes on showing them while it asks for others.
+	 *
+	 * @param finished the records that a search has found
 	 */
-	record Tasks(TaskSelection selection, List<TaskDetails> tasks) {
+	record Tasks(TaskSelection selection, List<TaskDetails> tasks, List<FinishedTask> finished) {
 	}
 
 }

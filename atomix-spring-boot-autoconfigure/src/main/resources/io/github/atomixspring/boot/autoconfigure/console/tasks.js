@@ -1,13 +1,15 @@
 // The row of a task queue, and the tasks below it.
 
 import { h } from './dom.js';
-import { badge, clock, excerpt, name, NONE, number, relative, rootCause } from './format.js';
-import { button, choice, lastOffset, offsetOf, onDemand, paged, table, toggle } from './panels.js';
+import { badge, clock, excerpt, name, NONE, number, relative, rootCause, timeSpan, words } from './format.js';
+import { button, choice, expandable, FIRST_ROWS, lastOffset, offsetOf, onDemand, paged, table, toggle } from './panels.js';
 
 const FIRST_TASKS = 3;
 
 // The labels of the states by the names of their figures, the most urgent first.
 const STATES = { dead: 'Dead', pending: 'Due', delayed: 'Delayed', running: 'Running' };
+
+const OUTCOMES = { COMPLETED: 'GOOD', CANCELED: 'INFO', REPLACED: 'INFO', DELETED: 'WARNING' };
 
 const wasAttempted = ({ attempts, failure }) => attempts > 0 || Boolean(failure);
 
@@ -59,7 +61,7 @@ export function tasksOf(page, { name: queue, figures }) {
 			type: 'search', value: key, 'data-choice': keyId, maxlength: 256, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false',
 			placeholder: 'Find a task by its key or ID', 'aria-label': `Find a task by its key or ID: ${queue}`,
 		})),
-		onDemand(page, `tasks ${queue}`, `tasks?${new URLSearchParams(isSearch ? { queue, key } : { queue, state, offset })}`, (found) => list(page, found, figures)),
+		onDemand(page, `tasks ${queue}`, `tasks?${new URLSearchParams(isSearch ? { queue, key } : { queue, state, offset })}`, (found) => results(page, found, figures)),
 		h('div.actions.all', !isSearch && queueActions(page, queue, state, figures)));
 }
 
@@ -74,12 +76,36 @@ function queueActions(page, queue, state, { dead, consumers }) {
 	];
 }
 
+function results(page, found, figures) {
+	const { selection: { queue, key, state }, tasks, finished } = found;
+	if (tasks.length + finished.length === 0) {
+		return h('p.empty', key
+			? ['No task has exactly the key or ID “', name(key), '”.', h('small.line', 'Finished tasks are only remembered for a while, so it may still have run.')]
+			: `No task is ${STATES[state.toLowerCase()].toLowerCase()}.`);
+	}
+	return [tasks.length > 0 && list(page, found, figures), finished.length > 0 && records(page, queue, finished)];
+}
+
+function records(page, queue, finished) {
+	const time = (instant) => (instant ? [clock(instant), h('small.line', relative(instant, page.state))] : NONE);
+	const columns = {
+		'Finished task': ({ id, key, outcome }) => [badge(OUTCOMES[outcome], words(outcome)), ' ', name(key ?? `Task ${id}`), key && h('small.line', `ID ${id}`)],
+		Submitted: ({ submittedAt }) => time(submittedAt),
+		Finished: ({ finishedAt }) => time(finishedAt),
+		Attempts: ({ attempts, startedAt, finishedAt }) => [number(attempts), startedAt && h('small.line', describeRun(attempts, Date.parse(finishedAt) - Date.parse(startedAt)))],
+		Instance: ({ instance }) => name(instance),
+	};
+	return h('div.records', { 'data-key': 'records' },
+		expandable(page, `finished ${queue}`, finished, finished.length, FIRST_ROWS, (shown) => table(`Finished tasks of ${queue}`, columns, shown)));
+}
+
+function describeRun(attempts, millis) {
+	return `${attempts > 1 ? 'the last took' : 'took'} ${millis < 1000 ? `${Math.max(0, millis)} ms` : timeSpan(millis)}`;
+}
+
 function list(page, { selection, tasks }, figures) {
 	const { queue, key, offset } = selection;
-	const state = (tasks[0] ?? selection).state.toLowerCase();
-	if (tasks.length === 0) {
-		return h('p.empty', key ? ['No task has exactly the key or ID “', name(key), '”. Completed tasks are not kept.'] : `No task is ${STATES[state].toLowerCase()}.`);
-	}
+	const state = tasks[0].state.toLowerCase();
 	const items = tasks.map((found) => ({ ...found.task, state: found.state.toLowerCase(), orderingKey: found.orderingKey }));
 	const detailsId = (task) => `task ${task.id} ${queue}`;
 	const columns = {

@@ -64,7 +64,7 @@ class TasksEndpointWebExtensionTests {
 		assertThat(JsonMapper.shared().valueToTree(web.queues().getBody()).at("/queues/0").propertyNames())
 			.containsExactlyInAnyOrder("name", "pending", "delayed", "running", "dead", "completed", "consumers",
 					"paused", "clusterConcurrency", "blockedKeys", "retrying", "failing");
-		assertThat(web.tasks("mails", null, null, null).getBody())
+		assertThat(web.tasks("mails", null, null, null, null).getBody())
 			.isEqualTo(new DetailsDescriptor(List.of(new TaskDescriptor(TASK, TaskState.DEAD, null))));
 	}
 
@@ -84,7 +84,29 @@ class TasksEndpointWebExtensionTests {
 
 		});
 		assertThat(web.queues().getBody()).isEqualTo(new QueuesDescriptor(List.of()));
-		assertThat(web.tasks("mails", null, null, "key").getBody()).isEqualTo(new TasksDescriptor(List.of()));
+		assertThat(web.tasks("mails", null, null, "key", null).getBody()).isEqualTo(new TasksDescriptor(List.of()));
+	}
+
+	@Test
+	void subclassThatHidesDetailsIsNotBypassedByASearch() {
+		DetailsDescriptor hidden = new DetailsDescriptor(List.of());
+		TasksEndpointWebExtension web = new TasksEndpointWebExtension(new TasksEndpoint(this.admin) {
+
+			@Override
+			public DetailsDescriptor details(String queue, TaskState state, Integer offset, String key) {
+				return hidden;
+			}
+
+		});
+		assertThat(web.tasks("mails", null, null, "key", null).getBody()).isSameAs(hidden);
+		assertThat(web.tasks("mails", null, null, null, 1L).getBody()).isSameAs(hidden);
+	}
+
+	@Test
+	void searchTakesOnlyAKeyOrAnId() {
+		TasksEndpointWebExtension web = new TasksEndpointWebExtension(new TasksEndpoint(this.admin));
+		assertThat(web.tasks("mails", null, null, "key", 1L).getStatus()).isEqualTo(400);
+		assertThat(web.tasks("mails", TaskState.DEAD, null, null, 1L).getStatus()).isEqualTo(400);
 	}
 
 }
