@@ -32,14 +32,15 @@ public interface AsyncDistributedTaskQueue<T> {
 
 	/**
 	 * See {@link DistributedTaskQueue#submit(Object)}.
-	 * @return a future that completes when the task is committed
+	 * @return a future that completes when the cluster has stored the task, or when it is
+	 * part of the caller's transaction. A refusal in a transaction is thrown
 	 */
 	CompletableFuture<Void> submit(T task);
 
 	/**
 	 * See {@link DistributedTaskQueue#submit(Object, TaskOptions)}.
 	 * @param options when and how to submit it
-	 * @return a future that completes when the cluster has stored the task. With
+	 * @return a future as for {@link #submit(Object)}. With
 	 * {@link TaskOptions#afterCommit()}, do not wait for it inside the transaction. After
 	 * a rollback, it fails with a {@link java.util.concurrent.CancellationException}. In
 	 * a reactive transaction, it completes without waiting for the commit
@@ -49,7 +50,8 @@ public interface AsyncDistributedTaskQueue<T> {
 	}
 
 	/**
-	 * See {@link DistributedTaskQueue#submitIfAbsent}.
+	 * See {@link DistributedTaskQueue#submitIfAbsent}. In a transaction, it blocks while
+	 * it looks for the key, since only the calling thread can write the row.
 	 * @return a future that completes when that of {@link #submit(Object, TaskOptions)}
 	 * would
 	 */
@@ -81,6 +83,13 @@ public interface AsyncDistributedTaskQueue<T> {
 	 */
 	default CompletableFuture<Void> cancelAfterCommit(String key) {
 		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
+	}
+
+	/**
+	 * See {@link DistributedTaskQueue#immediately()}.
+	 */
+	default AsyncDistributedTaskQueue<T> immediately() {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support immediate calls");
 	}
 
 	/**

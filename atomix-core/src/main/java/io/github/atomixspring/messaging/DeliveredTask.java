@@ -46,7 +46,8 @@ final class DeliveredTask<T> extends AbstractDeliveredTask<T> implements KeptPro
 
 	@Override
 	public void prepareMoveTo(DistributedPrimitive target) {
-		if (target instanceof TaskQueueProxy<?> proxy) {
+		TaskQueueProxy<?> proxy = TaskQueueProxy.behind(target);
+		if (proxy != null) {
 			proxy.encoding().keepPropertiesOf(this.encoding);
 		}
 	}

@@ -54,7 +54,8 @@ final class DeliveredUnreadableTask<T> extends AbstractDeliveredTask<T> implemen
 
 	@Override
 	public CompletableFuture<Void> copyTo(DistributedTaskQueue<T> other) {
-		if (other instanceof TaskQueueProxy<T> proxy) {
+		TaskQueueProxy<?> proxy = TaskQueueProxy.behind(other);
+		if (proxy != null) {
 			return proxy.submitEncoded(this.delivery.content());
 		}
 		return CompletableFuture.failedFuture(

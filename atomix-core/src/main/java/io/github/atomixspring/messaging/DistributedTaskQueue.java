@@ -36,9 +36,13 @@ import io.github.atomixspring.primitive.Registration;
  * {@code atomix.taskQueue(name, type)}, or declare it under {@code atomix.task-queues}.
  * <p>
  * The consumers that have room for another task take turns. No task is lost if too many
- * events pile up for an instance. {@code cancel} and {@code submitAndAwait} never wait
- * for the commit of a transaction, because they return a result. {@code destroy()} drops
- * all tasks, but the consumers stay registered.
+ * events pile up for an instance. {@code destroy()} drops all tasks, but the consumers
+ * stay registered.
+ * <p>
+ * Calls follow the Spring transaction of the calling thread, as {@link #submit(Object)}
+ * describes. {@code cancel} and {@code submitAndAwait} cannot, because they return a
+ * result, and so throw an {@link IllegalStateException} in a transaction that is not
+ * read-only. Use {@link #immediately()} for calls that are to ignore the transaction.
  * <p>
  * A task has at most 1 MiB. A queue has at most 100,000 consumers, and at most 100,000
  * tasks for which {@code submitAndAwait} is waiting.
@@ -49,9 +53,39 @@ import io.github.atomixspring.primitive.Registration;
 public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 
 	/**
-	 * Submits a task and waits until the cluster has stored it. It is processed as soon
-	 * as a consumer is available. With {@code atomix.outbox.submit-after-commit=true}, it
-	 * behaves as with {@link TaskOptions#afterCommit()}.
+	 * Submits a task, which is processed as soon as a consumer is available.
+	 * <p>
+	 * In a Spring transaction, it writes a row to the table {@code ATOMIX_OUTBOX}, and does
+	 * not wait for the cluster. These cases can occur:
+	 * <ul>
+	 * <li><b>The transaction commits:</b> The task is submitted, with the content that it
+	 * had when you called {@code submit}. A delay counts from that call.</li>
+	 * <li><b>The transaction is rolled back, also to an earlier savepoint:</b> The task
+	 * is not submitted.</li>
+	 * <li><b>The call is in a {@code REQUIRES_NEW} transaction:</b> The inner transaction
+	 * decides.</li>
+	 * <li><b>There is no transaction, or it is read-only or suspended:</b> The call waits
+	 * until the cluster has stored the task, and failures are thrown. An
+	 * {@code EntityManager} that is only open for the view is no transaction.</li>
+	 * <li><b>The transaction has ended, as in a {@code @TransactionalEventListener}:</b>
+	 * The task is submitted. After a commit, it gets a row of its own if possible.</li>
+	 * <li><b>Several calls use one key:</b> The later call wins, also on another
+	 * instance. If the transactions of two threads overlap, either may win.</li>
+	 * <li><b>A task falls due while its cancellation is still in the outbox:</b> A
+	 * {@code @TaskListener} looks for such a row before it begins a task with a key, so
+	 * the task does not run. It waits for up to ten seconds if the database is
+	 * unreachable.</li>
+	 * </ul>
+	 * <p>
+	 * A call with a key that takes effect at once first waits for the rows of its queue,
+	 * so that it comes after them. It overtakes those rows if the queue is full, if the
+	 * database is unreachable, or after three to six seconds. A submit fails instead if
+	 * the database shows a row of its own key, which would later replace or cancel the
+	 * task. If the order of your calls matters in those cases, make all of them in
+	 * transactions.
+	 * @throws IllegalStateException if the transaction cannot write the row, or the task
+	 * has more than the 900 KiB of a row. Where there can be no outbox, see
+	 * {@link TaskOptions#afterCommit()}
 	 * @throws io.github.atomixspring.primitive.LimitExceededException if the queue is at
 	 * its capacity; the task was not submitted
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the response
@@ -60,7 +94,7 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	void submit(T task);
 
 	/**
-	 * Submits a task for later, with a key, or after the commit of a transaction.
+	 * {@linkplain #submit(Object) Submits} a task for later, or with a key.
 	 * @param options when and how to submit it
 	 * @throws io.github.atomixspring.primitive.LimitExceededException if the queue is at
 	 * its capacity; the task was not submitted
@@ -77,10 +111,12 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * Submits a task unless the queue has a pending, delayed, running or dead task with
 	 * the same key. A key is free again when its task is done, canceled or deleted.
 	 * <p>
-	 * A call that waits for the commit of a transaction is decided after that commit, in
-	 * its turn among the other calls for the key, and returns true. It never replaces an
-	 * earlier call, and a later {@code submit} or cancellation still wins. What
-	 * {@link #inOrder} says about the outbox and the feature level applies here too.
+	 * In a transaction, the key is also taken by an earlier call of that transaction, and
+	 * by a row that waits in the outbox. The call asks the cluster, and fails while that
+	 * is unavailable. If it returns false, nothing is submitted, even if the other task
+	 * ends before your commit. If two transactions overlap, both can get true, and the
+	 * later task is dropped if the key is taken by then. What {@link #inOrder} says about
+	 * the outbox and the feature level applies here too.
 	 * @param options when and how to submit it, {@linkplain TaskOptions#withKey with a
 	 * key}
 	 * @return false if the task was not submitted because its key is taken
@@ -107,15 +143,14 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * {@link Task#fencingToken()} to reject its writes.</li>
 	 * </ul>
 	 * <p>
-	 * Tasks that {@linkplain TaskOptions#afterCommit() wait for a commit} keep the order
+	 * Tasks that {@linkplain #submit(Object) wait for a commit} keep the order
 	 * of the calls in their transaction, and follow those of all transactions that had
 	 * committed before the call. If a row lock orders your transactions, take it before
 	 * you submit. With JPA, that may need a flush.
 	 * <p>
 	 * A call fails rather than overtake another one. If it waits for a commit, it needs a
 	 * row in the outbox, and throws an {@link IllegalStateException} where none can be
-	 * written, as in a reactive transaction. A read-only transaction submits at once,
-	 * unless the options ask for the commit. A call that takes effect at once first has
+	 * written, as in a reactive transaction. A call that takes effect at once first has
 	 * the queue's rows forwarded. If that is impossible, it throws a
 	 * {@code LimitExceededException} for a full queue, or else an
 	 * {@code UnavailableException}.
@@ -132,15 +167,15 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	/**
 	 * Cancels the task that has a key. Whether it is delayed, pending, waiting for a
 	 * retry or dead, it is removed. If a consumer has it, that consumer is not
-	 * interrupted, but the task is not retried. This takes effect at once, also in a
-	 * transaction, and includes a task that the calling thread has submitted for after
-	 * its commit. In a transaction, prefer {@link #cancelAfterCommit}.
+	 * interrupted, but the task is not retried. This takes effect at once.
 	 * <p>
 	 * While the cluster is below feature level 4, this method throws a
 	 * {@code CommandRejectedException}.
 	 * @param key the key of the task
 	 * @return true if the call was in time, so that the task has never been delivered and
 	 * never will be. False if it has been delivered before, or if there is no such task
+	 * @throws IllegalStateException in a transaction that is not read-only. Use
+	 * {@link #cancelAfterCommit} there
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the response
 	 * was lost: the task may have been canceled
 	 */
@@ -151,12 +186,24 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	/**
 	 * {@linkplain #cancel(String) Cancels} a task after the commit of the calling
 	 * thread's Spring transaction, and not at all after a rollback. Without a
-	 * transaction, it cancels at once. It uses the outbox, as
+	 * transaction, or in a read-only one, it cancels at once. It uses the outbox, as
 	 * {@link TaskOptions#afterCommit()} does.
 	 * @param key the key of the task
 	 */
 	default void cancelAfterCommit(String key) {
 		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
+	}
+
+	/**
+	 * Returns a view of this queue whose calls take effect at once, even in a transaction
+	 * that is then rolled back. A task can then run before the commit. A call with a key
+	 * also overrides what the calling thread has submitted or canceled for its commit.
+	 * <p>
+	 * {@link TaskOptions#afterCommit()} and {@link #cancelAfterCommit} still wait for the
+	 * commit.
+	 */
+	default DistributedTaskQueue<T> immediately() {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support immediate calls");
 	}
 
 	/**

@@ -113,43 +113,18 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 	}
 
 	/**
-	 * Returns these options for a task that is submitted after the commit of the calling
-	 * thread's Spring transaction, and not at all after a rollback. Without a
-	 * transaction, it is submitted at once.
+	 * Returns these options for a task that waits for the commit of the calling thread's
+	 * Spring transaction even where there can be no outbox, as with R2DBC, JTA or a
+	 * database for each tenant. A plain {@link DistributedTaskQueue#submit(Object) submit}
+	 * is refused there. With this option, the task is sent from memory after the commit,
+	 * and is lost if the instance is killed, the queue is full, or the cluster stays
+	 * unavailable.
 	 * <p>
-	 * In a transaction, {@code submit} writes a row to the table {@code ATOMIX_OUTBOX},
-	 * and nothing waits for the cluster. Where no row can be written, the task is sent
-	 * from memory after the commit, and a warning says that it can be lost.
-	 * <p>
-	 * These cases can occur:
-	 * <ul>
-	 * <li><b>The transaction commits:</b> The task is submitted, with the content that it
-	 * had when you called {@code submit}. A delay counts from that call.</li>
-	 * <li><b>The transaction is rolled back, also to an earlier savepoint:</b> The task
-	 * is not submitted.</li>
-	 * <li><b>The call is in a {@code REQUIRES_NEW} transaction:</b> The inner transaction
-	 * decides.</li>
-	 * <li><b>There is no transaction:</b> The task is submitted at once, and failures are
-	 * thrown. An {@code EntityManager} that is only open for the view is no
-	 * transaction.</li>
-	 * <li><b>Several calls use one key:</b> The later call wins, also on another
-	 * instance. If the transactions of two threads overlap, either may win.</li>
-	 * <li><b>A task falls due while its cancellation is still in the outbox:</b> A
-	 * {@code @TaskListener} looks for such a row before it begins a task with a key, so
-	 * the task does not run. It waits for up to ten seconds if the database is
-	 * unreachable.</li>
-	 * </ul>
-	 * <p>
-	 * A call with a key that takes effect at once first waits for the rows of its queue,
-	 * so that it comes after them. It overtakes those rows if the queue is full, if the
-	 * database is unreachable, or after three to six seconds. A submit fails instead if
-	 * the database shows a row of its own key, which would later replace or cancel the
-	 * task. If the order of your calls matters in those cases, make all of them in
-	 * transactions.
-	 * <p>
-	 * The future of {@code async().submit(task, options.afterCommit())} completes after
-	 * the transaction has ended, so do not wait for it inside the transaction. Without
-	 * that option, or in a reactive transaction, the future does not wait for the commit.
+	 * Elsewhere, it behaves as a plain {@code submit}, but also with
+	 * {@code atomix.outbox.submit-after-commit=false}. The future of
+	 * {@code async().submit(task, options.afterCommit())} completes after the transaction
+	 * has ended, so do not wait for it inside the transaction. Without this option, or in
+	 * a reactive transaction, the future does not wait for the commit.
 	 * <p>
 	 * While the cluster or its database is unavailable, a call that is sent from memory
 	 * is repeated in the background for {@code atomix.session.operation-timeout} (15 s).

@@ -29,6 +29,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.support.TransactionTemplate;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -85,6 +89,23 @@ class DelayedTasksSnippetsTests {
 		mails.submit(confirmation, TaskOptions.now().afterCommit());
 		// end::commit[]
 		assertThat(mails.statistics().pending()).isOne();
+	}
+
+	@Test
+	void immediately() {
+		DistributedTaskQueue<Mail> mails = this.mails;
+		Mail alert = this.reminder;
+		mails.submit(this.reminder, TaskOptions.after(Duration.ofDays(3)).withKey("order-17"));
+		new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+			.executeWithoutResult((status) -> {
+				// tag::immediately[]
+				mails.immediately().submit(alert);
+				mails.immediately().cancel("order-17");
+				// end::immediately[]
+				status.setRollbackOnly();
+			});
+		assertThat(mails.statistics().pending()).isOne();
+		assertThat(delayed()).isEmpty();
 	}
 
 	record Mail(String to) {

@@ -42,13 +42,26 @@ public interface CallerTransaction {
 	boolean writesRow(boolean requested);
 
 	/**
+	 * Returns whether the caller is in a transaction that its plain calls have to follow.
+	 */
+	boolean bindsCalls();
+
+	/**
+	 * Returns what the calls that have not reached the cluster do to a key: those of the
+	 * caller's transaction, or else the rows in the outbox.
+	 * @return whether the last of them adds something, or null if there is none
+	 */
+	@Nullable Boolean isAddedByWaitingCall(String destination, String key);
+
+	/**
 	 * Puts off a call until the transaction has committed.
 	 * @param session the session that sends the call
 	 * @param requested whether the caller has asked for that. Otherwise the configuration
 	 * decides
-	 * @param send makes the call without blocking, if no outbox can take it. It is used
-	 * again if the cluster refuses the call
+	 * @param send makes a requested call without blocking, where there can be no outbox.
+	 * It is used again if the cluster refuses the call
 	 * @return the outcome, or null if the call is to be made now
+	 * @throws IllegalStateException if the call cannot follow the transaction
 	 */
 	@Nullable CompletableFuture<?> defer(SchedulerProvider session, OutboxCall call, boolean requested,
 			Supplier<CompletableFuture<?>> send);

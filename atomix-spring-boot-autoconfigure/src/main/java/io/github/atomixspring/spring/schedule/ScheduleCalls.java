@@ -101,13 +101,21 @@ final class ScheduleCalls {
 	}
 
 	boolean delete(String job) {
-		if (JobDefinition.isValidName(job) && defer(OutboxCall.cancellation(DESTINATION, job), false)) {
-			JobState state = this.store.states().get(job);
-			Assert.state(state == null || state.handler() != null, () -> JobStore.describeDeclared(job));
-			return state != null;
+		if (JobDefinition.isValidName(job) && (transaction().writesRow(false) || transaction().bindsCalls())) {
+			boolean stored = isStored(job);
+			if (defer(OutboxCall.cancellation(DESTINATION, job), false)) {
+				return stored;
+			}
 		}
 		boolean dropped = overtake(OutboxCall.cancellation(DESTINATION, job));
 		return this.store.delete(job, true) || dropped;
+	}
+
+	private boolean isStored(String job) {
+		Boolean waiting = transaction().isAddedByWaitingCall(DESTINATION, job);
+		JobState state = this.store.states().get(job);
+		Assert.state(state == null || state.handler() != null, () -> JobStore.describeDeclared(job));
+		return Objects.requireNonNullElse(waiting, state != null);
 	}
 
 	void deleteAfterCommit(String job) {

@@ -75,6 +75,7 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
 import org.springframework.transaction.reactive.TransactionalOperator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -130,7 +131,7 @@ class ReactiveTasksAfterCommitTests {
 				Map.entry("publishOn", (task) -> query().publishOn(Schedulers.parallel()).map((row) -> submit(task))),
 				Map.entry("delay", (task) -> Mono.delay(Duration.ofMillis(1)).map((tick) -> submit(task))),
 				Map.entry("future",
-						(task) -> Mono.fromFuture(() -> queue().async().cancel("none")).map((inTime) -> submit(task))),
+						(task) -> Mono.fromFuture(() -> queue().async().immediately().cancel("none")).map((inTime) -> submit(task))),
 				Map.entry("parallel",
 						(task) -> Flux.just(task).parallel().runOn(Schedulers.parallel()).map(this::submit)),
 				Map.entry("inner", (task) -> this.service.mono(() -> submitting(task))));
@@ -147,6 +148,34 @@ class ReactiveTasksAfterCommitTests {
 			}
 		}));
 		assertThat(output).containsOnlyOnce("the transaction is reactive");
+	}
+
+	@Test
+	void plainCallsAreRefusedUnlessTheTransactionIsReadOnlyOrHasCommitted() {
+		TransactionSynchronization callback = new TransactionSynchronization() {
+
+			@Override
+			public Mono<Void> afterCommit() {
+				return Mono.fromRunnable(() -> {
+					queue().submit("callback");
+					queue().cancel("a");
+				});
+			}
+
+		};
+		run(() -> {
+			finish(this.service.mono(() -> {
+				assertThatIllegalStateException().isThrownBy(() -> queue().async().submit("refused"))
+					.withMessageContainingAll(this.name, "reactive", "afterCommit()");
+				assertThatIllegalStateException().isThrownBy(() -> queue().async().cancel("a"))
+					.withMessageContaining("cancelAfterCommit");
+				queue().submit("canceled", AFTER_COMMIT.withKey("a"));
+				return TransactionSynchronizationManager.forCurrentTransaction()
+					.doOnNext((manager) -> manager.registerSynchronization(callback));
+			}));
+			finish(this.service.reading(() -> query().doOnNext((row) -> queue().submit("read-only")).then(failure())));
+			assertThat(submitted()).containsExactly("callback", "read-only");
+		});
 	}
 
 	@Test
@@ -172,7 +201,7 @@ class ReactiveTasksAfterCommitTests {
 				queue().submit("replaced", AFTER_COMMIT.withKey("c"));
 				queue().submit("replacement", AFTER_COMMIT.withKey("c"));
 				queue().submit("dropped", AFTER_COMMIT.withKey("d"));
-				assertThat(queue().cancel("d")).isTrue();
+				assertThat(queue().immediately().cancel("d")).isTrue();
 				assertThat(submitted()).containsExactly("kept", "canceled");
 				return query();
 			}));
@@ -487,6 +516,11 @@ class ReactiveTasksAfterCommitTests {
 
 		@Transactional
 		Flux<?> flux(Supplier<Flux<?>> body) {
+			return body.get();
+		}
+
+		@Transactional(readOnly = true)
+		Mono<?> reading(Supplier<Mono<?>> body) {
 			return body.get();
 		}
 

@@ -33,8 +33,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -46,6 +44,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -64,21 +63,21 @@ class RefusedCallTests {
 	private final ApplicationContextRunner runner = this.cluster.contextRunner()
 		.withConfiguration(AutoConfigurations.of(AtomixOutboxAutoConfiguration.class, AtomixJobsAutoConfiguration.class,
 				DataSourceAutoConfiguration.class))
-		.withPropertyValues("atomix.outbox.submit-after-commit=true")
 		.withUserConfiguration(OutboxTests.Transactions.class);
 
-	@ParameterizedTest
-	@ValueSource(strings = { "always", "never" })
-	void taskBeyondTheLimitIsRefusedAndOneWithinItArrives(String table) {
-		this.runner.withPropertyValues("atomix.outbox.initialize-schema=" + table).run((context) -> {
-			DistributedTaskQueue<byte[]> queue = context.getBean(Atomix.class).taskQueue(table, byte[].class);
+	@Test
+	void taskBeyondTheLimitIsRefusedAndOneWithinItArrives() {
+		this.runner.run((context) -> {
+			DistributedTaskQueue<byte[]> queue = context.getBean(Atomix.class).taskQueue("large", byte[].class);
 			commit(context, () -> {
 				assertThatExceptionOfType(LimitExceededException.class)
 					.isThrownBy(() -> queue.submit(new byte[1_100_000]))
-					.withMessageContaining(table);
+					.withMessageContaining("large");
 				assertThatExceptionOfType(LimitExceededException.class)
 					.isThrownBy(() -> queue.async().submit(new byte[1_100_000]));
-				queue.submit(new byte[1_050_000]);
+				assertThatIllegalStateException().isThrownBy(() -> queue.submit(new byte[1_000_000]))
+					.withMessageContainingAll("large", "900 KiB");
+				queue.submit(new byte[900_000]);
 			});
 			await().until(() -> queue.statistics().pending() == 1);
 			assertThat(queue.async().submit(new byte[1_100_000])).failsWithin(Duration.ofMinutes(1));

@@ -57,6 +57,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -124,13 +125,20 @@ class TasksAfterCommitTests {
 	}
 
 	@Test
+	void plainCallIsRefusedOnANodeWithoutAnOutbox() {
+		transaction((status) -> assertThatIllegalStateException().isThrownBy(() -> this.queue.submit("task"))
+			.withMessageContainingAll("primary Atomix bean", "afterCommit()"));
+		assertThat(submitted()).isEmpty();
+	}
+
+	@Test
 	void laterCallWithTheSameKeyWinsOverOneThatWaitsForTheCommit() {
 		transaction((status) -> {
 			this.queue.submit("canceled", AFTER_COMMIT.withKey("a"));
-			assertThat(this.queue.cancel("a")).isTrue();
+			assertThat(this.queue.immediately().cancel("a")).isTrue();
 			this.queue.submit("replaced", AFTER_COMMIT.withKey("b"));
 			this.queue.cancelAfterCommit("b");
-			this.queue.submit("replacement", TaskOptions.now().withKey("b"));
+			this.queue.immediately().submit("replacement", TaskOptions.now().withKey("b"));
 			this.queue.submit("canceled after the commit", AFTER_COMMIT.withKey("c"));
 			this.queue.cancelAfterCommit("c");
 		});

@@ -117,7 +117,7 @@ public final class ReleasedWork implements AutoCloseable {
 			ClusterJobs jobs = application.start(WRITTEN);
 			application.writeJobs(jobs);
 			application.writeTasks();
-			application.forwardRowAndStop();
+			application.forwardRow();
 			application.commit(() -> application.writeRows(jobs));
 			application.node.backup(directory.resolve(BACKUP)).join();
 			application.jdbc.queryForList("SCRIPT NOPASSWORDS NOSETTINGS TO ? COMPRESSION GZIP",
@@ -180,14 +180,13 @@ public final class ReleasedWork implements AutoCloseable {
 	}
 
 	// A foreign key keeps the row, as if the instance had died before it could delete it.
-	private void forwardRowAndStop() {
+	private void forwardRow() {
 		this.jdbc.execute("CREATE TABLE GUARD (SEQ BIGINT REFERENCES ATOMIX_OUTBOX (SEQ))");
 		commit(() -> {
 			queue(QUEUE).submit("forwarded", AFTER_COMMIT);
 			this.jdbc.execute("INSERT INTO GUARD SELECT SEQ FROM ATOMIX_OUTBOX");
 		});
 		await().atMost(TIMEOUT).until(() -> queue(QUEUE).statistics().pending() == 4);
-		this.context.getBean(OutboxLifecycle.class).stop();
 	}
 
 	private void writeRows(ClusterJobs jobs) {
@@ -201,6 +200,7 @@ public final class ReleasedWork implements AutoCloseable {
 		queue(ORDERED_QUEUE).inOrder("account").submit("interest", AFTER_COMMIT);
 		jobs.scheduleAfterCommit("added", SEASONAL, "invoice", "Eve");
 		jobs.unscheduleAfterCommit("removed");
+		this.context.getBean(OutboxLifecycle.class).stop();
 	}
 
 	private void commit(Runnable work) {

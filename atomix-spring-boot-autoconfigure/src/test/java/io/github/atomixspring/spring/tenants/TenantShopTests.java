@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.TaskInfo;
+import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
@@ -63,6 +64,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.awaitility.Awaitility.await;
 
@@ -145,7 +147,7 @@ class TenantShopTests {
 
 	private static long submitAndCountCallsFromMemory(AnnotationConfigApplicationContext shop, String tenant) {
 		DistributedTaskQueue<String> mails = shop.getBean(Atomix.class).taskQueue("mails", String.class);
-		shop.getBean(Customers.class).commitAsTenant(tenant, () -> mails.submit(tenant));
+		shop.getBean(Customers.class).commitAsTenant(tenant, () -> mails.submit(tenant, TaskOptions.now().afterCommit()));
 		return shop.getBean(OutboxLifecycle.class).callsFromMemory().total();
 	}
 
@@ -323,11 +325,12 @@ class TenantShopTests {
 		void committedTaskArrivesThroughTheOutboxOrWithAWarning(CapturedOutput output) {
 			Atomix atomix = this.shop.getBean(Atomix.class);
 			DistributedTaskQueue<String> mails = atomix.taskQueue("mails", String.class);
+			TaskOptions afterCommit = TaskOptions.now().afterCommit();
 			assertThatIllegalArgumentException().isThrownBy(() -> this.customers.commitAsTenant("north", () -> {
-				mails.submit("rolled back");
+				mails.submit("rolled back", afterCommit);
 				throw new IllegalArgumentException();
 			}));
-			TENANTS.forEach((tenant) -> this.customers.commitAsTenant(tenant, () -> mails.submit(tenant)));
+			TENANTS.forEach((tenant) -> this.customers.commitAsTenant(tenant, () -> mails.submit(tenant, afterCommit)));
 			await()
 				.untilAsserted(() -> assertThat(atomix.taskQueueAdmin().tasks("mails", TaskState.PENDING, 0, 10).join())
 					.map(TaskInfo::payload)
@@ -336,6 +339,9 @@ class TenantShopTests {
 				.isEqualTo(this.schemas ? 0 : 2);
 			if (!this.schemas) {
 				assertThat(output.getAll()).containsAnyOf("several databases", "another database");
+				assertThatIllegalStateException()
+					.isThrownBy(() -> this.customers.commitAsTenant("north", () -> mails.submit("plain")))
+					.withMessageContaining("afterCommit()");
 			}
 		}
 

@@ -32,16 +32,17 @@ public class AtomixOutboxProperties {
 
 	/**
 	 * Whether each task that is submitted in a database transaction, and each schedule
-	 * that is stored or deleted in one, takes effect only with the commit. If not set,
-	 * only the calls that ask for that do, and the first other one logs a hint.
+	 * that is stored or deleted in one, takes effect only with the commit. If false, only
+	 * the calls that ask for that do, and a rollback does not undo the others.
 	 */
-	private @Nullable Boolean submitAfterCommit;
+	private Boolean submitAfterCommit = true;
 
 	/**
-	 * Whether this instance forwards rows to the cluster. It writes them either way. Set
-	 * it to false for a restore, which deletes forwarded tasks.
+	 * Whether this instance forwards rows to the cluster. It writes them either way. By
+	 * default it does, but while atomix.work.start=never holds its work back, it leaves
+	 * the rows from before its start alone, since a restore would delete their tasks.
 	 */
-	private boolean forward = true;
+	private @Nullable Boolean forward;
 
 	/**
 	 * Name of the table in the application's database, with its schema if necessary.
@@ -61,19 +62,19 @@ public class AtomixOutboxProperties {
 	 */
 	private boolean reactorHook = true;
 
-	public @Nullable Boolean getSubmitAfterCommit() {
+	public Boolean getSubmitAfterCommit() {
 		return this.submitAfterCommit;
 	}
 
-	public void setSubmitAfterCommit(@Nullable Boolean submitAfterCommit) {
+	public void setSubmitAfterCommit(Boolean submitAfterCommit) {
 		this.submitAfterCommit = submitAfterCommit;
 	}
 
-	public boolean isForward() {
+	public @Nullable Boolean getForward() {
 		return this.forward;
 	}
 
-	public void setForward(boolean forward) {
+	public void setForward(@Nullable Boolean forward) {
 		this.forward = forward;
 	}
 

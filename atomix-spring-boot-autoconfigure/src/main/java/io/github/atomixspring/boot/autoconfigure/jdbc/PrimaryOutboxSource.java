@@ -17,6 +17,7 @@
 package io.github.atomixspring.boot.autoconfigure.jdbc;
 
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
 
@@ -46,9 +47,9 @@ final class PrimaryOutboxSource implements OutboxSource {
 
 	private final ObjectProvider<DataSourcePoolMetadataProvider> pools;
 
-	private final boolean required;
+	private final @Nullable Boolean forward;
 
-	private final boolean forwards;
+	private final BooleanSupplier takesWork;
 
 	private final String table;
 
@@ -60,7 +61,7 @@ final class PrimaryOutboxSource implements OutboxSource {
 
 	PrimaryOutboxSource(ObjectProvider<DataSource> dataSources, ObjectProvider<DataSourcePoolMetadataProvider> pools,
 			AtomixOutboxProperties properties, String cluster, SchemaInitialization initialization,
-			ResourceLoader resources) {
+			ResourceLoader resources, BooleanSupplier takesWork) {
 		String table = properties.getTableName().strip();
 		if (!SqlDialect.isTableName(table)) {
 			throw new InvalidConfigurationException("atomix.outbox.table-name", table,
@@ -68,8 +69,8 @@ final class PrimaryOutboxSource implements OutboxSource {
 		}
 		this.dataSources = dataSources;
 		this.pools = pools;
-		this.required = Boolean.TRUE.equals(properties.getSubmitAfterCommit());
-		this.forwards = properties.isForward();
+		this.forward = properties.getForward();
+		this.takesWork = takesWork;
 		this.table = table;
 		this.cluster = cluster;
 		this.initialization = initialization;
@@ -105,13 +106,13 @@ final class PrimaryOutboxSource implements OutboxSource {
 	}
 
 	@Override
-	public boolean isRequired() {
-		return this.required;
+	public boolean forwards() {
+		return !Boolean.FALSE.equals(this.forward);
 	}
 
 	@Override
-	public boolean forwards() {
-		return this.forwards;
+	public boolean forwardsInherited() {
+		return Objects.requireNonNullElseGet(this.forward, this.takesWork::getAsBoolean);
 	}
 
 	@Override

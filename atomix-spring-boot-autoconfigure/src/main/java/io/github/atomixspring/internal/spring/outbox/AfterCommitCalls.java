@@ -16,14 +16,14 @@
 
 package io.github.atomixspring.internal.spring.outbox;
 
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.spring.AfterCommit;
 import io.github.atomixspring.internal.spring.Libraries;
+import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.internal.task.CallerTransaction;
 import io.github.atomixspring.internal.task.CallerTransaction.WaitPolicy;
@@ -35,8 +35,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of one node that wait for the commits of their callers' transactions. Each
- * goes through the outbox if it can, and is otherwise sent from memory. Nothing waits for
- * the cluster after a commit, because the thread then still holds its connection.
+ * goes through the outbox, or is refused. Only where there can be no outbox, a call that
+ * asks for the commit is sent from memory. Nothing waits for the cluster after a commit,
+ * because the thread then still holds its connection.
  */
 public final class AfterCommitCalls implements CallerTransaction {
 
@@ -54,9 +55,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 
 	private final RepeatedCalls repeated = new RepeatedCalls();
 
-	private final Set<String> hints = ConcurrentHashMap.newKeySet();
-
-	private final Supplier<@Nullable Boolean> always;
+	private final BooleanSupplier always;
 
 	private final @Nullable OutboxProvider outboxes;
 
@@ -67,15 +66,14 @@ public final class AfterCommitCalls implements CallerTransaction {
 	 * of an application context. {@link CallerContext} calls this by reflection.
 	 */
 	public AfterCommitCalls() {
-		this(() -> false, null, new CallsFromMemory());
+		this(() -> true, null, new CallsFromMemory());
 	}
 
 	/**
 	 * Creates an instance.
-	 * @param always tells whether all submissions wait for the commit, or null if the
-	 * configuration does not say
+	 * @param always tells whether all submissions wait for the commit
 	 */
-	AfterCommitCalls(Supplier<@Nullable Boolean> always, @Nullable OutboxProvider outboxes,
+	AfterCommitCalls(BooleanSupplier always, @Nullable OutboxProvider outboxes,
 			CallsFromMemory fromMemory) {
 		this.always = always;
 		this.outboxes = outboxes;
@@ -132,30 +130,32 @@ public final class AfterCommitCalls implements CallerTransaction {
 			Supplier<CompletableFuture<?>> attempt) {
 		Supplier<CompletableFuture<?>> send = () -> this.repeated.send(session, call.destination(), call.key(),
 				(call.content() != null) ? call.content().length : 0, attempt);
-		if (!Libraries.TRANSACTIONS || !AfterCommit.isTransactionActive()) {
-			if (writeAfterCompletion(call, requested)) {
-				return CompletableFuture.completedFuture(null);
-			}
-			return REACTIVE_PRESENT ? deferReactive(call, requested, send) : null;
-		}
-		if (!(requested || isConfiguredToWait(call, ThreadTransaction.isReadOnly()))) {
+		if (!(requested || this.always.getAsBoolean())) {
 			return null;
 		}
-		if (call.needsOrder() && !requested && ThreadTransaction.isReadOnly()) {
-			// There is nothing to commit with, and a call from memory could be overtaken.
+		if (!isInThreadTransaction()) {
+			return writeAfterCompletion(call) ? CompletableFuture.completedFuture(null)
+					: deferReactive(call, requested, send);
+		}
+		// A read-only transaction has nothing to commit with.
+		PendingCalls.Delivery delivery = ThreadTransaction.isReadOnly() ? null : write(call, requested, send);
+		if (delivery == null) {
 			return null;
 		}
-		ThreadTransaction transaction = ThreadTransaction.current();
-		CompletableFuture<?> outcome = transaction.calls().add(keyOf(call), call, write(call, transaction, send));
+		CompletableFuture<?> outcome = ThreadTransaction.current().calls().add(keyOf(call), call, delivery);
 		// A caller that has not asked for this may wait for the future before it commits.
 		return requested ? outcome : CompletableFuture.completedFuture(null);
+	}
+
+	private static boolean isInThreadTransaction() {
+		return Libraries.TRANSACTIONS && AfterCommit.isTransactionActive();
 	}
 
 	// Spring only logs the failure of a @TransactionalEventListener, so a call that the
 	// cluster refuses would be lost. The caller of submitIfAbsent gets a true answer
 	// here.
-	private boolean writeAfterCompletion(OutboxCall call, boolean requested) {
-		Outbox current = outboxAfterCompletion(requested);
+	private boolean writeAfterCompletion(OutboxCall call) {
+		Outbox current = outboxAfterCompletion();
 		if (current == null || call.ifAbsent()) {
 			return false;
 		}
@@ -166,63 +166,104 @@ public final class AfterCommitCalls implements CallerTransaction {
 		return written;
 	}
 
-	private @Nullable Outbox outboxAfterCompletion(boolean requested) {
-		Outbox current = (this.outboxes != null && (requested || alwaysWaits())) ? this.outboxes.current() : null;
+	private @Nullable Outbox outboxAfterCompletion() {
+		Outbox current = (this.outboxes != null) ? this.outboxes.current() : null;
 		return (current != null && current.isAfterCommit() && !ThreadTransaction.isReadOnly()) ? current : null;
 	}
 
 	private @Nullable CompletableFuture<?> deferReactive(OutboxCall call, boolean requested,
 			Supplier<CompletableFuture<?>> send) {
-		ReactiveTransaction transaction = ReactiveScope.transaction();
-		if (transaction == null || !(requested || isConfiguredToWait(call, false))) {
+		ReactiveTransaction transaction = writingReactiveTransaction();
+		if (transaction == null) {
 			return null;
 		}
-		transaction.add(keyOf(call), call, this.fromMemory.delivery(call, "the transaction is reactive", send));
+		NoRowException noRow = NoRowException.withoutOutbox("the transaction is reactive");
+		PendingCalls.Delivery delivery = withoutRow(call, requested, noRow, transaction.hasCommitted(), send);
+		if (delivery == null) {
+			return null;
+		}
+		transaction.add(keyOf(call), call, delivery);
 		// The caller may make this a step of the transaction, which could then never
 		// commit.
 		return CompletableFuture.completedFuture(null);
 	}
 
-	/**
-	 * Returns whether all calls in a transaction wait for its commit.
-	 */
-	private boolean alwaysWaits() {
-		return Boolean.TRUE.equals(this.always.get());
+	private static @Nullable ReactiveTransaction writingReactiveTransaction() {
+		ReactiveTransaction transaction = REACTIVE_PRESENT ? ReactiveScope.transaction() : null;
+		return (transaction != null && !transaction.isReadOnly()) ? transaction : null;
+	}
+
+	@Override
+	public boolean bindsCalls() {
+		if (!this.always.getAsBoolean()) {
+			return false;
+		}
+		if (isInThreadTransaction()) {
+			return !ThreadTransaction.isReadOnly() && !WorkTransactions.hasEnded();
+		}
+		ReactiveTransaction transaction = writingReactiveTransaction();
+		return transaction != null && !transaction.hasCommitted();
 	}
 
 	@Override
 	public boolean writesRow(boolean requested) {
-		if (!Libraries.TRANSACTIONS || !AfterCommit.isTransactionActive()) {
-			return outboxAfterCompletion(requested) != null;
-		}
-		return !ThreadTransaction.isReadOnly() && (requested || alwaysWaits());
+		return (requested || this.always.getAsBoolean())
+				&& (isInThreadTransaction() ? !ThreadTransaction.isReadOnly() : outboxAfterCompletion() != null);
 	}
 
-	private boolean isConfiguredToWait(OutboxCall call, boolean readOnly) {
-		Boolean configured = this.always.get();
-		if (configured == null && !readOnly && this.hints.add("hint")) {
-			logger.warn("The " + call + " was made in a database transaction, but takes effect at once, even if that "
-					+ "is rolled back. Set atomix.outbox.submit-after-commit=true so that such calls commit with their "
-					+ "transaction, or set it to false to keep this behavior without this hint");
-		}
-		return Boolean.TRUE.equals(configured);
+	@Override
+	public @Nullable Boolean isAddedByWaitingCall(String destination, String key) {
+		Boolean own = isInThreadTransaction()
+				? ThreadTransaction.current().calls().adds(new PendingCalls.Key(this, destination, key)) : null;
+		Outbox outbox = (own == null && this.outboxes != null) ? this.outboxes.obtain() : null;
+		return (outbox != null) ? outbox.isAddedByRow(destination, key) : own;
 	}
 
-	private PendingCalls.Delivery write(OutboxCall call, ThreadTransaction transaction,
+	private PendingCalls.@Nullable Delivery write(OutboxCall call, boolean requested,
 			Supplier<CompletableFuture<?>> send) {
-		if (this.outboxes == null) {
-			return this.fromMemory.delivery(call,
-					"its Atomix instance is not the primary Atomix bean of an application context", send);
-		}
-		if (ThreadTransaction.isReadOnly()) {
-			return this.fromMemory.delivery(call, "the transaction is read-only", send);
-		}
 		try {
-			return this.outboxes.require().write(call, transaction.isForeign());
+			if (this.outboxes == null) {
+				throw NoRowException
+					.withoutOutbox("its Atomix instance is not the primary Atomix bean of an application context");
+			}
+			return this.outboxes.require().write(call, ThreadTransaction.current().isForeign());
 		}
 		catch (NoRowException ex) {
-			return this.fromMemory.delivery(call, ex.reason(), send);
+			return withoutRow(call, requested, ex, WorkTransactions.hasEnded(), send);
 		}
+	}
+
+	/**
+	 * Decides about a call that has no row.
+	 * @param ended whether its transaction only runs its callbacks
+	 * @return null if the call is to be made now
+	 */
+	private PendingCalls.@Nullable Delivery withoutRow(OutboxCall call, boolean requested, NoRowException cause,
+			boolean ended, Supplier<CompletableFuture<?>> send) {
+		if (requested && cause.isWithoutOutbox() && !call.needsOrder()) {
+			return this.fromMemory.delivery(call, cause.reason(), send);
+		}
+		if (ended) {
+			return null;
+		}
+		throw new IllegalStateException("The " + call + " was refused, since its transaction cannot write it to the "
+				+ "outbox, because " + cause.reason().replaceFirst("\\.$", "") + ". " + advice(call, cause));
+	}
+
+	private static String advice(OutboxCall call, NoRowException cause) {
+		boolean schedule = call.destination().equals(SCHEDULES);
+		String atOnce = schedule ? "To make the call at once, make it outside the transaction"
+				: "To make the call at once, whatever becomes of the transaction, use immediately() of the queue";
+		if (!cause.isWithoutOutbox()) {
+			return atOnce;
+		}
+		if (call.needsOrder()) {
+			return "Only the outbox keeps the order that " + (call.ifAbsent() ? "submitIfAbsent" : "an ordering key")
+					+ " needs, so make the call after the commit. " + atOnce;
+		}
+		String option = call.cancels() ? "unscheduleAfterCommit" : "scheduleAfterCommit";
+		return "To send it from memory after the commit, where a crash can lose it, use "
+				+ (schedule ? option : "TaskOptions.afterCommit()") + ". " + atOnce;
 	}
 
 	private PendingCalls.Key keyOf(OutboxCall call) {
@@ -231,10 +272,6 @@ public final class AfterCommitCalls implements CallerTransaction {
 
 	@Override
 	public boolean drop(String destination, String key) {
-		if (Libraries.TRANSACTIONS && AfterCommit.isTransactionActive() && alwaysWaits() && this.hints.add("cancel")) {
-			logger.warn("The " + OutboxCall.cancellation(destination, key) + " was made in a database transaction, but "
-					+ "takes effect at once, even if that is rolled back. Use cancelAfterCommit to make it part of the transaction");
-		}
 		PendingCalls.Key dropped = new PendingCalls.Key(this, destination, key);
 		boolean reactive = REACTIVE_PRESENT && ReactiveScope.drop(dropped);
 		return (Libraries.TRANSACTIONS && ThreadTransaction.drop(dropped)) || reactive;

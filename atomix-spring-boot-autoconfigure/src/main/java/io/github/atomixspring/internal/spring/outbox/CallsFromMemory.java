@@ -24,7 +24,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.Futures;
-import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.ProblemRegister;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.task.OutboxCall;
@@ -35,7 +34,7 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the calls of committed transactions that have no row in the outbox. A kill can
+ * Follows the calls of committed transactions where there can be no outbox. A kill can
  * lose them, so they show in the log, in health and in meters.
  */
 public final class CallsFromMemory implements ProblemRegister.Source {
@@ -61,37 +60,14 @@ public final class CallsFromMemory implements ProblemRegister.Source {
 	/**
 	 * Returns what sends a call after the commit.
 	 * @param reason why it has no row
-	 * @throws IllegalStateException if the call must not be overtaken
 	 */
 	PendingCalls.Delivery delivery(OutboxCall call, String reason, Supplier<CompletableFuture<?>> send) {
-		if (call.needsOrder()) {
-			throw new IllegalStateException("The " + call + " cannot be written to the outbox, because " + reason
-					+ ". Only the outbox keeps the order that "
-					+ (call.ifAbsent() ? "submitIfAbsent" : "an ordering key")
-					+ " needs. Remove that cause, or submit the task outside the transaction");
-		}
-		if (isNew(reason)) {
-			logger.warn(describeRisk("The " + call, reason));
+		if (this.loggedReasons.size() < MAX_WARNINGS && this.loggedReasons.add(reason)) {
+			logger.warn("The " + call + " is sent from memory after the commit. Such a call is lost if the instance is "
+					+ "killed, the queue is full, or the cluster stays unavailable for atomix.session.operation-timeout. "
+					+ "It is not written to the outbox, because " + reason);
 		}
 		return () -> send(call, reason, send);
-	}
-
-	/**
-	 * Reports before the first call that none will have a row.
-	 */
-	void reportAhead(NodeProblem problem, String reason) {
-		isNew(reason);
-		problem.report(describeRisk("Each task or schedule of a transaction", reason));
-	}
-
-	private boolean isNew(String reason) {
-		return this.loggedReasons.size() < MAX_WARNINGS && this.loggedReasons.add(reason);
-	}
-
-	private static String describeRisk(String subject, String reason) {
-		return subject + " is sent from memory after the commit. Such a call is lost if the instance is killed, the "
-				+ "queue is full, or the cluster stays unavailable for atomix.session.operation-timeout. It is not "
-				+ "written to the outbox, because " + reason;
 	}
 
 	private CompletableFuture<?> send(OutboxCall call, String reason, Supplier<CompletableFuture<?>> send) {

@@ -79,17 +79,20 @@ final class Forwarder {
 
 	private final OutboxTable table;
 
+	private final InheritedRows inherited;
+
 	private final Scheduler clock;
 
 	private final EventLoop loop;
 
 	private boolean stopped;
 
-	Forwarder(Atomix atomix, RowMover mover, OutboxTable table, EventLoop loop) {
+	Forwarder(Atomix atomix, RowMover mover, OutboxTable table, InheritedRows inherited, EventLoop loop) {
 		this.atomix = atomix;
 		this.mover = mover;
 		this.withdrawals = new Withdrawals(mover, table, loop);
 		this.table = table;
+		this.inherited = inherited;
 		this.clock = Schedulers.of(atomix);
 		this.loop = loop;
 	}
@@ -211,7 +214,7 @@ final class Forwarder {
 	// the cancellations, so the search goes round the rows, a few at a time.
 	private void searchCancellations(Backlog backlog) {
 		long now = this.clock.nanoTime();
-		if (backlog.lastSearch == null || now - backlog.lastSearch >= SEARCH_INTERVAL) {
+		if (this.inherited.areForwarded() && (backlog.lastSearch == null || now - backlog.lastSearch >= SEARCH_INTERVAL)) {
 			backlog.lastSearch = now;
 			backlog.searchedUpTo = this.table.findCancellations(backlog.name, backlog.searchedUpTo,
 					(key) -> withdraw(backlog.name, key));
@@ -226,7 +229,7 @@ final class Forwarder {
 				backlog.since = this.clock.nanoTime() - TimeUnit.MILLISECONDS.toNanos(page.rows().get(0).age());
 			}
 		}
-		return page;
+		return this.inherited.select(page);
 	}
 
 	/**

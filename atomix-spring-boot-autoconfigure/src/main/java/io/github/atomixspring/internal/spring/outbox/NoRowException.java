@@ -23,9 +23,30 @@ final class NoRowException extends Exception {
 
 	private final String reason;
 
-	NoRowException(String reason) {
+	private final boolean withoutOutbox;
+
+	private NoRowException(String reason, boolean withoutOutbox) {
 		super(reason, null, false, false);
 		this.reason = reason;
+		this.withoutOutbox = withoutOutbox;
+	}
+
+	/**
+	 * Returns the exception for a transaction that can have no outbox at all.
+	 */
+	static NoRowException withoutOutbox(String reason) {
+		return new NoRowException(reason, true);
+	}
+
+	/**
+	 * Returns the exception for a cause that passes, or that the user has to remove.
+	 */
+	static NoRowException refusal(String reason) {
+		return new NoRowException(reason, false);
+	}
+
+	boolean isWithoutOutbox() {
+		return this.withoutOutbox;
 	}
 
 	/**

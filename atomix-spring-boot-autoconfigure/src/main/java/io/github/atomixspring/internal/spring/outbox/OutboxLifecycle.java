@@ -17,7 +17,7 @@
 package io.github.atomixspring.internal.spring.outbox;
 
 import java.time.Duration;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.ProblemRegister;
@@ -61,11 +61,11 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 
 	/**
 	 * Creates an instance.
-	 * @param submitsAfterCommit the value of that property, or null
+	 * @param submitsAfterCommit the value of that property
 	 */
-	public OutboxLifecycle(ConfigurableListableBeanFactory beans, Supplier<@Nullable Boolean> submitsAfterCommit) {
+	public OutboxLifecycle(ConfigurableListableBeanFactory beans, BooleanSupplier submitsAfterCommit) {
 		this.beans = beans;
-		this.outboxes = new OutboxProvider(beans.getBeanProvider(OutboxSource.class), this.fromMemory);
+		this.outboxes = new OutboxProvider(beans.getBeanProvider(OutboxSource.class));
 		this.calls = new AfterCommitCalls(submitsAfterCommit, this.outboxes, this.fromMemory);
 	}
 

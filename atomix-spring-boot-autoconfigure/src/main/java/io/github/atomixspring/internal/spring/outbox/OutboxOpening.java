@@ -69,8 +69,6 @@ final class OutboxOpening {
 
 	private final Function<OutboxTable, Open> forwarding;
 
-	private final CallsFromMemory fromMemory;
-
 	private final NodeProblem notOpen;
 
 	private final NodeProblem notForwarding;
@@ -86,7 +84,7 @@ final class OutboxOpening {
 
 	private volatile boolean stopped;
 
-	OutboxOpening(Atomix atomix, OutboxSource source, OutboxSource.Connections connections, CallsFromMemory fromMemory,
+	OutboxOpening(Atomix atomix, OutboxSource source, OutboxSource.Connections connections,
 			EventLoop loop, Function<OutboxTable, Open> forwarding) {
 		this.source = source;
 		this.connections = connections;
@@ -94,7 +92,6 @@ final class OutboxOpening {
 		this.borrower = new ConnectionBorrower(connections, this.clock::nanoTime);
 		this.loop = loop;
 		this.forwarding = forwarding;
-		this.fromMemory = fromMemory;
 		this.notOpen = new NodeProblem(atomix, logger, ChronoUnit.FOREVER.getDuration());
 		this.notForwarding = new NodeProblem(atomix, logger, ChronoUnit.FOREVER.getDuration());
 	}
@@ -123,6 +120,22 @@ final class OutboxOpening {
 		this.needed = true;
 	}
 
+	/**
+	 * Returns the state for a call that needs the table, which a migration or a test may
+	 * have created since the last attempt.
+	 */
+	State stateForCall() {
+		awaitFirstAttempt();
+		if (this.state.open() == null) {
+			request();
+			Kind kind = this.state.problem().kind();
+			if ((kind == Kind.MISSING || kind == Kind.REFUSED) && !this.stopped) {
+				this.clock.completeOnTimeout(attemptSoon().copy(), false, OPEN_TIMEOUT).join();
+			}
+		}
+		return this.state;
+	}
+
 	void stop() {
 		this.stopped = true;
 		this.notOpen.resolve();
@@ -135,7 +148,7 @@ final class OutboxOpening {
 
 	private void keepTrying(long pause) {
 		// A missing table is only looked for again while calls would use it.
-		if (this.state.mayHaveTable() || this.needed || this.source.isRequired()) {
+		if (this.state.mayHaveTable() || this.needed) {
 			tryToOpen();
 		}
 		if (this.state.open() == null && !OutboxProblem.NOT_FORWARDED.equals(this.state.problem())) {
@@ -164,29 +177,24 @@ final class OutboxOpening {
 	private void report(OutboxProblem found) {
 		boolean known = found.equals(this.state.problem());
 		this.state = this.state.withProblem(found);
-		if (known || this.stopped || !this.source.isRequired()) {
-			return;
+		// Without a table, only a call is wrong. A data source that has never had a
+		// connection for this thread may be one that needs a tenant.
+		if (!this.state.isProblemTransient()) {
+			this.notOpen.resolve();
 		}
-		if (this.state.isProblemTransient()) {
+		else if (!known && !this.stopped && (this.state.oneDatabase() || this.state.writer() != null)) {
 			this.notOpen.report(
 					"This instance forwards no rows of the outbox yet, and keeps trying, because " + found.reason());
-		}
-		else {
-			this.fromMemory.reportAhead(this.notOpen, found.reason());
 		}
 	}
 
 	private void open() throws SQLException {
 		// On this thread, no tenant of a request can influence the answer.
 		this.state = this.state.withOneDatabase(this.connections.hasOneDatabase());
-		// Rows can then be written even if the next steps fail. Otherwise the
-		// application's pool is left alone until there is a table.
-		if (this.needed || this.source.isRequired()) {
-			this.needed = false;
-			prepareWriter();
-		}
-		OutboxTable table = findTable();
+		this.needed = false;
+		// Rows can then be written even if the next steps fail.
 		prepareWriter();
+		OutboxTable table = findTable();
 		table.checkWritable();
 		this.state = this.source.forwards() ? this.state.withOpen(this.forwarding.apply(table))
 				: this.state.withProblem(OutboxProblem.NOT_FORWARDED);

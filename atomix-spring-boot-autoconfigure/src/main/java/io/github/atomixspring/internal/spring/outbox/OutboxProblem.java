@@ -39,7 +39,7 @@ record OutboxProblem(Kind kind, String reason) {
 	static OutboxProblem of(String table, Exception failure) {
 		Kind kind = kindOf(failure);
 		return new OutboxProblem(kind, "the table " + table + " cannot be used (" + Failures.reason(failure) + ")"
-				+ ((kind == Kind.TRANSIENT) ? "" : ". Create it with the script for your database, such as "
+				+ ((kind == Kind.TRANSIENT || kind == Kind.UNSUPPORTED) ? "" : ". Create it with the script for your database, such as "
 						+ "io/github/atomixspring/schema-postgresql.sql in atomix-core, or set atomix.outbox.initialize-schema=always. "
 						+ SqlFailures.otherSchemaAdvice("atomix.outbox.table-name")));
 	}
@@ -56,8 +56,12 @@ record OutboxProblem(Kind kind, String reason) {
 				return SqlDialect.isRefusedStatement(sql) ? Kind.REFUSED : Kind.TRANSIENT;
 			}
 		}
-		// There is no script for this database, and so no table.
-		return Kind.MISSING;
+		return Kind.UNSUPPORTED;
+	}
+
+	NoRowException toException() {
+		return (this.kind == Kind.UNSUPPORTED) ? NoRowException.withoutOutbox(this.reason)
+				: NoRowException.refusal(this.reason);
 	}
 
 	/**
@@ -69,6 +73,12 @@ record OutboxProblem(Kind kind, String reason) {
 		 * It does not exist.
 		 */
 		MISSING,
+
+		/**
+		 * It cannot exist, because there is no script for the database, or the data
+		 * source has no database for a thread without a tenant.
+		 */
+		UNSUPPORTED,
 
 		/**
 		 * A privilege or a column is missing. MySQL says the same of a missing table,

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.Mutex;
+import io.github.atomixspring.internal.spring.Schedulers;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -39,17 +40,16 @@ final class OutboxProvider {
 
 	private final ObjectProvider<OutboxSource> sources;
 
-	private final CallsFromMemory fromMemory;
-
 	private volatile @Nullable Atomix atomix;
 
 	private volatile @Nullable Outbox outbox;
 
 	private volatile @Nullable String unusableReason;
 
-	OutboxProvider(ObjectProvider<OutboxSource> sources, CallsFromMemory fromMemory) {
+	private @Nullable InheritedRows inherited;
+
+	OutboxProvider(ObjectProvider<OutboxSource> sources) {
 		this.sources = sources;
-		this.fromMemory = fromMemory;
 	}
 
 	void setNode(Atomix node) {
@@ -74,7 +74,7 @@ final class OutboxProvider {
 	Outbox require() throws NoRowException {
 		Outbox current = obtain();
 		if (current == null) {
-			throw new NoRowException(Objects.requireNonNull(this.unusableReason));
+			throw NoRowException.withoutOutbox(Objects.requireNonNull(this.unusableReason));
 		}
 		return current;
 	}
@@ -101,7 +101,10 @@ final class OutboxProvider {
 			}
 			this.unusableReason = problem;
 			if (node != null && source != null && connections != null && (again || before == null)) {
-				this.outbox = new Outbox(node, source, connections, this.destinations, this.fromMemory);
+				if (this.inherited == null) {
+					this.inherited = new InheritedRows(source::forwardsInherited, Schedulers.of(node));
+				}
+				this.outbox = new Outbox(node, source, connections, this.destinations, this.inherited);
 			}
 		});
 		return this.outbox;

@@ -31,15 +31,14 @@ public interface OutboxSource {
 	@Nullable String unusableReason();
 
 	/**
-	 * Returns whether all tasks and schedules of transactions are to go through the
-	 * outbox.
-	 */
-	boolean isRequired();
-
-	/**
 	 * Returns whether this instance forwards rows, instead of only writing them.
 	 */
 	boolean forwards();
+
+	/**
+	 * Returns whether it also forwards the rows that other instances have left.
+	 */
+	boolean forwardsInherited();
 
 	/**
 	 * Returns the connections for a new outbox, without opening one.

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.task.OutboxCall;
@@ -58,19 +59,24 @@ final class PendingCalls {
 	}
 
 	/**
+	 * Returns whether the last call for a key adds something, or null if there is none.
+	 */
+	synchronized @Nullable Boolean adds(Key key) {
+		return withKey(key).map((call) -> !call.cancels).reduce((earlier, later) -> later).orElse(null);
+	}
+
+	/**
 	 * Drops the calls for a key, because a later one has taken effect.
-	 * @return whether the last of them would have added something, or null if there is
-	 * none
+	 * @return what {@link #adds} has returned before
 	 */
 	synchronized @Nullable Boolean drop(Key key) {
-		Boolean adds = null;
-		for (Pending call : this.calls) {
-			if (!call.dropped && call.key.equals(key)) {
-				call.dropped = true;
-				adds = !call.cancels;
-			}
-		}
+		Boolean adds = adds(key);
+		withKey(key).forEach((call) -> call.dropped = true);
 		return adds;
+	}
+
+	private Stream<Pending> withKey(Key key) {
+		return this.calls.stream().filter((call) -> !call.dropped && call.key.equals(key));
 	}
 
 	/**

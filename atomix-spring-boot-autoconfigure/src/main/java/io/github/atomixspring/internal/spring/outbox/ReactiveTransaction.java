@@ -40,6 +40,8 @@ final class ReactiveTransaction implements TransactionSynchronization, Ordered {
 
 	private final @Nullable ReactiveTransaction outer;
 
+	private final boolean readOnly;
+
 	/** Spring makes a new set whenever a transaction begins or is resumed. */
 	private @Nullable Set<TransactionSynchronization> registeredIn;
 
@@ -49,6 +51,7 @@ final class ReactiveTransaction implements TransactionSynchronization, Ordered {
 	private ReactiveTransaction(TransactionContext context) {
 		this.context = context;
 		this.outer = innermost(context);
+		this.readOnly = context.isCurrentTransactionReadOnly();
 	}
 
 	static @Nullable ReactiveTransaction activeIn(TransactionContext context) {
@@ -96,6 +99,14 @@ final class ReactiveTransaction implements TransactionSynchronization, Ordered {
 		}
 	}
 
+	boolean isReadOnly() {
+		return this.readOnly;
+	}
+
+	boolean hasCommitted() {
+		return Boolean.TRUE.equals(this.committed);
+	}
+
 	boolean hasFailed() {
 		return Boolean.FALSE.equals(this.committed);
 	}
@@ -120,14 +131,25 @@ final class ReactiveTransaction implements TransactionSynchronization, Ordered {
 		return Mono.empty();
 	}
 
+	// The calls of other callbacks then find these ones committed.
+	@Override
+	public Mono<Void> afterCommit() {
+		settle(true);
+		return Mono.empty();
+	}
+
 	@Override
 	public Mono<Void> afterCompletion(int status) {
 		synchronized (this.context) {
 			this.context.getResources().compute(ReactiveTransaction.class, (key, ended) -> this.outer);
 		}
-		this.committed = status == STATUS_COMMITTED;
-		this.calls.complete(status == STATUS_COMMITTED).forEach((key) -> drop(this.context, key));
+		settle(status == STATUS_COMMITTED);
 		return Mono.empty();
+	}
+
+	private void settle(boolean outcome) {
+		this.committed = outcome;
+		this.calls.complete(outcome).forEach((key) -> drop(this.context, key));
 	}
 
 }

@@ -64,9 +64,9 @@ public final class ReactiveTransactionTracker implements BeanPostProcessor, Disp
 		this.enabled = enabled;
 		this.entryPoints = List.of(entryPoints);
 		if (!enabled) {
-			logger.warn("atomix.outbox.reactor-hook is false, so afterCommit() and atomix.outbox.submit-after-commit "
-					+ "cannot see a reactive transaction. A task or schedule of such a transaction takes effect at "
-					+ "once, even if that is rolled back. Make such calls after the commit, or remove the property");
+			logger.warn("atomix.outbox.reactor-hook is false, so Atomix cannot see a reactive transaction. A task or "
+					+ "schedule of such a transaction takes effect at once, even with afterCommit(), and even if it is "
+					+ "rolled back. Make such calls after the commit, or remove the property");
 			return;
 		}
 		Hooks.onEachOperator(this.hook, (operator) -> (this.reachable || AfterCommitCalls.areExpected())

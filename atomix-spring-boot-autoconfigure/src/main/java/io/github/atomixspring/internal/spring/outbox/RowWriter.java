@@ -99,25 +99,21 @@ final class RowWriter {
 	}
 
 	/**
-	 * Fails unless the caller's transaction can take the row of a call.
+	 * Fails unless the caller's transaction is one of the database of the outbox.
 	 * @param isSameDatabase is given the first URL of the application, and that of the
 	 * transaction
 	 */
-	void check(OutboxCall call, BiPredicate<String, String> isSameDatabase) throws NoRowException {
-		if (call.content() != null && call.content().length > OutboxTable.MAX_CONTENT_BYTES) {
-			throw new NoRowException(
-					"it is larger than the " + OutboxTable.MAX_CONTENT_BYTES / 1024 + " KiB that a row may have");
-		}
+	void checkTransaction(BiPredicate<String, String> isSameDatabase) throws NoRowException {
 		String url = this.transaction
 			.execute((ConnectionCallback<String>) (connection) -> connection.getMetaData().getURL());
 		if (!isSameDatabase.test(this.database.url(), String.valueOf(url))) {
-			throw new NoRowException(
+			throw NoRowException.withoutOutbox(
 					"the transaction was routed to another database, where no instance would find a row");
 		}
 		// Hibernate restores auto-commit before the callbacks of a commit.
 		if (Boolean.TRUE.equals(this.transaction.execute(Connection::getAutoCommit))
 				&& !isCommitting(this.dataSource)) {
-			throw new NoRowException(OTHER_RESOURCE);
+			throw NoRowException.withoutOutbox(OTHER_RESOURCE);
 		}
 	}
 

@@ -50,6 +50,8 @@ final class Sweeper {
 
 	private final Forwarder forwarder;
 
+	private final InheritedRows inherited;
+
 	private final Scheduler clock;
 
 	private final DistributedLeaderElection election;
@@ -66,10 +68,11 @@ final class Sweeper {
 
 	private @Nullable Long lastSweep;
 
-	Sweeper(Atomix atomix, OutboxTable table, Forwarder forwarder) {
+	Sweeper(Atomix atomix, OutboxTable table, Forwarder forwarder, InheritedRows inherited) {
 		this.atomix = atomix;
 		this.table = table;
 		this.forwarder = forwarder;
+		this.inherited = inherited;
 		this.clock = Schedulers.of(atomix);
 		this.election = atomix.election("atomix:outbox:" + table.source());
 		this.problem = new NodeProblem(atomix, logger, Forwarder.PROBLEM_LIFETIME);
@@ -81,7 +84,7 @@ final class Sweeper {
 			return;
 		}
 		CompletableFuture<?> entered = this.campaign;
-		if (entered == null || entered.isCompletedExceptionally()) {
+		if (this.inherited.areForwarded() && (entered == null || entered.isCompletedExceptionally())) {
 			this.campaign = this.election.async().campaign(this.candidate);
 		}
 		// Without a cluster there is no leader, and health should still show the rows.

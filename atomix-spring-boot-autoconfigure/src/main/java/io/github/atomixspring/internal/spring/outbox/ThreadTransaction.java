@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.spring.outbox;
 import java.util.IdentityHashMap;
 import java.util.Map;
 
+import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -42,6 +43,8 @@ final class ThreadTransaction implements TransactionSynchronization {
 	private boolean suspended;
 
 	private int committedCalls;
+
+	private boolean hasCommitted;
 
 	private boolean foreign;
 
@@ -76,6 +79,10 @@ final class ThreadTransaction implements TransactionSynchronization {
 	static boolean drop(PendingCalls.Key key) {
 		Boolean last = null;
 		for (ThreadTransaction open = innermost.get(); open != null; open = open.outer) {
+			if (open.hasCommitted && !open.suspended) {
+				// A callback cannot take back committed calls, and so has to follow them.
+				open.settle(true);
+			}
 			Boolean adds = open.calls.drop(key);
 			if (adds != null && !open.suspended) {
 				// The callbacks before the commit may have been called already.
@@ -135,10 +142,15 @@ final class ThreadTransaction implements TransactionSynchronization {
 	}
 
 	// Not after the commit, within which Hibernate already calls its post-commit
-	// listeners.
+	// listeners. A method that joins an ended transaction has no commit of its own.
 	@Override
 	public void beforeCompletion() {
-		this.committedCalls = this.calls.size();
+		this.committedCalls = WorkTransactions.hasEnded() ? 0 : this.calls.size();
+	}
+
+	@Override
+	public void afterCommit() {
+		this.hasCommitted = true;
 	}
 
 	@Override
@@ -150,7 +162,10 @@ final class ThreadTransaction implements TransactionSynchronization {
 		else {
 			innermost.remove();
 		}
-		boolean committed = status == STATUS_COMMITTED;
+		settle(status == STATUS_COMMITTED);
+	}
+
+	private void settle(boolean committed) {
 		try {
 			if (committed && this.calls.size() > this.committedCalls) {
 				// A callback after the commit still has the connection, and a pool
@@ -159,6 +174,7 @@ final class ThreadTransaction implements TransactionSynchronization {
 			}
 		}
 		finally {
+			this.committedCalls = 0;
 			this.calls.complete(committed).forEach(ThreadTransaction::drop);
 		}
 	}

@@ -154,7 +154,7 @@ final class OpenTransaction {
 		});
 	}
 
-	private boolean isOpen() {
+	boolean isOpen() {
 		return this.state == State.ACTIVE || isCommitting();
 	}
 

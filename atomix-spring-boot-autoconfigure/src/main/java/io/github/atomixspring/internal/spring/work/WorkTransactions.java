@@ -94,6 +94,15 @@ public final class WorkTransactions implements TransactionExecutionListener {
 			.map(OpenTransaction::manager);
 	}
 
+	/**
+	 * Returns whether the calling thread's innermost transaction has committed or rolled
+	 * back, although Spring keeps it bound for its callbacks.
+	 */
+	public static boolean hasEnded() {
+		OpenTransaction innermost = CollectionUtils.lastElement(WorkThread.transactions());
+		return innermost != null && !innermost.isOpen();
+	}
+
 	public void add(Fencing step) {
 		this.fencing.add(step);
 	}
@@ -130,7 +139,7 @@ public final class WorkTransactions implements TransactionExecutionListener {
 		DefaultTransactionStatus status = (DefaultTransactionStatus) execution;
 		try {
 			thread.begun(transaction);
-			if (!grants.isEmpty() && status.isNewSynchronization()) {
+			if (status.isNewSynchronization()) {
 				TransactionSynchronizationManager.registerSynchronization(new End(thread, transaction));
 			}
 			TransactionLocks.keepThoseOfTheThread();

@@ -67,7 +67,7 @@ class ForwarderTests {
 	private final EventLoop loop = mock();
 
 	private final Forwarder forwarder = new Forwarder(this.atomix, new RowMover(this.atomix, this.table, Map.of()),
-			this.table, this.loop);
+			this.table, new InheritedRows(() -> true, mock()), this.loop);
 
 	private final Queue<Runnable> turns = new ArrayDeque<>();
 
