@@ -51,7 +51,7 @@ import static org.mockito.Mockito.times;
 /**
  * The examples of how to test jobs and tasks.
  */
-@SpringBootTest(properties = "atomix.outbox.submit-after-commit=true")
+@SpringBootTest
 @AutoConfigureAtomix
 @MockitoBean(types = OrderRepository.class)
 @Tag("full-length")

@@ -125,7 +125,6 @@ class JobsSnippetsTests {
 	@Tag("smoke")
 	void jobsAreRegisteredAndSchedulesAreStored() {
 		this.runner.withConfiguration(AutoConfigurations.of(AtomixOutboxAutoConfiguration.class))
-			.withPropertyValues("atomix.outbox.submit-after-commit=true")
 			.withBean(Imports.class)
 			.withBean("tenant-report", TenantReport.class)
 			.withBean(Subscriptions.class)

@@ -209,7 +209,6 @@ class DatabaseChangeTests {
 	private ApplicationContextRunner runner(DataSource dataSource) {
 		return this.cluster.contextRunner()
 			.withConfiguration(AutoConfigurations.of(AtomixOutboxAutoConfiguration.class))
-			.withPropertyValues("atomix.outbox.submit-after-commit=true")
 			.withBean(DataSource.class, () -> dataSource)
 			.withUserConfiguration(OutboxTests.Transactions.class);
 	}

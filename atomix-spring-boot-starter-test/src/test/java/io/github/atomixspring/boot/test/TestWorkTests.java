@@ -68,7 +68,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for {@link TestWork}.
  */
-@SpringBootTest(properties = { "atomix.outbox.submit-after-commit=true", "atomix.task-queues.small.capacity=1",
+@SpringBootTest(properties = { "atomix.task-queues.small.capacity=1",
 		"atomix.task-queues.small.type=java.lang.String" })
 @AutoConfigureAtomix
 @Import(TestWorkTests.Workers.class)
@@ -107,7 +107,7 @@ class TestWorkTests {
 		calls.clear();
 	}
 
-	// A read-only transaction writes no row, so its task is sent from memory.
+	// A read-only transaction writes no row, so its task is submitted at once.
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void awaitIdleFollowsTasksThroughCommitsAndQueues(boolean readOnly) {

@@ -44,7 +44,6 @@ final class SalesDeployment {
 
 	private static final String RECOMMENDED = """
 			atomix.registry.jdbc.initialize-schema=never
-			atomix.outbox.submit-after-commit=true
 			management.endpoints.web.exposure.include=health,atomix
 			management.endpoint.atomix.access=unrestricted""";
 

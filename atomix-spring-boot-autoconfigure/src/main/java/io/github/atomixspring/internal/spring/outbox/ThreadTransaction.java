@@ -148,9 +148,10 @@ final class ThreadTransaction implements TransactionSynchronization {
 		this.committedCalls = WorkTransactions.hasEnded() ? 0 : this.calls.size();
 	}
 
+	// Spring also calls this for a part of a JTA transaction that is still open.
 	@Override
 	public void afterCommit() {
-		this.hasCommitted = true;
+		this.hasCommitted = WorkTransactions.hasEnded();
 	}
 
 	@Override
@@ -162,7 +163,8 @@ final class ThreadTransaction implements TransactionSynchronization {
 		else {
 			innermost.remove();
 		}
-		settle(status == STATUS_COMMITTED);
+		// The status is unknown for a method that has joined an ended transaction.
+		settle(status == STATUS_COMMITTED || this.hasCommitted);
 	}
 
 	private void settle(boolean committed) {

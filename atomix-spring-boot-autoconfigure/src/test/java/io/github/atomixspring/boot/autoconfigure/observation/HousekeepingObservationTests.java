@@ -74,7 +74,7 @@ class HousekeepingObservationTests {
 					AtomixTasksAutoConfiguration.class, AtomixLimitsAutoConfiguration.class,
 					AtomixObservationAutoConfiguration.class))
 			.withPropertyValues("atomix.cluster.name=shop", "atomix.cluster.registry=jdbc",
-					"atomix.registry.host=127.0.0.1", "atomix.outbox.submit-after-commit=true")
+					"atomix.registry.host=127.0.0.1")
 			.withBean(ObservationRegistry.class, () -> registry)
 			.withBean(Shop.class)
 			.run((context) -> {
