@@ -34,7 +34,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-import io.github.atomixspring.internal.bridge.MeasurableMap;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
@@ -339,14 +338,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	@Override
 	public CompletableFuture<Boolean> isEmpty() {
 		return this.operations.expose(count().thenApply((size) -> size == 0));
-	}
-
-	final CompletableFuture<MeasurableMap.Size> measure() {
-		Query size = new MapMessages.Size(this.operations.id(), true);
-		return this.operations.expose(reading().query(size, this.consistency, Result.class)
-			.thenApply((answer) -> (answer instanceof MapMessages.Usage usage)
-					? new MeasurableMap.Exact(usage.values(), usage.valueBytes(), usage.claims(), usage.claimBytes())
-					: new MeasurableMap.Count(((Result.Number) answer).value())));
 	}
 
 	private CompletableFuture<Integer> count() {

@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.Names;
+import io.github.atomixspring.internal.text.Texts;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
@@ -117,7 +118,7 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 	}
 
 	private Command failure(long token, String reason) {
-		String text = (reason.length() > MAX_REASON) ? reason.substring(0, MAX_REASON) : reason;
+		String text = Texts.truncate(Texts.escapeUnpairedSurrogates(reason), MAX_REASON);
 		return new BusMessages.Reply(id(), token, true, text.getBytes(StandardCharsets.UTF_8));
 	}
 

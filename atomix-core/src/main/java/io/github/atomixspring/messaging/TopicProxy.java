@@ -25,8 +25,10 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.bridge.BoundedPublisher;
+import io.github.atomixspring.internal.bridge.Testator;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.ReceiptMessages;
 import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
 import io.github.atomixspring.internal.protocol.Result;
@@ -47,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of the messages
  */
-final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<T>, BoundedPublisher<T> {
+final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<T>, BoundedPublisher<T>, Testator<T> {
 
 	private final Encoding<T> encoding;
 
@@ -116,6 +118,15 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 			}
 		});
 		return received.isPresent() || (maxWait != null && accepted.isDone());
+	}
+
+	@Override
+	public CompletableFuture<Boolean> leaveWill(@Nullable T message) {
+		if (session().featureLevel() < FeatureLevel.WILLS) {
+			return CompletableFuture.completedFuture(false);
+		}
+		Command will = new TopicMessages.Will(id(), (message != null) ? encode(message) : null);
+		return session().submit(will).thenApply((done) -> true);
 	}
 
 	@Override

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import io.github.atomixspring.internal.protocol.CacheMessages;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.CounterMapMessages;
@@ -84,6 +85,9 @@ record HeapDemand(Purpose purpose, long bytes) {
 			return ofUpdate(update, state);
 		}
 		PrimitiveId target = command.target();
+		if (command instanceof CacheMessages.Write write && write.key() != null && write.value() != null) {
+			return (write.value().length <= storedLength(target, write.key(), state)) ? NOTHING : null;
+		}
 		if (command instanceof MapMessages.TakePermits take) {
 			boolean isNew = storedLength(target, BigInteger.valueOf(take.key()).toByteArray(), state) < 0;
 			return isNew ? new HeapDemand(Purpose.JOBS_AND_LIMITS, 2 * Footprint.ENTRY) : NOTHING;

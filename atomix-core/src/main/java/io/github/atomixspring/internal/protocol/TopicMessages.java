@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.internal.protocol;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Messages of topics.
  */
@@ -51,6 +53,33 @@ public final class TopicMessages {
 	public record Received(PrimitiveId target, long number) implements Command, Releasing {
 		public Received {
 			RequiredFields.check(target);
+		}
+
+	}
+
+	/**
+	 * Leaves a message that is published if the session ends without withdrawing it. It
+	 * is then repeated at growing intervals, because what the dead node has begun in
+	 * other systems may end later. Answers {@link Result.Done}.
+	 *
+	 * @param target the topic
+	 * @param message the message, or null to withdraw it
+	 */
+	@Kind(292)
+	public record Will(PrimitiveId target, byte @Nullable [] message) implements Command {
+
+		public Will {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.WILLS;
+		}
+
+		@Override
+		public boolean shrinks() {
+			return true;
 		}
 
 	}

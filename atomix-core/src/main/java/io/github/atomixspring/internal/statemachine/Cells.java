@@ -23,7 +23,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 
-import io.github.atomixspring.internal.bridge.MeasurableMap;
+import io.github.atomixspring.internal.bridge.CacheMap;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyFormIndex;
 import io.github.atomixspring.internal.keyform.KeyForms;
@@ -63,6 +63,8 @@ final class Cells {
 
 	private long claimBytes;
 
+	private @Nullable Watcher watcher;
+
 	Cells(PublishingService service) {
 		this.service = service;
 	}
@@ -88,11 +90,22 @@ final class Cells {
 		if (cell != null) {
 			long size = cell.key.length() + cell.value.length;
 			this.bytes += sign * size;
-			if (cell.value.length > 0 && cell.value[0] == MeasurableMap.CLAIM) {
+			if (cell.value.length > 0 && cell.value[0] == CacheMap.CLAIM) {
 				this.claims += sign;
 				this.claimBytes += sign * size;
 			}
+			if (this.watcher != null) {
+				this.watcher.counted(cell, sign);
+			}
 		}
+	}
+
+	/**
+	 * Tells a watcher, instead of the previous one, of all present and future cells.
+	 */
+	void watch(Watcher watcher) {
+		this.watcher = watcher;
+		this.cells.values().forEach((cell) -> watcher.counted(cell, 1));
 	}
 
 	Bytes resolve(KeyForm asked) {
@@ -309,6 +322,19 @@ final class Cells {
 			store(new Cell(key, entry.value(), entry.version(), entry.deadline()));
 			this.service.startTimer(key, entry.deadline(), context);
 		}
+	}
+
+	/**
+	 * Is told of each cell that is added or removed.
+	 */
+	interface Watcher {
+
+		/**
+		 * Takes note of a cell.
+		 * @param sign 1 if it was added, and -1 if it was removed
+		 */
+		void counted(Cell cell, int sign);
+
 	}
 
 	/**

@@ -50,6 +50,10 @@ final class DurabilityMarks {
 		return changed(this.caches.add(map));
 	}
 
+	boolean isCache(PrimitiveId map) {
+		return this.caches.contains(map);
+	}
+
 	void addBestEffort(PrimitiveId primitive) {
 		changed(this.bestEffort.add(primitive));
 	}

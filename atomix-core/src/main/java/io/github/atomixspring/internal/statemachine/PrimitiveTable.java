@@ -29,6 +29,7 @@ import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 
 import io.github.atomixspring.internal.keyform.KeyForms;
+import io.github.atomixspring.internal.protocol.CacheMessages;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
@@ -64,6 +65,8 @@ final class PrimitiveTable {
 	private final ToIntFunction<Command> commandLevels;
 
 	private final AccessListener accesses;
+
+	private CacheTable caches = new CacheTable();
 
 	private long taskFootprint;
 
@@ -234,6 +237,10 @@ final class PrimitiveTable {
 		return this.marks;
 	}
 
+	CacheTable caches() {
+		return this.caches;
+	}
+
 	boolean hasCacheEntries() {
 		return this.marks.caches().stream().anyMatch((map) -> !find(map).isEmpty());
 	}
@@ -296,6 +303,12 @@ final class PrimitiveTable {
 			service.unlistened(session.id(), this.context);
 			return new Result.Done();
 		}
+		if (command instanceof CacheMessages.Write write) {
+			return this.caches.write(service, write, this.context, this::dispose);
+		}
+		if (this.context.level() >= FeatureLevel.CACHE_WRITES && this.marks.isCache(service.id())) {
+			this.caches.observe(command, this.context);
+		}
 		return service.isMissing() ? service.missing() : service.apply(command, forms, session.id(), this.context);
 	}
 
@@ -326,6 +339,7 @@ final class PrimitiveTable {
 		}
 		service.destroy(this.context);
 		this.services.remove(service.id());
+		this.caches.remove(service.id());
 		this.taskFootprint -= (service instanceof TaskService) ? service.footprint() : 0;
 		service.listeners().forEach((session) -> revise(service.id(), session));
 		service.holders().forEach((session) -> revise(service.id(), session));
@@ -349,8 +363,8 @@ final class PrimitiveTable {
 
 	private void dispose(Service service) {
 		countTasks(service);
-		if (service.isDisposable()) {
-			this.services.remove(service.id(), service);
+		if (service.isDisposable() && this.services.remove(service.id(), service)) {
+			this.caches.remove(service.id());
 		}
 	}
 
@@ -507,6 +521,7 @@ final class PrimitiveTable {
 		});
 		this.taskFootprint = other.taskFootprint;
 		this.marks.replaceBy(other.marks);
+		this.caches = other.caches;
 	}
 
 	/**
@@ -524,6 +539,7 @@ final class PrimitiveTable {
 			parts.add(service.chosenLimits().capture());
 			parts.add(service.capture());
 		}
+		parts.add(this.caches.capture().iterator());
 		return new Concatenation(parts.iterator());
 	}
 

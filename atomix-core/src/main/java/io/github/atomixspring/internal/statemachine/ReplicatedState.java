@@ -762,6 +762,12 @@ public final class ReplicatedState {
 			else if (part instanceof DurabilityMarks.BestEffortPart mark) {
 				state.primitives.marks().addBestEffort(mark.primitive());
 			}
+			else if (part instanceof CacheChanges.Part changes) {
+				state.primitives.caches().changes().restore(changes);
+			}
+			else if (part instanceof CacheTable.Part cache) {
+				state.primitives.caches().restore(cache, state.primitives.get(cache.map()));
+			}
 			else if (part instanceof SnapshotPart.Primitive primitive) {
 				service = state.primitives.restore(primitive);
 			}

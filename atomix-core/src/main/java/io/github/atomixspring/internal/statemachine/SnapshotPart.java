@@ -31,13 +31,14 @@ import io.github.atomixspring.internal.protocol.Setting;
  * for each primitive by id a {@link Primitive} followed by its chosen limits and the
  * parts of its service.
  */
-public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Session, SnapshotPart.Primitive,
-		SnapshotPart.Level, SnapshotPart.KeyMigration, SnapshotPart.Restored, SnapshotPart.Restoring, ChosenLimits.Part,
-		LockService.Part, LockService.GrantTime, ElectionService.Part, Cells.Part, LongService.Part,
-		SemaphoreService.Part, IdService.Part, TopicService.Part, TaskSnapshot.Part, TaskSnapshot.Tasks,
-		BusService.Part, BusService.Messages, LatchService.Part, BarrierService.Part, QueueService.Part,
-		GroupMembers.Part, GroupMail.QueuePart, GroupMail.MessagePart, GroupRequests.Part, MultimapService.Part,
-		DurabilityMarks.CachePart, DurabilityMarks.BestEffortPart, FinishedTasks.Part {
+public sealed interface SnapshotPart
+		permits SnapshotPart.State, SnapshotPart.Session, SnapshotPart.Primitive, SnapshotPart.Level,
+		SnapshotPart.KeyMigration, SnapshotPart.Restored, SnapshotPart.Restoring, ChosenLimits.Part, LockService.Part,
+		LockService.GrantTime, ElectionService.Part, Cells.Part, LongService.Part, SemaphoreService.Part,
+		IdService.Part, TopicService.Part, TaskSnapshot.Part, TaskSnapshot.Tasks, BusService.Part, BusService.Messages,
+		LatchService.Part, BarrierService.Part, QueueService.Part, GroupMembers.Part, GroupMail.QueuePart,
+		GroupMail.MessagePart, GroupRequests.Part, MultimapService.Part, DurabilityMarks.CachePart,
+		DurabilityMarks.BestEffortPart, CacheTable.Part, CacheChanges.Part, Wills.Part, FinishedTasks.Part {
 
 	/**
 	 * The state as a whole.

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
@@ -50,6 +51,8 @@ final class TopicService extends PublishingService {
 	static final int MAX_AWAITED = 10_000;
 
 	private final Receipts receipts = new Receipts(this);
+
+	private final Wills wills = new Wills(this);
 
 	/**
 	 * The awaited messages that somebody has not received, by number.
@@ -79,6 +82,10 @@ final class TopicService extends PublishingService {
 		if (command instanceof TopicMessages.Received received) {
 			settle(session, received.number(), context);
 			return new Result.Number(this.unacknowledged.containsKey(session) ? this.publications.lastKey() : 0);
+		}
+		if (command instanceof TopicMessages.Will will) {
+			this.wills.leave(session, will.message());
+			return new Result.Done();
 		}
 		// A destroyed topic has no subscribers who could have missed anything.
 		Result result = this.receipts.apply(command, session, Long.MIN_VALUE);
@@ -147,11 +154,18 @@ final class TopicService extends PublishingService {
 	void release(long session, Context context) {
 		this.receipts.release(session);
 		settle(session, Long.MAX_VALUE, context);
+		this.wills.ended(session, context);
+	}
+
+	@Override
+	void timeOut(Bytes key, long deadline, Context context) {
+		this.wills.timeOut(context);
 	}
 
 	@Override
 	void destroy(Context context) {
 		this.receipts.destroy(Receipt.DONE, context);
+		this.wills.stop(context);
 		publishDestroyed(context);
 	}
 
@@ -162,25 +176,27 @@ final class TopicService extends PublishingService {
 
 	@Override
 	boolean isEmpty() {
-		return this.publications.isEmpty();
+		return this.publications.isEmpty() && this.wills.isEmpty();
 	}
 
 	@Override
 	Collection<Long> holders() {
 		TreeSet<Long> sessions = new TreeSet<>(this.receipts.sessions());
 		sessions.addAll(this.unacknowledged.keySet());
+		sessions.addAll(this.wills.sessions());
 		return sessions;
 	}
 
 	@Override
 	boolean isHolder(long session) {
-		return this.unacknowledged.containsKey(session) || this.receipts.hasSession(session);
+		return this.unacknowledged.containsKey(session) || this.receipts.hasSession(session)
+				|| this.wills.sessions().contains(session);
 	}
 
 	@Override
 	Iterator<SnapshotPart> capture() {
 		if (this.publications.isEmpty()) {
-			return List.<SnapshotPart>of().iterator();
+			return this.wills.capture().iterator();
 		}
 		List<Awaited> awaited = new ArrayList<>(this.publications.size());
 		int missing = 0;
@@ -194,11 +210,17 @@ final class TopicService extends PublishingService {
 		List<Unacknowledged> bySession = new ArrayList<>(this.unacknowledged.size());
 		this.unacknowledged.forEach((session, first) -> bySession.add(new Unacknowledged(session,
 				numbers.subList(Collections.binarySearch(numbers, first), numbers.size()))));
-		return List.<SnapshotPart>of(new Part(awaited, bySession)).iterator();
+		return Stream.concat(Stream.of(new Part(awaited, bySession)), this.wills.capture().stream())
+			.toList()
+			.iterator();
 	}
 
 	@Override
 	void restore(SnapshotPart part, Context context) {
+		if (part instanceof Wills.Part left) {
+			this.wills.restore(left, context);
+			return;
+		}
 		Part topic = (Part) part;
 		for (Awaited awaited : topic.awaited()) {
 			this.publications.put(awaited.number(), new Publication(awaited.request()));

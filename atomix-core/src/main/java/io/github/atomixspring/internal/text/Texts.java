@@ -16,6 +16,9 @@
 
 package io.github.atomixspring.internal.text;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
 /**
  * Checks and shortens texts.
  */
@@ -37,6 +40,35 @@ public final class Texts {
 			}
 		}
 		return -1;
+	}
+
+	/**
+	 * Writes each half of a surrogate pair that stands alone as a Java escape. Encoders
+	 * would refuse it, or turn it into a question mark.
+	 */
+	public static String escapeUnpairedSurrogates(String text) {
+		if (indexOfUnpairedSurrogate(text) < 0) {
+			return text;
+		}
+		StringBuilder escaped = new StringBuilder();
+		text.codePoints()
+			.forEach((point) -> escaped.append((Character.getType(point) == Character.SURROGATE)
+					? "\\u%04X".formatted(point) : Character.toString(point)));
+		return escaped.toString();
+	}
+
+	/**
+	 * Returns bytes for a digest that differ for all texts. They are UTF-8, unless the
+	 * text has half a surrogate pair.
+	 */
+	public static byte[] distinctBytes(String text) {
+		if (indexOfUnpairedSurrogate(text) < 0) {
+			return text.getBytes(StandardCharsets.UTF_8);
+		}
+		// The first byte never occurs in UTF-8.
+		ByteBuffer bytes = ByteBuffer.allocate(1 + Character.BYTES * text.length()).put((byte) 0xff);
+		bytes.asCharBuffer().put(text);
+		return bytes.array();
 	}
 
 	/**

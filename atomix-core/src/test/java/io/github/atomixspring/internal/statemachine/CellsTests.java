@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-import io.github.atomixspring.internal.bridge.MeasurableMap;
+import io.github.atomixspring.internal.bridge.CacheMap;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.ErrorCode;
@@ -78,7 +78,7 @@ class CellsTests {
 		for (int step = 0; step < 500; step++) {
 			byte[] key = new byte[1 + random.nextInt(8)];
 			byte[] value = new byte[random.nextInt(5)];
-			Arrays.fill(value, random.nextBoolean() ? MeasurableMap.CLAIM : 1);
+			Arrays.fill(value, random.nextBoolean() ? CacheMap.CLAIM : 1);
 			switch (random.nextInt(25)) {
 				case 0 -> this.log.submit(this.session, new MapMessages.Clear(MAP));
 				case 1 -> this.log.restart();
@@ -89,7 +89,7 @@ class CellsTests {
 			long[] counts = new long[4];
 			for (KeyValue entry : ((Result.Entries) this.log.state().read(new MapMessages.Page(MAP, null, 100)))
 				.entries()) {
-				int kind = (entry.value().length > 0 && entry.value()[0] == MeasurableMap.CLAIM) ? 2 : 0;
+				int kind = (entry.value().length > 0 && entry.value()[0] == CacheMap.CLAIM) ? 2 : 0;
 				counts[kind]++;
 				counts[kind + 1] += entry.key().length + entry.value().length;
 			}

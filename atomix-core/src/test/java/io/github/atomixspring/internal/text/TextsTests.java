@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.internal.text;
 
+import java.nio.charset.StandardCharsets;
+
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,6 +43,16 @@ class TextsTests {
 		assertThat(Texts.indexOfUnpairedSurrogate(EMOJI.charAt(0) + EMOJI)).isZero();
 		assertThat(Texts.indexOfUnpairedSurrogate(EMOJI + EMOJI.charAt(0))).isEqualTo(2);
 		assertThat(Texts.indexOfUnpairedSurrogate(EMOJI + EMOJI.charAt(1) + "a")).isEqualTo(2);
+	}
+
+	@Test
+	void halfAnEmojiNeverBecomesAQuestionMark() {
+		String half = EMOJI.substring(0, 1);
+		assertThat(Texts.escapeUnpairedSurrogates(EMOJI + half))
+			.isEqualTo(EMOJI + "\\u%04X".formatted((int) half.charAt(0)));
+		assertThat(Texts.distinctBytes(half)).isNotEqualTo(Texts.distinctBytes("?"))
+			.isNotEqualTo(Texts.distinctBytes(EMOJI.substring(1)));
+		assertThat(Texts.distinctBytes(EMOJI)).isEqualTo(EMOJI.getBytes(StandardCharsets.UTF_8));
 	}
 
 }

@@ -17,7 +17,6 @@
 package io.github.atomixspring.spring.cache;
 
 import io.github.atomixspring.internal.spring.cache.shared.CacheCounters;
-import io.github.atomixspring.internal.spring.cache.shared.CacheUsage;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
@@ -29,17 +28,17 @@ import org.jspecify.annotations.Nullable;
  * instance and never calls the cluster, so that a scrape does not have to wait.
  * <p>
  * Each cache that you configure by name has the meters {@code cache.gets},
- * {@code cache.puts}, {@code cache.removals}, {@code cache.loads},
- * {@code cache.rejections} and {@code cache.bypasses}. {@code cache.bypasses} counts the
- * operations that went on without the cluster. There is no meter for the size.
+ * {@code cache.puts}, {@code cache.removals}, {@code cache.evictions},
+ * {@code cache.loads}, {@code cache.rejections} and {@code cache.bypasses}.
+ * {@code cache.evictions} counts the entries of any cache that have made room for the
+ * writes of this one, and {@code cache.bypasses} counts the operations that went on
+ * without the cluster. There is no meter for the size.
  *
  * @since 0.1.0
  */
 public class AtomixCacheMetrics extends CacheMeterBinder<AtomixCache> {
 
 	private final CacheCounters counters;
-
-	private final CacheUsage usage;
 
 	/**
 	 * Creates a binder.
@@ -48,7 +47,6 @@ public class AtomixCacheMetrics extends CacheMeterBinder<AtomixCache> {
 	public AtomixCacheMetrics(AtomixCache cache, Iterable<Tag> tags) {
 		super(cache, cache.getName(), tags);
 		this.counters = cache.counters();
-		this.usage = cache.usage();
 	}
 
 	@Override
@@ -67,8 +65,8 @@ public class AtomixCacheMetrics extends CacheMeterBinder<AtomixCache> {
 	}
 
 	@Override
-	protected @Nullable Long evictionCount() {
-		return null;
+	protected Long evictionCount() {
+		return this.counters.evictions();
 	}
 
 	@Override
@@ -82,9 +80,9 @@ public class AtomixCacheMetrics extends CacheMeterBinder<AtomixCache> {
 			.tags(getTagsWithCacheName())
 			.description("Entries that were evicted by this node")
 			.register(registry);
-		FunctionCounter.builder("cache.rejections", this.usage, CacheUsage::rejections)
+		FunctionCounter.builder("cache.rejections", this.counters, CacheCounters::rejections)
 			.tags(getTagsWithCacheName())
-			.description("Writes of this node that were not cached because the cache was full")
+			.description("Writes of this node that were not cached because no room could be made")
 			.register(registry);
 		FunctionCounter.builder("cache.bypasses", this.counters, CacheCounters::bypasses)
 			.tags(getTagsWithCacheName())

@@ -36,7 +36,7 @@ import org.springframework.util.Assert;
  * strings, numbers and UUIDs
  * @param valueCodec the codec of the values, or null for values of such simple types
  * @param timeToLive the time to live of entries that are written from now on, or null for
- * no limit
+ * {@link #DEFAULT_TIME_TO_LIVE}
  * @param allowNullValues whether null is cached
  * @param readConsistency the consistency of lookups
  * @param nearCacheEntries the maximum number of entries that this instance caches
@@ -55,6 +55,12 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	 */
 	public static final Duration DEFAULT_LOAD_TIMEOUT = Duration.ofMinutes(1);
 
+	/**
+	 * The time to live of a cache whose options have none. It does not apply to a cache
+	 * that has the {@linkplain AtomixCache only copy} of its values.
+	 */
+	public static final Duration DEFAULT_TIME_TO_LIVE = Duration.ofHours(1);
+
 	private static final AtomixCacheOptions DEFAULTS = new AtomixCacheOptions(null, null, null, true,
 			ReadConsistency.LINEARIZABLE, 0, DEFAULT_LOAD_TIMEOUT);
 
@@ -72,8 +78,8 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	}
 
 	/**
-	 * Returns the default options: keys and values of simple types, no time to live, null
-	 * values allowed, linearizable lookups and no near cache.
+	 * Returns the default options: keys and values of simple types, the default time to
+	 * live, null values allowed, linearizable lookups and no near cache.
 	 * @return the options
 	 */
 	public static AtomixCacheOptions defaults() {
@@ -120,7 +126,7 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	/**
 	 * Returns these options with another time to live.
 	 * @param newTimeToLive the time to live, which must be positive; an entry lives at
-	 * least this long
+	 * least this long, unless the cache is full
 	 * @return the options
 	 */
 	public AtomixCacheOptions withTimeToLive(Duration newTimeToLive) {

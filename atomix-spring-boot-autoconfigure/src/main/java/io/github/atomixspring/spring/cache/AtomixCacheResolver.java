@@ -23,7 +23,9 @@ import io.github.atomixspring.internal.spring.cache.CacheStore.Caller;
 import io.github.atomixspring.spring.cache.InvocationCache.Context;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheResolver;
@@ -98,25 +100,48 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 		this.blockingFutures = blockingFutures;
 	}
 
-	@Override
-	public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> context) {
-		Collection<? extends Cache> caches = super.resolveCaches(context);
-		return caches.stream().map((cache) -> optional(cache, context)).toList();
+	/**
+	 * Applies the rules and settings of this resolver to all annotations that use a
+	 * shared cache, including those that name a manager or a resolver. The
+	 * auto-configuration does that if an {@link AtomixCacheManager} is a bean.
+	 * @param aspect the aspect that carries out the annotations
+	 * @param beanFactory the factory of the beans that annotations name
+	 */
+	public void applyTo(CacheAspectSupport aspect, BeanFactory beanFactory) {
+		new OperationRouting(beanFactory, (resolver) -> (resolver instanceof AtomixCacheResolver) ? resolver
+				: (context) -> optional(resolver.resolveCaches(context), context, true))
+			.applyTo(aspect);
 	}
 
-	private Cache optional(Cache cache, CacheOperationInvocationContext<?> context) {
+	@Override
+	public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> context) {
+		return optional(super.resolveCaches(context), context, false);
+	}
+
+	/**
+	 * Returns the caches for one call.
+	 * @param adapted whether another resolver has found them, so that their own manager
+	 * can ask to fail fast
+	 */
+	private Collection<? extends Cache> optional(Collection<? extends Cache> caches,
+			CacheOperationInvocationContext<?> context, boolean adapted) {
+		return caches.stream().map((cache) -> optional(cache, context, adapted)).toList();
+	}
+
+	private Cache optional(Cache cache, CacheOperationInvocationContext<?> context, boolean adapted) {
 		if (cache instanceof AtomixCache atomixCache) {
+			boolean strict = this.failFast || (adapted && atomixCache.isFailFast());
 			boolean blocking = this.blockingFutures
 					&& CompletableFuture.class.isAssignableFrom(context.getMethod().getReturnType())
 					&& !EventLoops.isCurrentThread();
 			Caller caller = (context.getOperation() instanceof CacheableOperation) ? null
-					: new Caller(false, this.reportFailures || this.failFast, 0, false);
+					: new Caller(false, this.reportFailures || strict, 0, false, atomixCache.began());
 			return new InvocationCache<>(
-					new Context<>(cache, atomixCache.rules(), this.errorHandler, this.failFast, blocking, false),
-					caller, null);
+					new Context<>(cache, atomixCache.rules(), this.errorHandler, strict, blocking, false), caller,
+					null);
 		}
 		return (cache instanceof TransactionAwareCacheDecorator decorator)
-				? new TransactionAwareCacheDecorator(optional(decorator.getTargetCache(), context)) : cache;
+				? new TransactionAwareCacheDecorator(optional(decorator.getTargetCache(), context, adapted)) : cache;
 	}
 
 }

@@ -161,14 +161,24 @@ final class CacheLoads<K, E> {
 	private CompletableFuture<ValueWrapper> lead(Call<K> call, Load<E> load, long asked) {
 		K key = call.key();
 		CompletableFuture<@Nullable Claim<E>> claimed = CacheFutures
-			.attempt(() -> this.store.claimExclusively(key, remaining(call), this.lastEnd.get() > asked));
+			.attempt(() -> this.store.claimExclusively(key, remaining(call), this.lastEnd.get() > asked, call.began()));
 		return CacheFutures.awaitIf(call.waiting() != Waiting.NEVER, claimed).exceptionally((ex) -> {
 			this.store.tolerate(ex);
 			return null;
 		}).thenCompose((claim) -> {
 			load.claim = claim;
 			ValueWrapper present = (claim != null) ? claim.present() : null;
-			return (present != null) ? CompletableFuture.completedFuture(present) : run(call, load, claim);
+			if (present != null) {
+				return CompletableFuture.completedFuture(present);
+			}
+			if (claim != null && claim.isOutdated()) {
+				// The others may have begun later, and must not get this caller's value.
+				end(key, load, true);
+				load.value.complete(null);
+				load.loading.complete(null);
+				return alone(call, null);
+			}
+			return run(call, load, claim);
 		}).whenComplete((value, ex) -> {
 			Throwable failure = (ex != null) ? AtomixException.unwrap(ex) : null;
 			end(key, load, failure != null);
@@ -258,7 +268,7 @@ final class CacheLoads<K, E> {
 	}
 
 	Call<K> call(Object source, K key, Callable<CompletableFuture<?>> loader, Refusals refusals, Waiting waiting) {
-		return new Call<>(source, key, loader, refusals, waiting, this.scheduler.nanoTime());
+		return new Call<>(source, key, loader, refusals, waiting, this.scheduler.nanoTime(), this.transactions.began());
 	}
 
 	/**
@@ -293,9 +303,10 @@ final class CacheLoads<K, E> {
 	 * @param <K> the type of the key
 	 * @param source the key as the application has it
 	 * @param since when its wait began
+	 * @param began since when its loader may have read its data, or null for from now on
 	 */
 	record Call<K>(Object source, K key, Callable<CompletableFuture<?>> loader, Refusals refusals, Waiting waiting,
-			long since) {
+			long since, @Nullable Long began) {
 	}
 
 	private static final class Load<E> {

@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the rules apply to one cache.
  *
- * @param keepOnRollback whether the values do not depend on transactions, which implies
- * {@code immediatePuts}
+ * @param keepOnRollback whether the values do not depend on transactions
  * @param heldBack tells whether a decorator holds {@code put}, {@code evict} and
  * {@code clear} back until the commit
  * @param loadTimeout the longest wait for the loads of others, or null for no limit
@@ -33,6 +32,6 @@ import org.jspecify.annotations.Nullable;
  * until it is known who loads
  * @param warnsOfDroppedPut is asked after each such rollback whether to log it
  */
-record CachePolicy(boolean immediatePuts, boolean keepOnRollback, BooleanSupplier heldBack,
-		@Nullable Duration loadTimeout, BooleanSupplier waitsForTurn, BooleanSupplier warnsOfDroppedPut) {
+record CachePolicy(boolean keepOnRollback, BooleanSupplier heldBack, @Nullable Duration loadTimeout,
+		BooleanSupplier waitsForTurn, BooleanSupplier warnsOfDroppedPut) {
 }

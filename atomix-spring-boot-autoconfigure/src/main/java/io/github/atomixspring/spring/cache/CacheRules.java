@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.spring.cache.PendingChanges.Change;
 import io.github.atomixspring.internal.spring.jpa.EntitySearch;
 import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.spring.cache.CacheLoads.Call;
 import io.github.atomixspring.spring.cache.CacheLoads.LoaderException;
 import io.github.atomixspring.spring.cache.CacheLoads.Refusals;
@@ -59,6 +60,8 @@ import org.springframework.cache.Cache.ValueWrapper;
  * <li>After a commit, no older value stays. What the transaction has put is cached unless
  * somebody else has touched that key, or it is a saved JPA entity.
  * <li>A load is stored only through a claim from before it, which an eviction takes away.
+ * <li>Nothing is stored for a key that has changed since the caller's transaction or
+ * {@code EntityManager} began, since the value may have been read then.
  * <li>A put under a lost lock, leadership or task is an eviction.
  * <li>A value that cannot be stored neither fails the call nor runs the method twice.
  * </ol>
@@ -94,7 +97,7 @@ final class CacheRules<K, E> {
 		this.store = store;
 		this.policy = policy;
 		this.fencing = CallerContext.of(atomix.session()).fencing();
-		this.transactions = new CacheTransactions<>(name, store, policy);
+		this.transactions = new CacheTransactions<>(Schedulers.of(atomix), name, store, policy);
 		this.loads = new CacheLoads<>(Schedulers.of(atomix), name, this.transactions, store, policy.loadTimeout());
 		this.uncached = new NodeProblem(atomix, logger, Duration.ofMinutes(10));
 	}
@@ -118,7 +121,8 @@ final class CacheRules<K, E> {
 		}
 		E seen = this.store.readThrough(key);
 		ValueWrapper value = found(seen);
-		return (value != null || onMiss == null) ? value : Waits.uninterruptibly(claim(key, seen, onMiss, true));
+		return (value != null || onMiss == null) ? value
+				: Waits.uninterruptibly(claim(key, seen, this.transactions.began(), onMiss, true));
 	}
 
 	/**
@@ -129,10 +133,11 @@ final class CacheRules<K, E> {
 		if (pending != null) {
 			return CompletableFuture.completedFuture(getOwn(pending, key, onMiss));
 		}
+		Long began = (onMiss != null) ? this.transactions.began() : null;
 		return this.store.lookUpAsync(key).thenCompose((seen) -> {
 			ValueWrapper value = found(seen);
 			return (value != null || onMiss == null) ? CompletableFuture.completedFuture(value)
-					: claim(key, seen, onMiss, false);
+					: claim(key, seen, began, onMiss, false);
 		});
 	}
 
@@ -159,9 +164,9 @@ final class CacheRules<K, E> {
 		return value;
 	}
 
-	private CompletableFuture<@Nullable ValueWrapper> claim(K key, @Nullable E seen, BiConsumer<K, Claim<E>> onMiss,
-			boolean blocking) {
-		return CacheFutures.awaitIf(blocking, this.store.claim(key, seen)).thenApply((claim) -> {
+	private CompletableFuture<@Nullable ValueWrapper> claim(K key, @Nullable E seen, @Nullable Long began,
+			BiConsumer<K, Claim<E>> onMiss, boolean blocking) {
+		return CacheFutures.awaitIf(blocking, this.store.claim(key, seen, began)).thenApply((claim) -> {
 			if (claim != null && this.policy.heldBack().getAsBoolean()) {
 				onMiss.accept(key, claim);
 			}
@@ -191,7 +196,7 @@ final class CacheRules<K, E> {
 		}
 		// A writing transaction may yet change the row that it is loading.
 		if (!CacheTransactions.isWriting() && !this.policy.heldBack().getAsBoolean()) {
-			change.reserve(this.store.reserve(key, null, Caller.LENIENT, pending));
+			change.reserve(this.store.reserve(key, null, Caller.LENIENT.from(this.transactions.began()), pending));
 		}
 		return change.claim(this.store.watch(key));
 	}
@@ -288,7 +293,7 @@ final class CacheRules<K, E> {
 
 	void put(K key, @Nullable Object value, Caller caller) {
 		if (this.fencing.findLost() == null) {
-			putUnderHolds(key, value, caller);
+			putUnderHolds(key, value, caller.direct() ? caller.from(began(value, caller)) : caller);
 		}
 		// The process may also have paused between the first check and its put.
 		if (this.fencing.findLost() != null) {
@@ -297,11 +302,25 @@ final class CacheRules<K, E> {
 	}
 
 	/**
-	 * Checks the holds of a caller whose write decides a race, and so cannot be an
-	 * eviction.
+	 * Returns since when the value of a direct put may have been read. Outside a
+	 * transaction, the application's own put is taken as new unless it has an entity.
 	 */
-	void requireHolds() {
+	private @Nullable Long began(@Nullable Object value, Caller caller) {
+		Long began = this.transactions.began();
+		return (began != null && (!caller.manual() || CacheTransactions.isActive()
+				|| (value != null && EntitySearch.hasEntity(value)))) ? began : null;
+	}
+
+	/**
+	 * Stores a value unless there is one. The result decides a race, so the write can
+	 * neither wait for a commit nor become an eviction.
+	 */
+	@Nullable ValueWrapper putIfAbsent(K key, @Nullable Object value) {
 		this.fencing.requireHolds("cache '" + this.name + "'");
+		PendingChanges<K, E> pending = this.transactions.covering(key);
+		ValueWrapper own = (pending != null) ? this.store.decode(this.store.readOwn(pending, key)) : null;
+		return (own != null) ? own
+				: this.store.putIfAbsent(key, value, (entry, check) -> stored(transaction(true), key, entry, check));
 	}
 
 	private void putUnderHolds(K key, @Nullable Object value, Caller caller) {
@@ -309,14 +328,8 @@ final class CacheRules<K, E> {
 		// A saved entity still changes in the flush, and may lack what a finder fetches.
 		if (pending != null && !caller.direct() && CacheTransactions.isWriting() && !this.policy.keepOnRollback()
 				&& EntitySearch.isEntityResult(value)) {
-			if (!this.policy.immediatePuts()) {
-				evict(key, false, caller);
-				return;
-			}
-			pending.evictAtCommit(key);
-		}
-		else if (pending != null) {
-			pending.keepAtCommit(key);
+			evict(key, false, caller);
+			return;
 		}
 		try {
 			put(key, value, caller, pending);
@@ -333,7 +346,7 @@ final class CacheRules<K, E> {
 
 	private @Nullable E encodeOrEvict(K key, @Nullable Object value, Caller caller) {
 		try {
-			return this.store.encode(value);
+			return this.store.encodeForPut(value);
 		}
 		catch (CodecException ex) {
 			// The call may go on, and must not leave the old value behind.
@@ -348,35 +361,39 @@ final class CacheRules<K, E> {
 		E entry = encodeOrEvict(key, value, caller);
 		Change<E> last = (pending != null) ? pending.changes().get(key) : null;
 		// A pending put would let others win a key that putIfAbsent has taken.
-		if (pending == null || this.policy.immediatePuts() || (last != null && last.isVisible())) {
+		if (pending == null || this.policy.keepOnRollback() || (last != null && last.isVisible())) {
 			stored(pending, key, entry, (last != null) ? last.pendingPut() : null);
-			this.store.put(key, entry, caller);
+			// A key that this transaction has won must not be lost to its own change.
+			this.store.put(key, entry, (last != null && last.isVisible())
+					? new Caller(true, caller.strict(), 0, caller.manual(), null) : caller);
 			return;
 		}
+		boolean untouched = !pending.covers(key);
 		Change<E> change = pending.evict(key);
 		if (change == null || entry == null) {
 			this.store.evict(key, false, caller, pending);
 			return;
 		}
 		change.put(entry, caller.manual());
-		PendingPut<E> place = this.store.reserve(key, entry, caller, pending);
+		PendingPut<E> place;
+		try {
+			place = this.store.reserve(key, entry, caller, pending);
+		}
+		catch (LimitExceededException ex) {
+			// The cache has the only copy of the old value, which has to stay.
+			if (untouched) {
+				pending.spare(key);
+			}
+			throw ex;
+		}
 		// An entity stays cacheable in a direct put, and as a part of another value.
 		change.reserve(
 				(place != null && CacheTransactions.isWriting()) ? this.store.withCommittedState(value, place) : place);
 	}
 
-	/**
-	 * Notes the value of a {@code putIfAbsent}, which cannot wait for the commit, since
-	 * its result decides a race.
-	 * @param check tells at the commit whether the value is still there
-	 */
-	void won(K key, E entry, PendingPut<E> check) {
-		stored(transaction(true), key, entry, check);
-	}
-
 	private void stored(@Nullable PendingChanges<K, E> pending, K key, @Nullable E entry,
 			@Nullable PendingPut<E> check) {
-		if (pending != null && this.policy.immediatePuts() && entry != null) {
+		if (pending != null && this.policy.keepOnRollback() && entry != null) {
 			pending.spare(key);
 			return;
 		}

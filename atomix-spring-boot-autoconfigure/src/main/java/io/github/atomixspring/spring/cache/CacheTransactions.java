@@ -19,10 +19,12 @@ package io.github.atomixspring.spring.cache;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.AfterCommit;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.cache.CacheStore;
 import io.github.atomixspring.internal.spring.cache.PendingChanges;
+import io.github.atomixspring.internal.spring.cache.ReadScopes;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -42,6 +44,8 @@ final class CacheTransactions<K, E> {
 
 	private static final Log logger = LogFactory.getLog(CacheTransactions.class);
 
+	private final Scheduler scheduler;
+
 	private final String name;
 
 	private final CacheStore<K, E> store;
@@ -54,7 +58,8 @@ final class CacheTransactions<K, E> {
 	/** Spares most hits even the thread-local variable. */
 	private final AtomicInteger open = new AtomicInteger();
 
-	CacheTransactions(String name, CacheStore<K, E> store, CachePolicy policy) {
+	CacheTransactions(Scheduler scheduler, String name, CacheStore<K, E> store, CachePolicy policy) {
+		this.scheduler = scheduler;
 		this.name = name;
 		this.store = store;
 		this.policy = policy;
@@ -66,9 +71,12 @@ final class CacheTransactions<K, E> {
 		}
 	}
 
+	static boolean isActive() {
+		return Libraries.TRANSACTIONS && AfterCommit.isTransactionActive();
+	}
+
 	static boolean isWriting() {
-		return Libraries.TRANSACTIONS && AfterCommit.isTransactionActive()
-				&& !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+		return isActive() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
 	}
 
 	/**
@@ -76,8 +84,7 @@ final class CacheTransactions<K, E> {
 	 */
 	@Nullable PendingChanges<K, E> current() {
 		PendingChanges<K, E> pending = find();
-		return (pending == null && Libraries.TRANSACTIONS && AfterCommit.isTransactionActive())
-				? new Binding().register() : pending;
+		return (pending == null && isActive()) ? new Binding().register() : pending;
 	}
 
 	/**
@@ -97,14 +104,6 @@ final class CacheTransactions<K, E> {
 	}
 
 	/**
-	 * Returns whether the transaction of this thread has changed any key.
-	 */
-	boolean hasChanges() {
-		PendingChanges<K, E> pending = find();
-		return pending != null && pending.hasChanges();
-	}
-
-	/**
 	 * Notes that this thread loads a value for everybody. It may read rows that its
 	 * transaction has written, so a rollback evicts the value, or takes its claim away.
 	 */
@@ -115,9 +114,16 @@ final class CacheTransactions<K, E> {
 		}
 		PendingChanges<K, E> pending = isWriting() ? current() : null;
 		if (pending != null) {
-			// A clear would also remove the puts that are meant to survive.
-			pending.addLoaded(key, !this.policy.immediatePuts());
+			pending.addLoaded(key);
 		}
+	}
+
+	/**
+	 * Returns since when this thread may have read what it is going to cache, or null if
+	 * only what happens from now on matters.
+	 */
+	@Nullable Long began() {
+		return (this.policy.keepOnRollback()) ? null : ReadScopes.beginning();
 	}
 
 	/**
@@ -147,9 +153,6 @@ final class CacheTransactions<K, E> {
 		if (!committed) {
 			undo(pending, null);
 		}
-		if (!rolledBack) {
-			pending.prepareCommit();
-		}
 		if (pending.hasChanges()) {
 			this.store.complete(pending, rolledBack);
 		}
@@ -161,7 +164,9 @@ final class CacheTransactions<K, E> {
 	 */
 	private final class Binding implements TransactionSynchronization {
 
-		private final PendingChanges<K, E> pending = new PendingChanges<>(CacheTransactions.this.store.limits());
+		private final PendingChanges<K, E> pending = new PendingChanges<>(
+				CacheTransactions.this.scheduler.randomUuid().getLeastSignificantBits(),
+				CacheTransactions.this.store.limits());
 
 		private volatile boolean ended;
 

@@ -93,6 +93,11 @@ record CallerCache(CoherentCache wrapper, Cache own, Cache delegate) implements 
 	}
 
 	@Override
+	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+		return call(() -> this.delegate.putIfAbsent(key, value));
+	}
+
+	@Override
 	public void evict(Object key) {
 		run(() -> this.delegate.evict(key));
 	}

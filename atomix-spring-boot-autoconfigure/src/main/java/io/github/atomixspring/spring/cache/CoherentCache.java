@@ -28,6 +28,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.cache.CacheFutures;
 import io.github.atomixspring.internal.spring.cache.CacheStore.Caller;
 import io.github.atomixspring.internal.spring.cache.CacheStore.Claim;
+import io.github.atomixspring.internal.spring.cache.ReadScopes;
 import io.github.atomixspring.internal.spring.cache.local.Evictions;
 import io.github.atomixspring.internal.spring.cache.local.LocalStore;
 import io.github.atomixspring.spring.cache.CacheLoads.Refusals;
@@ -63,7 +64,7 @@ final class CoherentCache implements Cache, Refusals {
 		this.name = name;
 		this.target = target;
 		this.evictions = evictions;
-		this.store = new LocalStore(name, target, evictions, policy.immediatePuts(),
+		this.store = new LocalStore(name, target, evictions, policy.keepOnRollback(),
 				(key) -> rules().transactions().loading(key), (ex) -> rules().refused(ex));
 		this.rules = new CacheRules<>(atomix, name, this.store, policy);
 		this.forTarget = this.store.isCustom() ? new CallerCache(this, target, this) : this;
@@ -114,10 +115,12 @@ final class CoherentCache implements Cache, Refusals {
 		CacheErrorHandler handler = this.evictions.errorHandler();
 		long stamp = this.store.stamp();
 		if (!(operation instanceof CacheableOperation)) {
-			return invocation(handler, new Caller(false, handler != null, stamp, false), null);
+			return invocation(handler,
+					new Caller(false, handler != null, stamp, false, this.rules.transactions().began()), null);
 		}
-		// What such a transaction loads may be private, which only its miss can tell.
-		if (this.rules.transactions().hasChanges()) {
+		// What a transaction loads may be private or outdated, which only its miss can
+		// tell.
+		if (ReadScopes.mayExist()) {
 			return invocation(handler, null, null);
 		}
 		Resolved last = this.resolved;
@@ -179,6 +182,11 @@ final class CoherentCache implements Cache, Refusals {
 	@Override
 	public void put(Object key, @Nullable Object value) {
 		this.rules.put(key, value, Caller.LENIENT);
+	}
+
+	@Override
+	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+		return this.rules.putIfAbsent(key, value);
 	}
 
 	@Override

@@ -16,13 +16,10 @@
 
 package io.github.atomixspring.spring.cache;
 
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.internal.spring.cache.local.Evictions;
@@ -31,19 +28,15 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
-import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
-import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.util.Assert;
-import org.springframework.util.StringUtils;
 
 /**
  * Routes the cache annotations through the {@link CoherentCacheManager}s, however the
@@ -56,19 +49,15 @@ public final class CoherentCacheRouting {
 
 	private static final Log logger = LogFactory.getLog(CoherentCacheRouting.class);
 
+	/** Other classes may delegate to a wrapped manager, or have remote caches. */
+	private static final Set<String> LOCAL_MANAGERS = Set.of("org.springframework.cache.caffeine.CaffeineCacheManager",
+			"org.springframework.cache.concurrent.ConcurrentMapCacheManager");
+
 	private final BeanFactory beanFactory;
 
 	private final List<CoherentCacheManager> managers;
 
 	private final AtomicBoolean warning;
-
-	/**
-	 * The resolvers of the operations that named a bean, which the aspect would have
-	 * asked directly.
-	 */
-	private final Map<Object, CacheResolver> routes = new ConcurrentHashMap<>();
-
-	private final Map<CacheOperation, CacheOperation> routedOperations = new ConcurrentHashMap<>();
 
 	/**
 	 * Creates an instance.
@@ -88,24 +77,15 @@ public final class CoherentCacheRouting {
 	 * @param aspect the aspect that carries out the annotations
 	 */
 	public void applyTo(CacheAspectSupport aspect) {
-		// The aspect makes its default when all beans are there, perhaps later than this.
-		aspect.afterSingletonsInstantiated();
-		CacheResolver configured = aspect.getCacheResolver();
-		CacheOperationSource source = aspect.getCacheOperationSource();
-		Assert.state(configured != null && source != null, "The cache aspect is not configured");
+		CacheResolver fallback = new OperationRouting(this.beanFactory, this::coherent).applyTo(aspect);
 		if (aspect.getErrorHandler().getClass() != SimpleCacheErrorHandler.class) {
 			this.managers.forEach((manager) -> manager.evictions().reportFailures(aspect.getErrorHandler()));
 		}
-		CacheResolver fallback = coherent(configured);
 		if (fallback instanceof CoherentCacheResolver resolver
 				&& resolver.cacheManager() instanceof CoherentCacheManager manager
 				&& this.beanFactory instanceof ConfigurableListableBeanFactory beans) {
 			manager.setAnnotated(new CachedReturnTypes(beans)::cacheNames);
 		}
-		aspect.setCacheResolver((context) -> (this.routes.isEmpty() ? fallback
-				: this.routes.getOrDefault(context.getOperation(), fallback))
-			.resolveCaches(context));
-		aspect.setCacheOperationSource(new RoutingOperationSource(source));
 	}
 
 	private CacheResolver coherent(CacheResolver resolver) {
@@ -118,6 +98,11 @@ public final class CoherentCacheRouting {
 			if (manager != null) {
 				return new CoherentCacheResolver(manager);
 			}
+			Assert.state(!this.warning.get() || !LOCAL_MANAGERS.contains(used.getClass().getName()),
+					() -> "Cache annotations use a " + used.getClass().getName()
+							+ " that no CoherentCacheManager wraps, "
+							+ "so their evictions would not reach the other instances. Declare the cache manager of "
+							+ "your CachingConfigurer or CacheResolver as a @Bean");
 			warn("a " + used.getClass().getName());
 		}
 		return (context) -> substitute(resolver.resolveCaches(context), context);
@@ -156,59 +141,6 @@ public final class CoherentCacheRouting {
 					+ "reach the other instances. Declare the cache manager of your CachingConfigurer or CacheResolver "
 					+ "as a @Bean. " + Evictions.FORMS_FOR_TENANTS);
 		}
-	}
-
-	private CacheOperation route(CacheOperation operation) {
-		CacheOperation routed = this.routedOperations.get(operation);
-		if (routed == null) {
-			routed = CacheOperations.withDefaultResolver(operation);
-			if (routed != operation) {
-				this.routes.put(routed, coherent(namedResolver(operation)));
-			}
-			this.routedOperations.put(operation, routed);
-		}
-		return routed;
-	}
-
-	private CacheResolver namedResolver(CacheOperation operation) {
-		return StringUtils.hasText(operation.getCacheResolver())
-				? bean(CacheResolver.class, operation.getCacheResolver())
-				: new SimpleCacheResolver(bean(CacheManager.class, operation.getCacheManager()));
-	}
-
-	private <T> T bean(Class<T> type, String qualifier) {
-		return BeanFactoryAnnotationUtils.qualifiedBeanOfType(this.beanFactory, type, qualifier);
-	}
-
-	/**
-	 * Hides from the aspect that an operation names a cache manager or a resolver.
-	 */
-	private final class RoutingOperationSource implements CacheOperationSource {
-
-		private final CacheOperationSource delegate;
-
-		RoutingOperationSource(CacheOperationSource delegate) {
-			this.delegate = delegate;
-		}
-
-		@Override
-		public boolean isCandidateClass(Class<?> targetClass) {
-			return this.delegate.isCandidateClass(targetClass);
-		}
-
-		@Override
-		public @Nullable Collection<CacheOperation> getCacheOperations(Method method, @Nullable Class<?> targetClass) {
-			Collection<CacheOperation> operations = this.delegate.getCacheOperations(method, targetClass);
-			if (operations != null) {
-				for (CacheOperation operation : operations) {
-					if (CacheOperations.namesBean(operation)) {
-						return operations.stream().map(CoherentCacheRouting.this::route).toList();
-					}
-				}
-			}
-			return operations;
-		}
-
 	}
 
 }

@@ -26,11 +26,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.internal.spring.cache.local.Evictions;
 import io.github.atomixspring.internal.spring.cache.local.Evictions.Key;
 import io.github.atomixspring.internal.spring.cache.local.Evictions.Receiver;
+import io.github.atomixspring.internal.spring.cache.local.LocalStore;
 import io.github.atomixspring.internal.spring.cache.local.NativeCaches;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -187,7 +189,7 @@ final class CoherentCaches {
 			if (current == null) {
 				current = CoherentCaches.this.factory.apply(name(), cache);
 				if (this.stale) {
-					current.store().received(null);
+					current.store().reset();
 				}
 				this.stale = false;
 				this.wrapper = new WeakReference<>(current);
@@ -209,13 +211,22 @@ final class CoherentCaches {
 
 		@Override
 		public void received(@Nullable List<Key> keys) {
+			apply((store) -> store.received(keys));
+		}
+
+		@Override
+		public void peerDied() {
+			apply(LocalStore::peerDied);
+		}
+
+		private void apply(Consumer<LocalStore> eviction) {
 			CoherentCache current;
 			synchronized (this) {
 				current = this.wrapper.get();
 				this.stale = current == null;
 			}
 			if (current != null) {
-				current.store().received(keys);
+				eviction.accept(current.store());
 			}
 		}
 

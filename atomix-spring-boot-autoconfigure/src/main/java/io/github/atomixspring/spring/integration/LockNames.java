@@ -16,10 +16,10 @@
 
 package io.github.atomixspring.spring.integration;
 
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 import io.github.atomixspring.internal.digest.Sha256;
+import io.github.atomixspring.internal.text.Texts;
 
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
@@ -59,7 +59,7 @@ final class LockNames {
 	}
 
 	private static String digest(String text) {
-		return HexFormat.of().formatHex(Sha256.of(text.getBytes(StandardCharsets.UTF_8)));
+		return HexFormat.of().formatHex(Sha256.of(Texts.distinctBytes(text)));
 	}
 
 }

@@ -16,9 +16,9 @@
 
 package io.github.atomixspring.spring.schedule;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
+import io.github.atomixspring.internal.text.Texts;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
@@ -54,9 +54,8 @@ public record JobExecution(long number, int attempt, boolean manual, long ticks,
 	}
 
 	private static String storable(String text) {
-		// Encoding replaces half a surrogate pair.
-		return new String(StringUtils.truncate(text, MAX_MESSAGE).getBytes(StandardCharsets.UTF_8),
-				StandardCharsets.UTF_8);
+		// The truncation may itself split a surrogate pair.
+		return Texts.escapeUnpairedSurrogates(StringUtils.truncate(text, MAX_MESSAGE));
 	}
 
 }

@@ -285,7 +285,7 @@ class AtomixCacheTests {
 	@Test
 	void valueThatCannotBeReadCountsAsMissingAndIsReplaced(CapturedOutput output) throws Exception {
 		AtomixCache old = cache();
-		List<String> keys = List.of("get", "load", "retrieve", "absent", "evict");
+		List<String> keys = List.of("get", "load", "retrieve", "evict");
 		keys.forEach((key) -> old.put(key, "of another release"));
 		AtomixCache cache = cache(AtomixCacheOptions.defaults().withValueType(Price.class));
 		Price price = new Price(BigDecimal.ONE, "EUR");
@@ -294,9 +294,8 @@ class AtomixCacheTests {
 		cache.put("get", price);
 		assertThat(cache.<Price>get("load", () -> price)).isEqualTo(price);
 		assertThat(cache.retrieve("retrieve", () -> CompletableFuture.completedFuture(price)).get()).isEqualTo(price);
-		assertThat(cache.putIfAbsent("absent", price)).isNull();
 		assertThat(cache.evictIfPresent("evict")).isTrue();
-		for (String key : keys.subList(0, 4)) {
+		for (String key : keys.subList(0, 3)) {
 			assertValue(cache.get(key), price);
 			// The other release does the same.
 			assertThat(old.get(key)).isNull();

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,7 +34,9 @@ import java.util.stream.Stream;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.PrimitiveInfo;
+import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.spring.cache.CachingInstance.Kind;
 import io.github.atomixspring.spring.cache.CachingInstance.Prices;
 import io.github.atomixspring.spring.testing.OneMember;
@@ -56,8 +59,10 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
+import org.springframework.cache.Cache.ValueWrapper;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
@@ -71,6 +76,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willReturn;
@@ -126,8 +132,8 @@ class CacheRulesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "LOCAL,false", "LOCAL,true", "SHARED,false", "SHARED,true" })
-	void immediatePutsSurviveARollback(Kind kind, boolean afterClear) {
-		CachingInstance one = start(kind, "caches.prices.immediate-puts=true");
+	void withKeepOnRollbackPutsAndLoadsSurviveARollback(Kind kind, boolean afterClear) {
+		CachingInstance one = start(kind, "caches.prices.keep-on-rollback=true");
 		rollBack(() -> {
 			one.cache().get("tea", () -> 0);
 			one.cache().evict("milk");
@@ -139,7 +145,7 @@ class CacheRulesTests {
 			one.prices().get("rice", () -> 3);
 			assertThat(elsewhere(() -> one.cached("tea")).join()).isOne();
 		});
-		assertThat(Stream.of("tea", "milk", "rice").map(one::cached)).containsExactly(1, 2, null);
+		assertThat(Stream.of("tea", "milk", "rice").map(one::cached)).containsExactly(1, 2, 3);
 	}
 
 	@ParameterizedTest
@@ -319,18 +325,6 @@ class CacheRulesTests {
 		assertThat(result.join()).isOne();
 	}
 
-	@Test
-	void missesOfAnotherInstanceDoNotFillTheCache() {
-		Prices missing = start(Kind.SHARED, "max-size=1MB").prices();
-		AtomixCache cache = (AtomixCache) start(Kind.SHARED, "max-size=1MB").cache();
-		for (int key = 0; key < 100; key++) {
-			missing.future(key, () -> CompletableFuture.failedFuture(new IllegalStateException("Not found")));
-		}
-		await().until(() -> cache.getNativeCache().size() == 100);
-		IntStream.range(100, 110).forEach((key) -> cache.put(key, "x".repeat(50_000)));
-		assertThat(cache.usage().rejections()).isZero();
-	}
-
 	@ParameterizedTest
 	@EnumSource
 	void clearingAllCachesReachesThoseThatAreNotUsedHere(Kind kind) {
@@ -365,7 +359,7 @@ class CacheRulesTests {
 	@ParameterizedTest
 	@EnumSource
 	void settingsUnderASimilarNameGetOneWarning(Kind kind, CapturedOutput output) {
-		start(kind, "caches.Prices.immediate-puts=true").cached("tea");
+		start(kind, "caches.Prices.keep-on-rollback=true").cached("tea");
 		assertThat(output).containsOnlyOnce("'atomix.cache.caches.prices'");
 	}
 
@@ -480,7 +474,96 @@ class CacheRulesTests {
 	}
 
 	@Test
-	void droppedPutOfAnAnnotationWithoutOurResolverIsNotLogged(CapturedOutput output) {
+	void annotationThatNamesTheManagerNoticesAnEvictionDuringItsLoad() {
+		CachingInstance one = start(Kind.SHARED, List.of(), NamingTheManager.class);
+		NamingTheManager naming = one.context().getBean(NamingTheManager.class);
+		naming.get("tea", () -> one.cache().evictIfPresent("tea") ? 0 : 1);
+		naming.get("milk", () -> 2);
+		assertThat(Stream.of("tea", "milk").map(one::cached)).containsExactly(null, 2);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void onlyOneCallerOfPutIfAbsentIsFirst(Kind kind) {
+		Cache cache = start(kind).cache();
+		for (int round = 0; round < 20; round++) {
+			int key = round;
+			CyclicBarrier together = new CyclicBarrier(4);
+			List<CompletableFuture<Boolean>> first = IntStream.range(0, 4).mapToObj((caller) -> elsewhere(() -> {
+				assertThatNoException().isThrownBy(together::await);
+				return (key % 2 == 0) ? cache.putIfAbsent(key, caller) == null
+						: this.transaction.execute((status) -> cache.putIfAbsent(key, caller) == null);
+			})).toList();
+			assertThat(first).map(CompletableFuture::join).containsOnlyOnce(true);
+			assertThat(cache.putIfAbsent(key, 9)).isNotNull();
+		}
+		rollBack(() -> assertThat(cache.putIfAbsent("tea", 1)).isNull());
+		assertThat(cache.putIfAbsent("tea", 2)).isNull();
+	}
+
+	@Test
+	void putIfAbsentThrowsIfALocalCacheIsBypassed() {
+		CachingInstance one = start(Kind.LOCAL);
+		((CoherentCacheManager) one.manager()).stop();
+		assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> one.cache().putIfAbsent("tea", 1))
+			.withMessageContaining("'prices'");
+	}
+
+	@Test
+	void putIfAbsentLeavesAValueThatItCannotRead() {
+		Cache old = start(Kind.SHARED, "caches.prices.value-type=java.lang.String").cache();
+		old.putIfAbsent("tea", "taken");
+		ValueWrapper present = start(Kind.SHARED, "caches.prices.value-type=java.lang.Long").cache()
+			.putIfAbsent("tea", 1L);
+		assertThatExceptionOfType(CodecException.class).isThrownBy(present::get).withMessageContaining("'prices'");
+		assertThat(old.get("tea", String.class)).isEqualTo("taken");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void halfAnEmojiIsNoQuestionMark(Kind kind) {
+		String cut = "why\uD83E";
+		CachingInstance one = start(kind);
+		CachingInstance other = start(kind);
+		one.prices().get(cut, () -> 1);
+		assertThat(one.prices().get("why?", () -> 2)).isEqualTo(2);
+		other.prices().evict(cut);
+		assertThat(one.prices().get(cut, () -> 3)).isEqualTo(3);
+		one.cache().put("text", "why?");
+		if (kind == Kind.LOCAL) {
+			other.cache().put("text", cut);
+		}
+		else {
+			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> other.cache().putIfAbsent("new", cut));
+			other.cache().evict("text");
+			assertThat(other.cache().get("text", () -> cut)).isEqualTo(cut);
+		}
+		assertThat(one.cache().get("text")).isNull();
+	}
+
+	@Test
+	void oversizedKeyIsAMiss(CapturedOutput output) {
+		CachingInstance one = start(Kind.SHARED);
+		String key = "x".repeat(5_000_000);
+		Supplier<CompletableFuture<Integer>> later = () -> CompletableFuture.completedFuture(3);
+		Runnable calls = () -> {
+			assertThat(List.of(one.prices().get(key, () -> 1), one.prices().once(key, () -> 2),
+					one.prices().future(key, later).join(), one.prices().futureOnce(key, later).join(),
+					one.prices().put(key, () -> 4)))
+				.containsExactly(1, 2, 3, 3, 4);
+			one.cache().put(key, 5);
+			one.prices().evict(key);
+		};
+		calls.run();
+		this.transaction.executeWithoutResult((status) -> calls.run());
+		assertThat(one.cached(key)).isNull();
+		assertThatExceptionOfType(LimitExceededException.class).isThrownBy(() -> one.cache().putIfAbsent(key, 6));
+		assertThat(output).containsOnlyOnce("Cache 'prices' cannot store a key of");
+		assertThat(one.cache().putIfAbsent("x".repeat(1_000_000), 7)).isNull();
+	}
+
+	@Test
+	void droppedPutOfAnAnnotationThatNamesTheManagerIsNotLogged(CapturedOutput output) {
 		CachingInstance one = start(Kind.SHARED, List.of(), NamingTheManager.class);
 		rollBack(() -> one.context().getBean(NamingTheManager.class).put(1));
 		assertThat(output).doesNotContain("keep-on-rollback");
@@ -514,7 +597,7 @@ class CacheRulesTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void wrappedManagerThatIsStillPrimaryGetsAWarning(boolean moved, CapturedOutput output) {
+	void wrappedManagerThatIsStillPrimaryIsRefused(boolean moved) {
 		CacheManager target = new CaffeineCacheManager();
 		new ApplicationContextRunner().withUserConfiguration(CachingInstance.Caching.class)
 			.withBean(Atomix.class, cluster::node, (bean) -> bean.setDestroyMethodName(""))
@@ -522,8 +605,14 @@ class CacheRulesTests {
 			.withBean(CoherentCacheManager.class,
 					() -> new CoherentCacheManager(cluster.node(), target, this.group, Duration.ofMinutes(1)),
 					(bean) -> bean.setPrimary(moved))
-			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output.getAll().contains("'caffeine' is @Primary")).isEqualTo(!moved);
+			.run((context) -> {
+				if (moved) {
+					assertThat(context).hasNotFailed();
+				}
+				else {
+					assertThat(context).getFailure().hasMessageContaining("'caffeine' is @Primary");
+				}
+			});
 	}
 
 	/**
@@ -585,6 +674,11 @@ class CacheRulesTests {
 	}
 
 	static class NamingTheManager {
+
+		@Cacheable(cacheNames = "prices", cacheManager = "atomixCacheManager", key = "#p0")
+		int get(String key, Supplier<Integer> source) {
+			return source.get();
+		}
 
 		@CachePut(cacheNames = "prices", cacheManager = "atomixCacheManager")
 		int put(int key) {

@@ -39,7 +39,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -50,6 +49,7 @@ import org.springframework.data.domain.Page;
 import org.springframework.data.domain.PageImpl;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests that a hit has neither an entity from before its flush, nor a value of an older
@@ -78,9 +78,9 @@ class CachedEntitiesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "LOCAL,false", "LOCAL,true", "SHARED,false", "SHARED,true" })
-	void savedEntityIsEvictedAndOtherValuesAreCached(Kind kind, boolean immediate) {
-		try (CachingInstance one = start(kind, "caches.articles.immediate-puts=" + immediate)) {
+	@EnumSource
+	void savedEntityIsEvictedAndOtherValuesAreCached(Kind kind) {
+		try (CachingInstance one = start(kind)) {
 			Articles articles = one.context().getBean(Articles.class);
 			Cache cache = one.manager().getCache("articles");
 			Article article = request.entities.find(Article.class, 0L);
@@ -197,7 +197,7 @@ class CachedEntitiesTests {
 			Cache cache = one.manager().getCache("articles");
 			one.context().getBean(Articles.class).one(article);
 			assertThat(cache.get(0) != null).isEqualTo(allow);
-			assertThat(cache.putIfAbsent(1, article)).isNull();
+			assertThat(catchThrowable(() -> cache.putIfAbsent(1, article)) == null).isEqualTo(allow);
 			assertThat(cache.get(1) != null).isEqualTo(allow);
 		}
 	}

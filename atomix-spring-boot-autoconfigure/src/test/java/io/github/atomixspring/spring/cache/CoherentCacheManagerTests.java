@@ -82,6 +82,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
@@ -409,9 +410,9 @@ class CoherentCacheManagerTests {
 	}
 
 	@Test
-	void managerOfACachingConfigurerThatIsNoBeanIsReportedAtTheStart(CapturedOutput output) {
-		start(cluster.node(), HiddenManager.class).close();
-		assertThat(output).contains("ConcurrentMapCacheManager that no CoherentCacheManager wraps");
+	void managerOfACachingConfigurerThatIsNoBeanIsRefusedAtTheStart() {
+		assertThatException().isThrownBy(() -> start(cluster.node(), HiddenManager.class))
+			.withMessageContaining("ConcurrentMapCacheManager that no CoherentCacheManager wraps");
 	}
 
 	@Test
@@ -463,7 +464,7 @@ class CoherentCacheManagerTests {
 
 	@Test
 	@Tag("slow")
-	void nodeThatIsCutOffAnswersNothingOldAndMakesUpForItsEvictions() {
+	void nodeThatIsCutOffStopsAnsweringAndMakesUpForItsEvictions() {
 		try (Cable cable = new Cable(cluster.port());
 				Atomix node = cluster.client("far", cable.port(), Duration.ofSeconds(2), Duration.ofSeconds(1));
 				ConfigurableApplicationContext context = start(node)) {
@@ -472,7 +473,7 @@ class CoherentCacheManagerTests {
 			this.here.get("milk", () -> 1);
 			cable.cut();
 			this.here.evict("tea");
-			assertThat(far.get("tea", () -> 2)).isEqualTo(2);
+			await().atMost(TIMEOUT).until(() -> far.get("tea", () -> 2) == 2);
 			far.evict("milk");
 			cable.mend();
 			await().atMost(TIMEOUT).until(context.getBean(CoherentCacheManager.class)::isCurrent);

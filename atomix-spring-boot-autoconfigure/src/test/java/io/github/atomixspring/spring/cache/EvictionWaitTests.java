@@ -40,10 +40,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -54,7 +50,6 @@ import static org.awaitility.Awaitility.await;
  * Tests evictions from local caches while an instance does not confirm them.
  */
 @Tag("full-length")
-@ExtendWith(OutputCaptureExtension.class)
 class EvictionWaitTests {
 
 	private static final List<String> LIMITED = List.of("atomix.cache.local.max-wait=50ms");
@@ -94,7 +89,7 @@ class EvictionWaitTests {
 	}
 
 	@Test
-	void acceptedEvictionReturnsAfterMaxWaitAndIsNoFailure(CapturedOutput output) {
+	void acceptedEvictionReturnsAfterMaxWaitAndIsNoFailure() {
 		try (CachingInstance one = start(cluster.node(), LIMITED);
 				CachingInstance healthy = start(cluster.node(), LIMITED)) {
 			List.of("tea", "milk").forEach((key) -> healthy.prices().get(key, () -> 1));
@@ -106,7 +101,6 @@ class EvictionWaitTests {
 			await().until(() -> this.received.size() == 2);
 			assertThat(healthy.cached("milk")).isOne();
 			assertThat(((CoherentCacheManager) one.manager()).evictions().failures()).isZero();
-			assertThat(output).doesNotContain("max-wait");
 		}
 	}
 
@@ -124,7 +118,7 @@ class EvictionWaitTests {
 	@Test
 	void evictionSucceedsWhenTheTopicIsFullOfUnconfirmedOnes() {
 		AsyncDistributedTopic<Eviction> evictions = cluster.node().topic(this.topic, Eviction.class).async();
-		Eviction other = new Eviction(UUID.randomUUID(), "other", null, null, null);
+		Eviction other = new Eviction(UUID.randomUUID(), "other", null, null, null, null);
 		for (int batch = 0; batch < 20; batch++) {
 			IntStream.range(0, 500).forEach((number) -> evictions.publishAndAwait(other));
 			evictions.publish(other).join();
@@ -141,20 +135,18 @@ class EvictionWaitTests {
 	}
 
 	@Test
-	void longWaitReturnsTheConnectionOfARequestAndWarnsOnce(CapturedOutput output) {
+	void waitEndsByDefaultAndReturnsTheConnectionOfARequest() {
 		try (OpenRequest request = new OpenRequest(getClass());
-				CachingInstance one = start(cluster.node(), List.of("atomix.cache.local.timeout=1100ms"))) {
+				CachingInstance one = start(cluster.node(), List.of())) {
 			request.entities.createNativeQuery("SELECT 1").getSingleResult();
 			LogicalConnection connection = request.entities.unwrap(SessionImplementor.class)
 				.getJdbcCoordinator()
 				.getLogicalConnection();
 			assertThat(connection.isPhysicallyConnected()).isTrue();
-			for (String key : List.of("tea", "milk")) {
-				assertThatExceptionOfType(UnknownOutcomeException.class).isThrownBy(() -> one.prices().evict(key));
-			}
+			one.prices().evict("tea");
+			assertThat(this.received).isEmpty();
 			assertThat(connection.isPhysicallyConnected()).isFalse();
 			assertThat(request.entities.createNativeQuery("SELECT 1").getSingleResult()).isEqualTo(1);
-			assertThat(output).containsOnlyOnce("atomix.cache.local.max-wait");
 		}
 	}
 

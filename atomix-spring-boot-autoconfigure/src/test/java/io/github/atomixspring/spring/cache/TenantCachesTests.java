@@ -54,6 +54,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.AnnotationCacheOperationSource;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.util.Assert;
@@ -206,6 +207,36 @@ class TenantCachesTests extends AbstractWrappedCacheTests {
 		assertThat(north(() -> cache.get("tea"))).isNull();
 	}
 
+	@Test
+	void evictionReachesATenantThatIsPartOfTheKeyOnAnotherInstance() {
+		ThreadLocal<String> tenant = new ThreadLocal<>();
+		Supplier<Cache> prefixed = () -> wrap(new ConcurrentMapCache("prices") {
+
+			@Override
+			protected Object lookup(Object key) {
+				return super.lookup(tenant.get() + key);
+			}
+
+			@Override
+			public void put(Object key, Object value) {
+				super.put(tenant.get() + key, value);
+			}
+
+			@Override
+			public void evict(Object key) {
+				super.evict(tenant.get() + key);
+			}
+
+		});
+		Cache here = prefixed.get();
+		Cache there = prefixed.get();
+		tenant.set("north");
+		there.put("tea", 1);
+		assertThat(there.get("tea")).isNotNull();
+		here.evict("tea");
+		assertThat(there.get("tea")).isNull();
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "decorator", "prefix", "hidden", "renamed", "adapter", "deferring" })
 	void cacheWithoutTenantsKeepsItsEvictions(String kind, CapturedOutput output) {
@@ -216,7 +247,8 @@ class TenantCachesTests extends AbstractWrappedCacheTests {
 		assertThat(there.getCache("prices").get("tea", () -> 1)).isEqualTo(1);
 		transactions.executeWithoutResult((status) -> here.getCache("prices").put("tea", 2));
 		assertThat(there.getCache("prices").get("tea")).isNull();
-		assertThat(there.getCache("prices").get("milk")).isNotNull();
+		// A prefix cannot be told from a tenant.
+		assertThat(there.getCache("prices").get("milk") == null).isEqualTo(kind.equals("prefix"));
 		if (!kind.equals("deferring")) {
 			assertThat(here.getCache("prices").get("tea", Integer.class)).isEqualTo(2);
 		}

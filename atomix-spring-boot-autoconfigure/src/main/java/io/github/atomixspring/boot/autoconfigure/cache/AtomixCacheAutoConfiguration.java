@@ -122,8 +122,13 @@ public final class AtomixCacheAutoConfiguration {
 		if (aspect.getCacheResolver() instanceof AtomixCacheResolver resolver && !properties.isBlockingFutures()) {
 			resolver.setBlockingFutures(false);
 		}
-		if (aspect.getCacheResolver() instanceof AtomixCacheResolver resolver
-				&& aspect.getErrorHandler().getClass() != SimpleCacheErrorHandler.class) {
+		if (aspect.getCacheResolver() instanceof AtomixCacheResolver resolver) {
+			reportFailures(aspect, resolver);
+		}
+	}
+
+	static void reportFailures(CacheAspectSupport aspect, AtomixCacheResolver resolver) {
+		if (aspect.getErrorHandler().getClass() != SimpleCacheErrorHandler.class) {
 			resolver.setReportFailures(true);
 			resolver.setErrorHandler(aspect.getErrorHandler());
 		}

@@ -50,13 +50,15 @@ public class AtomixCacheProperties {
 	private String prefix = "cache:";
 
 	/**
-	 * Time to live of entries. By default they never expire.
+	 * Time to live of entries. Defaults to one hour, or to no limit for a cache with
+	 * keep-on-rollback or keep-on-class-change.
 	 */
 	private @Nullable Duration timeToLive;
 
 	/**
-	 * Maximum heap that all caches together may use on each member. Beyond it, new keys
-	 * are not cached. Defaults to 10% of the heap, and on a client to 10% of 128 MB.
+	 * Maximum heap that all caches together may use on each member. Beyond it, the
+	 * largest cache loses its oldest entries. Defaults to 10% of the heap, and on a
+	 * client to 10% of 128 MB.
 	 */
 	private @Nullable DataSize maxSize;
 
@@ -250,10 +252,10 @@ public class AtomixCacheProperties {
 
 		/**
 		 * Time after which an eviction that the cluster has accepted returns normally,
-		 * even if an instance has not confirmed it. By default it waits for all
-		 * instances.
+		 * even if an instance has not confirmed it. An instance that is cut off can then
+		 * return the old value until its session timeout.
 		 */
-		private @Nullable Duration maxWait;
+		private @Nullable Duration maxWait = Duration.ofSeconds(1);
 
 		public boolean isEnabled() {
 			return this.enabled;
@@ -335,20 +337,16 @@ public class AtomixCacheProperties {
 		private @Nullable Duration loadTimeout;
 
 		/**
-		 * Whether puts take effect at once inside a transaction, and survive its
-		 * rollback. This also applies to a local cache.
-		 */
-		private boolean immediatePuts;
-
-		/**
 		 * Whether puts take effect at once, and a rollback removes neither puts nor
-		 * loads. This also applies to a local cache.
+		 * loads. This also applies to a local cache. A shared one then evicts nothing to
+		 * make room.
 		 */
 		private boolean keepOnRollback;
 
 		/**
 		 * Whether a stored value that lacks a property of its class is still a hit. Use
-		 * this for values that cannot be loaded again.
+		 * this for values that cannot be loaded again. The cache then evicts nothing to
+		 * make room.
 		 */
 		private boolean keepOnClassChange;
 
@@ -360,14 +358,6 @@ public class AtomixCacheProperties {
 		public static Cache valueOf(String text) {
 			Assert.isTrue(text.isEmpty(), () -> "'" + text + "' is not a group of properties");
 			return new Cache();
-		}
-
-		public boolean isImmediatePuts() {
-			return this.immediatePuts;
-		}
-
-		public void setImmediatePuts(boolean immediatePuts) {
-			this.immediatePuts = immediatePuts;
 		}
 
 		public boolean isKeepOnRollback() {

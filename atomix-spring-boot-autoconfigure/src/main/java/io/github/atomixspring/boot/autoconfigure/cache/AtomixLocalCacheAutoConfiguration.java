@@ -19,19 +19,22 @@ package io.github.atomixspring.boot.autoconfigure.cache;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.internal.boot.ConditionalOnSwitch;
+import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.cache.ReadScopes;
 import io.github.atomixspring.internal.spring.cache.wrapper.CoherentCacheManagerUnwrapper;
 import io.github.atomixspring.internal.spring.diagnostics.SettingNames;
 import io.github.atomixspring.internal.spring.node.BuildBindHandler;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
+import io.github.atomixspring.spring.cache.AtomixCacheResolver;
 import io.github.atomixspring.spring.cache.CoherentCacheManager;
 import io.github.atomixspring.spring.cache.CoherentCacheRouting;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -52,6 +55,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a {@link CoherentCacheManager}
@@ -65,11 +69,16 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBean({ Atomix.class, CacheManager.class })
 public final class AtomixLocalCacheAutoConfiguration {
 
-	private static final Log logger = LogFactory.getLog(AtomixLocalCacheAutoConfiguration.class);
-
 	private static final String ENABLED = "atomix.cache.local.enabled";
 
 	private static final String MANAGER = "atomixCoherentCacheManager";
+
+	private static final boolean SHARED_CACHES = ClassUtils.isPresent(
+			"org.springframework.cache.transaction.AbstractTransactionSupportingCacheManager",
+			AtomixLocalCacheAutoConfiguration.class.getClassLoader());
+
+	private static final Set<String> REMOTE_MANAGERS = Set.of("org.springframework.data.redis.cache.RedisCacheManager",
+			"org.redisson.spring.cache.RedissonSpringCacheManager");
 
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
@@ -78,27 +87,64 @@ public final class AtomixLocalCacheAutoConfiguration {
 	}
 
 	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static ReadScopes atomixCacheReadScopes() {
+		return new ReadScopes();
+	}
+
+	@Bean
+	SmartInitializingSingleton atomixCacheReadScopesStart(ReadScopes scopes, ObjectProvider<Atomix> node,
+			ConfigurableListableBeanFactory beanFactory) {
+		return () -> {
+			// A tracing library may hide the type of the auto-configured manager.
+			if (beanFactory.containsBean("atomixCacheManager") || beanFactory.getBeanProvider(CacheManager.class)
+				.stream()
+				.anyMatch((bean) -> bean instanceof CoherentCacheManager
+						|| (SHARED_CACHES && bean instanceof AtomixCacheManager))) {
+				node.stream().findFirst().map(Schedulers::of).ifPresent(scopes::start);
+			}
+		};
+	}
+
+	@Bean
 	SmartInitializingSingleton atomixCoherentCacheResolution(ObjectProvider<CacheAspectSupport> aspects,
 			ObjectProvider<CoherentCacheManager> managers, ConfigurableListableBeanFactory beanFactory) {
 		return () -> {
 			List<CoherentCacheManager> coherent = managers.stream().toList();
 			if (!coherent.isEmpty()) {
-				warnIfPrimaryIsWrapped(coherent, beanFactory);
+				refuseWrappedPrimary(coherent, beanFactory);
 				// If the application declares the wrappers itself, it may also have
 				// caches that are not wrapped.
 				aspects.forEach(
 						new CoherentCacheRouting(beanFactory, coherent, beanFactory.containsBean(MANAGER))::applyTo);
 			}
+			if (SHARED_CACHES) {
+				beanFactory.getBeanProvider(AtomixCacheManager.class)
+					.stream()
+					.findFirst()
+					.ifPresent((manager) -> aspects.forEach((aspect) -> route(aspect, manager, beanFactory)));
+			}
 		};
 	}
 
-	private static void warnIfPrimaryIsWrapped(List<CoherentCacheManager> wrappers,
+	private static void route(CacheAspectSupport aspect, AtomixCacheManager manager, BeanFactory beanFactory) {
+		if (aspect.getCacheResolver() instanceof AtomixCacheResolver configured) {
+			configured.applyTo(aspect, beanFactory);
+			return;
+		}
+		AtomixCacheResolver resolver = new AtomixCacheResolver(manager);
+		AtomixCacheAutoConfiguration.reportFailures(aspect, resolver);
+		resolver.applyTo(aspect, beanFactory);
+	}
+
+	private static void refuseWrappedPrimary(List<CoherentCacheManager> wrappers,
 			ConfigurableListableBeanFactory beanFactory) {
 		for (String name : beanFactory.getBeanNamesForType(CacheManager.class, false, false)) {
 			if (isPrimary(beanFactory, name) && beanFactory.containsSingleton(name)
 					&& wrappers.stream().anyMatch((wrapper) -> wrapper.getTarget() == beanFactory.getBean(name))) {
-				logger.warn("The cache manager '" + name + "' is @Primary, so code that injects a CacheManager "
-						+ "bypasses its CoherentCacheManager, and its evictions do not reach the other instances. "
+				throw new IllegalStateException("The cache manager '" + name
+						+ "' is @Primary, so code that injects a CacheManager "
+						+ "would bypass its CoherentCacheManager, and its evictions would not reach the other instances. "
 						+ "Move @Primary to the CoherentCacheManager");
 			}
 		}
@@ -139,6 +185,12 @@ public final class AtomixLocalCacheAutoConfiguration {
 								+ "3. If a wrapped manager is @Primary, move that annotation to its wrapper. "
 								+ "4. Inject the wrappers in your own code.");
 			}
+			if (REMOTE_MANAGERS.contains(target.getValue().getClass().getName())) {
+				throw new InvalidConfigurationPropertyValueException(ENABLED, true, "The cache manager '"
+						+ target.getKey()
+						+ "' keeps its values in Redis, and each new instance would empty them. Remove the property, "
+						+ "since all instances see the evictions from Redis anyway, or set 'spring.cache.type=caffeine'.");
+			}
 			AtomixCacheProperties.Local local = properties.getLocal();
 			if (local.getTimeout().toMillis() <= 0) {
 				throw new InvalidConfigurationPropertyValueException("atomix.cache.local.timeout", local.getTimeout(),
@@ -146,12 +198,11 @@ public final class AtomixLocalCacheAutoConfiguration {
 			}
 			if (local.getMaxWait() != null && local.getMaxWait().toMillis() <= 0) {
 				throw new InvalidConfigurationPropertyValueException("atomix.cache.local.max-wait", local.getMaxWait(),
-						"It must be at least 1ms. Use a value such as 250ms, or remove it to wait for all instances.");
+						"It must be at least 1ms. Use a value such as 250ms, or remove it to wait for one second.");
 			}
 			CoherentCacheManager manager = new CoherentCacheManager(atomix, target.getValue(), local.getTopic(),
 					local.getTimeout());
 			manager.setMaxWait(local.getMaxWait());
-			manager.setImmediatePuts(properties.cachesWith(AtomixCacheProperties.Cache::isImmediatePuts));
 			manager.setKeepOnRollback(properties.cachesWith(AtomixCacheProperties.Cache::isKeepOnRollback));
 			manager.setBlockingFutures(properties.isBlockingFutures());
 			// Only an explicit timeout applies. The default for shared caches would fail

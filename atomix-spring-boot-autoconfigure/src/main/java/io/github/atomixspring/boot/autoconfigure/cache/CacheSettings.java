@@ -44,7 +44,6 @@ record CacheSettings(AtomixCacheProperties properties, @Nullable ClassLoader cla
 
 	void applyTo(AtomixCacheManager.Builder builder) {
 		builder.prefix(this.properties.getPrefix()).failFast(this.properties.isFailFast()).defaults(defaults());
-		builder.immediatePuts(this.properties.cachesWith(AtomixCacheProperties.Cache::isImmediatePuts));
 		builder.keepOnRollback(this.properties.cachesWith(AtomixCacheProperties.Cache::isKeepOnRollback));
 		builder.keepOnClassChange(this.properties.cachesWith(AtomixCacheProperties.Cache::isKeepOnClassChange));
 		builder.allowIncompleteEntities(this.properties.isAllowIncompleteEntities());

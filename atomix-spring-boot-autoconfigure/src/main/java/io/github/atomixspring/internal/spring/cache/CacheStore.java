@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.spring.cache.PendingChanges.Limits;
@@ -50,6 +51,13 @@ public interface CacheStore<K, E> {
 	 * Returns the entry for a value, or null if it cannot be stored, which is reported.
 	 */
 	@Nullable E encode(@Nullable Object value);
+
+	/**
+	 * Like {@link #encode}, but throws if the value would be lost.
+	 */
+	default @Nullable E encodeForPut(@Nullable Object value) {
+		return encode(value);
+	}
 
 	/**
 	 * Returns the value of an entry, or null if it has none that can be read.
@@ -133,23 +141,34 @@ public interface CacheStore<K, E> {
 	/**
 	 * Claims a key for a load that lets nobody wait.
 	 * @param seen what the lookup has found instead of a value
+	 * @param began the beginning of the caller's {@link ReadScopes scope}, if it has one
 	 * @return the claim, or null if the value is not to be stored
 	 */
-	CompletableFuture<@Nullable Claim<E>> claim(K key, @Nullable E seen);
+	CompletableFuture<@Nullable Claim<E>> claim(K key, @Nullable E seen, @Nullable Long began);
 
 	/**
 	 * Claims a key after the loads of other instances.
 	 * @param timeout how long to wait for them
 	 * @param outdated whether a load of this instance has ended since the lookup
+	 * @param began the beginning of the caller's {@link ReadScopes scope}, if it has one
 	 * @return the claim, or null if the value is not to be stored
 	 */
-	CompletableFuture<@Nullable Claim<E>> claimExclusively(K key, Duration timeout, boolean outdated);
+	CompletableFuture<@Nullable Claim<E>> claimExclusively(K key, Duration timeout, boolean outdated,
+			@Nullable Long began);
 
 	/**
 	 * Replaces the value for all instances.
 	 * @param entry the entry, or null to only remove the old one
 	 */
 	void put(K key, @Nullable E entry, Caller caller);
+
+	/**
+	 * Stores a value at once unless there is one, and throws if it can do neither.
+	 * @param onStored takes the entry, and what tells at a commit whether it is still
+	 * there
+	 * @return the present value, or null if the new one is stored
+	 */
+	@Nullable ValueWrapper putIfAbsent(K key, @Nullable Object value, BiConsumer<E, PendingPut<E>> onStored);
 
 	/**
 	 * Removes the value, and holds its place for a transaction.
@@ -222,6 +241,14 @@ public interface CacheStore<K, E> {
 		}
 
 		/**
+		 * Returns whether the key has changed since the caller's scope began, so that its
+		 * load must be neither stored nor shared.
+		 */
+		default boolean isOutdated() {
+			return false;
+		}
+
+		/**
 		 * Returns the value that somebody else has loaded meanwhile, if any.
 		 */
 		default @Nullable ValueWrapper present() {
@@ -260,17 +287,23 @@ public interface CacheStore<K, E> {
 	 * @param strict whether the change fails if the cluster is unavailable
 	 * @param since the stamp of a local cache when the annotated method was called
 	 * @param manual whether it is the code of the application, and not an annotation
+	 * @param began since when its value may have been read, by the clock of the node, or
+	 * null if that does not matter
 	 */
-	record Caller(boolean direct, boolean strict, long since, boolean manual) {
+	record Caller(boolean direct, boolean strict, long since, boolean manual, @Nullable Long began) {
 
 		/** A direct call that succeeds in an outage. */
-		public static final Caller LENIENT = new Caller(true, false, 0, true);
+		public static final Caller LENIENT = new Caller(true, false, 0, true, null);
 
 		/** A direct call that fails in an outage. */
-		public static final Caller STRICT = new Caller(true, true, 0, true);
+		public static final Caller STRICT = new Caller(true, true, 0, true, null);
 
 		/** An annotation that does not use the resolver of this library. */
-		public static final Caller UNRESOLVED = new Caller(true, false, 0, false);
+		public static final Caller UNRESOLVED = new Caller(true, false, 0, false, null);
+
+		public Caller from(@Nullable Long moment) {
+			return (moment != null) ? new Caller(this.direct, this.strict, this.since, this.manual, moment) : this;
+		}
 
 	}
 

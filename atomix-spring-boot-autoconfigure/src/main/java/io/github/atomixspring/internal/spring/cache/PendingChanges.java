@@ -58,6 +58,8 @@ public final class PendingChanges<K, E> {
 	/** A thousand loaded values are kept however large they are. */
 	private static final int MAX_ENTRY_WEIGHT = MAX_LOADED_WEIGHT / 1000 - KEY_WEIGHT;
 
+	private final long id;
+
 	private final Limits<E> limits;
 
 	private final Map<K, Change<E>> changes = new LinkedHashMap<>();
@@ -74,9 +76,6 @@ public final class PendingChanges<K, E> {
 	/** The keys of immediate puts after a clear, which the repeated clear spares. */
 	private final Set<K> retainedKeys = new HashSet<>();
 
-	/** The keys of immediate puts that a commit makes outdated. */
-	private final Set<K> provisional = new HashSet<>();
-
 	/** The weight of the values that it has loaded for itself. */
 	private final AtomicLong weight = new AtomicLong();
 
@@ -88,8 +87,17 @@ public final class PendingChanges<K, E> {
 	/** Whether it has loaded too many keys to remember them. */
 	private boolean loadedMore;
 
-	public PendingChanges(Limits<E> limits) {
+	public PendingChanges(long id, Limits<E> limits) {
+		this.id = id;
 		this.limits = limits;
+	}
+
+	/**
+	 * Returns what tells this transaction from all others in the cluster, and is not
+	 * zero.
+	 */
+	public long id() {
+		return this.id;
 	}
 
 	public boolean hasChanges() {
@@ -169,18 +177,6 @@ public final class PendingChanges<K, E> {
 		}
 	}
 
-	public void evictAtCommit(K key) {
-		this.provisional.add(key);
-	}
-
-	public void keepAtCommit(K key) {
-		this.provisional.remove(key);
-	}
-
-	public void prepareCommit() {
-		this.provisional.forEach(this::evict);
-	}
-
 	/**
 	 * Begins a load that only this transaction sees.
 	 * @return the new change of the key, or null if there is no room for the value
@@ -195,10 +191,9 @@ public final class PendingChanges<K, E> {
 
 	/**
 	 * Notes a load that everybody sees.
-	 * @param mayClear whether a rollback may clear the cache if there are too many
 	 */
-	public void addLoaded(K key, boolean mayClear) {
-		if (mayClear && this.loaded.size() >= MAX_KEYS) {
+	public void addLoaded(K key) {
+		if (this.loaded.size() >= MAX_KEYS) {
 			this.loadedMore = true;
 		}
 		else {

@@ -36,6 +36,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.actuate.AtomixEndpointAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
+import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.spring.actuate.AtomixEndpoint;
 import io.github.atomixspring.spring.cache.AtomixCache;
 import io.github.atomixspring.spring.limit.NameBudget;
@@ -65,6 +66,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.http.ResponseEntity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests that a hit returns what the method has returned, and that what cannot be cached
@@ -136,7 +138,8 @@ class UncacheableResultsTests {
 			account.password = "secret";
 			bank.save(1, account);
 			assertThat(bank.account(1, account)).containsSame(account);
-			assertThat(context.getBean(CacheManager.class).getCache("accounts").putIfAbsent(1, account)).isNull();
+			assertThatExceptionOfType(CodecException.class)
+				.isThrownBy(() -> context.getBean(CacheManager.class).getCache("accounts").putIfAbsent(1, account));
 			assertThat(bank.account(1, null)).isEmpty();
 			assertReported(context, output, "Cache 'accounts' cannot store", "'password'");
 		});
@@ -238,15 +241,10 @@ class UncacheableResultsTests {
 	}
 
 	@Test
-	void fullCacheIsReportedUntilItIsCleared(CapturedOutput output) {
+	void valueForWhichNoRoomCanBeMadeIsReported(CapturedOutput output) {
 		this.contextRunner.withPropertyValues("atomix.cache.max-size=10KB").run((context) -> {
-			for (int key = 0; key < 10; key++) {
-				context.getBean(Bank.class).names(key, Set.of("x".repeat(2_000)));
-			}
+			context.getBean(Bank.class).names(1, Set.of("x".repeat(20_000)));
 			assertReported(context, output, "Cache 'names' is full", "atomix.cache.max-size");
-			context.getBean(CacheManager.class).getCache("names").clear();
-			assertThat(context.getBean(AtomixEndpoint.class).cluster().problems())
-				.noneMatch((problem) -> problem.contains("is full"));
 		});
 	}
 

@@ -34,6 +34,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import io.github.atomixspring.codec.Codecs;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
@@ -93,7 +94,7 @@ public record SimpleType(char tag, Class<?> type, Function<String, Object> parse
 	}
 
 	byte[] encode(Object value) {
-		return value.toString().getBytes(StandardCharsets.UTF_8);
+		return Codecs.strings().encode(value.toString());
 	}
 
 	Object decode(byte[] text) {

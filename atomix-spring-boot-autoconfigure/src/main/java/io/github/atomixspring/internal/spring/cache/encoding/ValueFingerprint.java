@@ -24,7 +24,6 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -42,6 +41,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.internal.digest.Sha256;
 import io.github.atomixspring.internal.spring.cache.CacheLogs;
+import io.github.atomixspring.internal.text.Texts;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -198,7 +198,7 @@ public final class ValueFingerprint {
 	}
 
 	private static void update(MessageDigest digest, String text) {
-		byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+		byte[] bytes = Texts.distinctBytes(text);
 		digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
 		digest.update(bytes);
 	}

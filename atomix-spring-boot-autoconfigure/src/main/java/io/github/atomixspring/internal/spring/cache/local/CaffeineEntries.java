@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.spring.cache.local;
 
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +39,8 @@ class CaffeineEntries extends LocalEntries {
 
 	private final com.github.benmanes.caffeine.cache.Cache<Object, Object> caffeine;
 
-	CaffeineEntries(Cache target, com.github.benmanes.caffeine.cache.Cache<Object, Object> caffeine) {
-		super(target);
+	CaffeineEntries(Cache target, KeyStamps stamps, com.github.benmanes.caffeine.cache.Cache<Object, Object> caffeine) {
+		super(target, stamps);
 		this.caffeine = caffeine;
 	}
 
@@ -47,14 +48,17 @@ class CaffeineEntries extends LocalEntries {
 	 * Returns the entries of a cache.
 	 * @param original the cache, which need not be one of Caffeine
 	 * @param target what takes the calls for that cache
+	 * @param since returns the stamp from which a load of this thread dates
 	 * @param onLoad is told of each key that a loader adds
 	 */
-	static LocalEntries of(Cache original, Cache target, Consumer<Object> onLoad) {
+	static LocalEntries of(Cache original, Cache target, KeyStamps stamps, LongSupplier since,
+			Consumer<Object> onLoad) {
 		if (!(original instanceof CaffeineCache cache)) {
-			return new LocalEntries(target);
+			return new LocalEntries(target, stamps);
 		}
 		return (cache.getNativeCache() instanceof LoadingCache<Object, Object> loading)
-				? new LoadingEntries(target, loading, onLoad) : new CaffeineEntries(target, cache.getNativeCache());
+				? new LoadingEntries(target, stamps, loading, since, onLoad)
+				: new CaffeineEntries(target, stamps, cache.getNativeCache());
 	}
 
 	@Override

@@ -148,7 +148,7 @@ final class CustomCache implements Cache {
 
 	void write(PendingChanges<Object, ValueWrapper> transaction, Object key, @Nullable Object value) {
 		hold(transaction, key, true);
-		transaction.addLoaded(new Stored(current(), key, value), true);
+		transaction.addLoaded(new Stored(current(), key, value));
 		current().put(key, value);
 	}
 
@@ -341,6 +341,16 @@ final class CustomCache implements Cache {
 			NativeCaches.entries(this.nativeCache).clear();
 		}
 		return present;
+	}
+
+	/**
+	 * Removes the entries of all tenants, since an eviction of another instance does not
+	 * say whose key it means.
+	 */
+	void clearIfKeysChange() {
+		if (this.changesKeys) {
+			NativeCaches.entries(this.nativeCache).clear();
+		}
 	}
 
 	/**

@@ -25,16 +25,20 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.bridge.BoundedPublisher;
+import io.github.atomixspring.internal.bridge.Testator;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.RegistrationSlot;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.cache.CacheFutures;
 import io.github.atomixspring.internal.spring.cache.CacheLogs;
 import io.github.atomixspring.internal.spring.cache.encoding.ValueFingerprint;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities;
@@ -70,7 +74,13 @@ public final class Evictions {
 
 	private static final Duration START_TIMEOUT = Duration.ofSeconds(3);
 
-	private static final Duration LONG_WAIT = Duration.ofSeconds(1);
+	private static final Duration WILL_RETRY_DELAY = Duration.ofSeconds(1);
+
+	/** Names share the times of their evictions, which only matter for a new cache. */
+	private static final int NAME_SLOTS = 257;
+
+	/** Is the name of no cache. */
+	private static final String NO_CACHE = "";
 
 	private final Scheduler scheduler;
 
@@ -97,11 +107,18 @@ public final class Evictions {
 
 	private final LongAdder failures = new LongAdder();
 
-	private final AtomicBoolean warnedOfLongWait = new AtomicBoolean();
+	private final long origin;
+
+	/** When each name was last evicted from, even if this instance has no such cache. */
+	private final AtomicLongArray lastEvictions = new AtomicLongArray(NAME_SLOTS);
+
+	private final PauseGuard pauses;
+
+	private final RegistrationSlot willRetry = new RegistrationSlot();
 
 	private final AtomicBoolean warnedOfChangedKeys = new AtomicBoolean();
 
-	private volatile @Nullable Duration maxWait;
+	private volatile @Nullable Duration maxWait = Duration.ofSeconds(1);
 
 	private volatile @Nullable CacheErrorHandler errorHandler;
 
@@ -117,6 +134,35 @@ public final class Evictions {
 		this.sender = this.scheduler.randomUuid();
 		this.topic = atomix.topic(topic, Eviction.class);
 		this.timeout = timeout;
+		this.origin = this.scheduler.nanoTime();
+		this.pauses = new PauseGuard(this.scheduler,
+				(id) -> CacheFutures.attempt(() -> this.topic.async().publish(Eviction.of(id, NO_CACHE, null))));
+	}
+
+	/**
+	 * Returns a time of the node's clock in the terms of {@link KeyStamps}.
+	 */
+	long stampOf(long nanoTime) {
+		return nanoTime - this.origin;
+	}
+
+	/**
+	 * Returns the stamps for a cache that is first used now, perhaps by a transaction
+	 * that is older than its last eviction.
+	 */
+	KeyStamps newStamps(String name, String ownName) {
+		long last = Stream.of(ALL_CACHES, name, ownName)
+			.mapToLong((each) -> this.lastEvictions.get(slot(each)))
+			.reduce(0, Math::max);
+		return new KeyStamps(() -> stampOf(this.scheduler.nanoTime()), last);
+	}
+
+	private void note(String name) {
+		this.lastEvictions.accumulateAndGet(slot(name), stampOf(this.scheduler.nanoTime()) + 1, Math::max);
+	}
+
+	private static int slot(String name) {
+		return Math.floorMod(name.hashCode(), NAME_SLOTS);
 	}
 
 	public void add(Receiver cache) {
@@ -137,7 +183,8 @@ public final class Evictions {
 		if (!this.warnedOfChangedKeys.getAndSet(true)) {
 			logger.warn("Cache '" + cache + "' is a " + type.getName() + ", which does not seem to pass its keys "
 					+ "unchanged to the cache that getNativeCache() returns. If its entries depend on the caller's "
-					+ "tenant, evictions do not reach them on the other instances. " + FORMS_FOR_TENANTS
+					+ "tenant, each eviction clears that native cache on the other instances, or misses them if it is "
+					+ "neither a Caffeine cache nor a ConcurrentHashMap. " + FORMS_FOR_TENANTS
 					+ ". This is logged once");
 		}
 	}
@@ -151,17 +198,45 @@ public final class Evictions {
 				"Listener of the evictions in '" + this.topic.name() + "'",
 				() -> this.topic.async().subscribeLeased(new Listener()).thenApply(Registration.class::cast));
 		this.registration = retrying;
+		this.pauses.start();
 		retrying.open();
 		this.sessionListener.set(this.session.addListener((id, state) -> warnIfBypassed(state)));
 		List.copyOf(this.cachesToClear).forEach(this::clearEverywhere);
 		// The start waits briefly for the subscription, so that even the first calls are
 		// cached.
 		CompletableFuture<Void> subscribed = retrying.registered()
-			.thenAccept((leased) -> this.subscription = (LeasedSubscription) leased);
+			.thenAccept((leased) -> this.subscription = (LeasedSubscription) leased)
+			.thenCompose((current) -> leaveWill());
 		Waits.join(this.scheduler.orTimeout(subscribed.copy(), START_TIMEOUT.toNanos()).exceptionally((late) -> {
 			logger.info("Local caches are bypassed until this instance is connected to its cluster");
 			return null;
 		}));
+	}
+
+	/**
+	 * Has the cluster tell the others if this instance dies, since that may happen
+	 * between a commit and its evictions. Each new session needs that again.
+	 */
+	private synchronized CompletableFuture<Void> leaveWill() {
+		if (!isRunning()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return setWill(new Eviction(this.sender, ALL_CACHES, null, null, null, true)).thenAccept((left) -> {
+			if (!left) {
+				this.willRetry.set(DelayedTasks.schedule(this.scheduler, WILL_RETRY_DELAY, this::leaveWill));
+			}
+		});
+	}
+
+	@SuppressWarnings("unchecked")
+	private CompletableFuture<Boolean> setWill(@Nullable Eviction will) {
+		if (!(this.topic instanceof Testator)) {
+			return CompletableFuture.completedFuture(true);
+		}
+		return CacheFutures.attempt(() -> ((Testator<Eviction>) this.topic).leaveWill(will)).exceptionally((ex) -> {
+			logger.debug("The cluster has not learned whether the end of this instance clears the local caches", ex);
+			return false;
+		});
 	}
 
 	private void warnIfBypassed(SessionState state) {
@@ -174,17 +249,37 @@ public final class Evictions {
 	public void stop() {
 		this.sessionListener.cancel();
 		RetryingRegistration<Registration> retrying = this.registration;
-		this.registration = null;
+		CompletableFuture<Boolean> withdrawn = CompletableFuture.completedFuture(false);
+		synchronized (this) {
+			// The will stays if an eviction has yet to reach the others.
+			if (isSubscribed() && this.failing.isEmpty()) {
+				withdrawn = setWill(null);
+			}
+			this.registration = null;
+		}
+		this.willRetry.cancel();
+		this.pauses.stop();
 		if (retrying != null) {
 			retrying.close();
 		}
+		Waits.atMost(START_TIMEOUT, withdrawn);
 	}
 
 	public boolean isRunning() {
 		return this.registration != null;
 	}
 
+	/**
+	 * Returns whether the caches may answer.
+	 */
 	public boolean isCurrent() {
+		return isSubscribed() && (this.maxWait == null || this.pauses.isCaughtUp());
+	}
+
+	/**
+	 * Returns whether all evictions of the others have arrived or are on their way.
+	 */
+	public boolean isSubscribed() {
 		LeasedSubscription leased = this.subscription;
 		return leased != null && leased.isCurrent();
 	}
@@ -200,9 +295,10 @@ public final class Evictions {
 	 */
 	public boolean send(String cache, String ownName, @Nullable List<Key> keys, boolean strict) {
 		boolean done = false;
+		note(cache);
 		try {
 			// Only the first eviction of an outage waits for the cluster.
-			done = (strict || isCurrent() || !this.failing.contains(cache))
+			done = (strict || isSubscribed() || !this.failing.contains(cache))
 					&& publish(Eviction.of(this.sender, cache, keys).from(ownName), strict);
 			return done;
 		}
@@ -231,7 +327,7 @@ public final class Evictions {
 			logger.debug("An eviction from cache '" + eviction.cache() + "' has failed", ex);
 			return false;
 		}
-		if (strict || isCurrent()) {
+		if (strict || isSubscribed()) {
 			throw new UnknownOutcomeException("evict",
 					"Not all instances have confirmed an eviction from cache '" + eviction.cache() + "' within "
 							+ this.timeout.toMillis()
@@ -247,14 +343,9 @@ public final class Evictions {
 			return this.topic.publishAndAwait(eviction, this.timeout);
 		}
 		Duration limit = this.maxWait;
-		long began = this.scheduler.nanoTime();
 		try {
-			boolean done = ((BoundedPublisher<Eviction>) this.topic).publishAndAwait(eviction, this.timeout, limit,
+			return ((BoundedPublisher<Eviction>) this.topic).publishAndAwait(eviction, this.timeout, limit,
 					LockedEntities::releaseConnections);
-			if (limit == null && (done || isCurrent())) {
-				warnIfLong(eviction.cache(), Duration.ofNanos(this.scheduler.nanoTime() - began));
-			}
-			return done;
 		}
 		catch (LimitExceededException ex) {
 			if (limit == null) {
@@ -263,16 +354,6 @@ public final class Evictions {
 			// The topic is full of evictions that a dead instance has not confirmed.
 			this.topic.publish(eviction);
 			return true;
-		}
-	}
-
-	private void warnIfLong(String cache, Duration waited) {
-		if (waited.compareTo(LONG_WAIT) > 0 && !this.warnedOfLongWait.getAndSet(true)) {
-			logger.warn("An eviction from cache '" + cache + "' has waited " + waited.toMillis()
-					+ " ms for the other instances, as it does after one of them has crashed. A transaction keeps its "
-					+ "database connection meanwhile, which can empty the pool. To limit the wait, set "
-					+ "'atomix.cache.local.max-wait', for example to 250ms, or call setMaxWait on your own "
-					+ "CoherentCacheManager. This is logged once");
 		}
 	}
 
@@ -330,9 +411,10 @@ public final class Evictions {
 	 * @param keys the keys, or null if {@code key} is sufficient
 	 * @param ownName the name that the cache gives itself if that differs, such as one
 	 * with a tenant. Earlier releases neither send nor read it
+	 * @param died true if this is the will of a dead instance, and otherwise null
 	 */
 	public record Eviction(UUID sender, String cache, byte @Nullable [] key, @Nullable List<Key> keys,
-			@Nullable String ownName) {
+			@Nullable String ownName, @Nullable Boolean died) {
 
 		/**
 		 * With more bytes of keys than this, the whole cache is cleared.
@@ -346,17 +428,18 @@ public final class Evictions {
 
 		static Eviction of(UUID sender, String cache, @Nullable List<Key> keys) {
 			if (keys == null || keys.stream().mapToLong((key) -> key.bytes().length + KEY_OVERHEAD).sum() > MAX_BYTES) {
-				return new Eviction(sender, cache, null, null, null);
+				return new Eviction(sender, cache, null, null, null, null);
 			}
 			if (keys.size() != 1) {
-				return new Eviction(sender, cache, null, keys, null);
+				return new Eviction(sender, cache, null, keys, null, null);
 			}
 			Key only = keys.get(0);
-			return new Eviction(sender, cache, only.bytes(), (only.fingerprint() != null) ? keys : null, null);
+			return new Eviction(sender, cache, only.bytes(), (only.fingerprint() != null) ? keys : null, null, null);
 		}
 
 		Eviction from(String name) {
-			return name.equals(this.cache) ? this : new Eviction(this.sender, this.cache, this.key, this.keys, name);
+			return name.equals(this.cache) ? this
+					: new Eviction(this.sender, this.cache, this.key, this.keys, name, null);
 		}
 
 		@Nullable List<Key> evictedKeys() {
@@ -393,17 +476,30 @@ public final class Evictions {
 		 */
 		void received(@Nullable List<Key> keys);
 
+		/**
+		 * Drops what the lost evictions of a dead instance may have left.
+		 */
+		void peerDied();
+
 	}
 
 	private final class Listener implements TopicListener<Eviction> {
 
 		@Override
 		public void onMessage(Eviction eviction) {
-			if (Evictions.this.sender.equals(eviction.sender())) {
+			if (Evictions.this.sender.equals(eviction.sender()) && eviction.died() == null) {
 				return;
 			}
-			if (ALL_CACHES.equals(eviction.cache())) {
-				clearAll();
+			note(eviction.cache());
+			if (NO_CACHE.equals(eviction.cache())) {
+				Evictions.this.pauses.received(eviction.sender());
+			}
+			else if (eviction.died() != null) {
+				logger.debug("Local caches are cleared, since an instance has died, and may have lost evictions");
+				all().forEach(Receiver::peerDied);
+			}
+			else if (ALL_CACHES.equals(eviction.cache())) {
+				all().forEach((cache) -> cache.received(null));
 			}
 			else {
 				receivers(eviction.cache(), eviction.ownName())
@@ -426,20 +522,18 @@ public final class Evictions {
 			return Evictions.this.caches.getOrDefault(name, Set.of());
 		}
 
-		private void clearAll() {
-			Evictions.this.caches.values()
-				.stream()
-				.flatMap(Set::stream)
-				.distinct()
-				.forEach((cache) -> cache.received(null));
+		private Stream<Receiver> all() {
+			return Evictions.this.caches.values().stream().flatMap(Set::stream).distinct();
 		}
 
 		@Override
 		public void onResync() {
 			if (Evictions.this.subscription != null) {
 				logger.info("Local caches are cleared, since this instance may have missed evictions");
+				leaveWill();
 			}
-			clearAll();
+			note(ALL_CACHES);
+			all().forEach((cache) -> cache.received(null));
 		}
 
 	}

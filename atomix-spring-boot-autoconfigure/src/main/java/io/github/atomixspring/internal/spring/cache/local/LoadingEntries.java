@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.github.atomixspring.internal.runtime.Waits;
@@ -42,14 +43,18 @@ final class LoadingEntries extends CaffeineEntries {
 
 	private final LoadingCache<Object, Object> caffeine;
 
+	private final LongSupplier since;
+
 	private final Consumer<Object> onLoad;
 
 	private final Map<Object, Load> running = new ConcurrentHashMap<>();
 
 	private final AtomicLong privateLoads = new AtomicLong();
 
-	LoadingEntries(Cache target, LoadingCache<Object, Object> caffeine, Consumer<Object> onLoad) {
-		super(target, caffeine);
+	LoadingEntries(Cache target, KeyStamps stamps, LoadingCache<Object, Object> caffeine, LongSupplier since,
+			Consumer<Object> onLoad) {
+		super(target, stamps, caffeine);
+		this.since = since;
 		this.target = target;
 		this.caffeine = caffeine;
 		this.onLoad = onLoad;
@@ -118,7 +123,7 @@ final class LoadingEntries extends CaffeineEntries {
 		readLock().lock();
 		try {
 			return this.running.computeIfAbsent(key,
-					(absent) -> new Load(stamp(), Thread.currentThread(), new CompletableFuture<>()));
+					(absent) -> new Load(this.since.getAsLong(), Thread.currentThread(), new CompletableFuture<>()));
 		}
 		finally {
 			readLock().unlock();

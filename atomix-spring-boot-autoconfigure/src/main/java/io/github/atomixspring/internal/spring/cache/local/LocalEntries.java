@@ -20,15 +20,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.spring.Mutex;
+import io.github.atomixspring.internal.spring.cache.PendingChanges;
 import io.github.atomixspring.internal.spring.cache.encoding.ValueFingerprint;
 import org.jspecify.annotations.Nullable;
 
@@ -41,20 +42,15 @@ import org.springframework.cache.Cache.ValueWrapper;
  */
 class LocalEntries {
 
-	/**
-	 * Keys share the stamps of their evictions, which costs a miss now and then.
-	 */
-	private static final int SLOTS = 1021;
-
 	private static final int MAX_PENDING_VALUES = 10_000;
 
 	private final Cache target;
 
+	private final KeyStamps stamps;
+
+	private final Mutex races = new Mutex();
+
 	private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
-
-	private final AtomicLongArray evicted = new AtomicLongArray(SLOTS);
-
-	private final AtomicReferenceArray<@Nullable LastPut> lastPuts = new AtomicReferenceArray<>(SLOTS);
 
 	/**
 	 * By key and not by slot, or the puts of a large transaction would cancel each other.
@@ -66,19 +62,9 @@ class LocalEntries {
 	 */
 	private final List<BooleanSupplier> postponed = new ArrayList<>();
 
-	/**
-	 * The transaction that has made all changes since {@link #lastOwnerSince}, if any.
-	 */
-	private @Nullable Object lastOwner;
-
-	private long lastOwnerSince;
-
-	private volatile long cleared;
-
-	private volatile long stamp;
-
-	LocalEntries(Cache target) {
+	LocalEntries(Cache target, KeyStamps stamps) {
 		this.target = target;
+		this.stamps = stamps;
 	}
 
 	/**
@@ -144,7 +130,7 @@ class LocalEntries {
 	}
 
 	final long stamp() {
-		return this.stamp;
+		return this.stamps.current();
 	}
 
 	final boolean isUnchanged(Object key, long since) {
@@ -152,9 +138,7 @@ class LocalEntries {
 	}
 
 	private boolean isUnchanged(Object key, long since, @Nullable UUID fingerprint) {
-		LastPut put = this.lastPuts.get(slot(key));
-		return (put == null || put.stamp() <= since || put.fingerprint().equals(fingerprint)) && this.cleared <= since
-				&& this.evicted.get(slot(key)) <= since;
+		return this.stamps.isUnchanged(key, since, fingerprint, 0);
 	}
 
 	/**
@@ -180,6 +164,43 @@ class LocalEntries {
 	}
 
 	/**
+	 * Stores a value unless there is one, and keeps older loads out.
+	 * @param present finds the value that the key has
+	 * @return that value, or null if the new one is stored
+	 */
+	final @Nullable ValueWrapper storeIfAbsent(Object key, @Nullable Object value,
+			Supplier<@Nullable ValueWrapper> present) {
+		Supplier<@Nullable ValueWrapper> attempt = () -> {
+			ValueWrapper found = present.get();
+			if (found == null) {
+				evict(key);
+				store(key, value, stamp(), null);
+			}
+			return found;
+		};
+		// A cache that changes keys must not be changed under the lock of the evictions.
+		return this.races.get(() -> hasChangedKeys() ? attempt.get() : exclusively(attempt));
+	}
+
+	/**
+	 * Returns whether a key still has a value, and if so keeps older loads out.
+	 */
+	final boolean keepIfPresent(Object key, ValueWrapper value, PendingChanges<?, ?> owner) {
+		return exclusively(() -> {
+			ValueWrapper held = peek(key);
+			this.stamps.evict(key, id(owner));
+			return held != null && Objects.equals(held.get(), value.get());
+		});
+	}
+
+	/**
+	 * Removes the values that the target had before it was wrapped.
+	 */
+	final void reset() {
+		exclusively(() -> removeOrPostpone(this.target::invalidate));
+	}
+
+	/**
 	 * Evicts a key for a value that is going to replace it.
 	 * @param since the stamp of that value
 	 * @return its new stamp, for which this eviction does not count
@@ -188,7 +209,7 @@ class LocalEntries {
 		return exclusively(() -> {
 			boolean unchanged = isUnchanged(key, since);
 			evict(key);
-			return unchanged ? this.stamp : since;
+			return unchanged ? stamp() : since;
 		});
 	}
 
@@ -197,10 +218,9 @@ class LocalEntries {
 	 * changed it.
 	 * @param since the stamp from before the value was made
 	 */
-	final void reserve(Object key, long since, @Nullable UUID fingerprint, Object owner) {
+	final void reserve(Object key, long since, @Nullable UUID fingerprint, PendingChanges<?, ?> owner) {
 		exclusively(() -> {
-			boolean unchanged = (this.lastOwner == owner && this.lastOwnerSince <= since)
-					|| isUnchanged(key, since, fingerprint);
+			boolean unchanged = this.stamps.isUnchanged(key, since, fingerprint, id(owner));
 			if (fingerprint != null) {
 				evictUnlessEqual(key, fingerprint, owner);
 			}
@@ -214,23 +234,23 @@ class LocalEntries {
 		});
 	}
 
-	final boolean storeReserved(Object key, @Nullable Object value, Object owner) {
-		return ifReserved(key, owner, () -> store(key, value, this.stamp, null));
+	final boolean storeReserved(Object key, @Nullable Object value, PendingChanges<?, ?> owner) {
+		return ifReserved(key, owner, () -> store(key, value, stamp(), null));
 	}
 
 	/**
 	 * Leaves the value of a transaction in its place, and keeps older loads out.
 	 */
-	final boolean keepReserved(Object key, Object owner) {
-		return ifReserved(key, owner, () -> this.evicted.set(slot(key), nextStamp(owner)));
+	final boolean keepReserved(Object key, PendingChanges<?, ?> owner) {
+		return ifReserved(key, owner, () -> this.stamps.evict(key, id(owner)));
 	}
 
-	final boolean isReserved(Object key, Object owner) {
+	final boolean isReserved(Object key, PendingChanges<?, ?> owner) {
 		return ifReserved(key, owner, () -> {
 		});
 	}
 
-	private boolean ifReserved(Object key, Object owner, Runnable action) {
+	private boolean ifReserved(Object key, PendingChanges<?, ?> owner, Runnable action) {
 		return exclusively(() -> {
 			Reserved place = this.reserved.get(key);
 			boolean held = place != null && place.owner() == owner;
@@ -241,11 +261,8 @@ class LocalEntries {
 		});
 	}
 
-	final void release(Object owner) {
-		exclusively(() -> {
-			this.lastOwner = (this.lastOwner != owner) ? this.lastOwner : null;
-			return this.reserved.values().removeIf((place) -> place.owner() == owner);
-		});
+	final void release(PendingChanges<?, ?> owner) {
+		exclusively(() -> this.reserved.values().removeIf((place) -> place.owner() == owner));
 	}
 
 	final boolean evict(@Nullable Object key) {
@@ -258,27 +275,27 @@ class LocalEntries {
 	 * @param owner the transaction that evicts, which keeps its pending puts
 	 * @return whether something was there
 	 */
-	final boolean evict(@Nullable Object key, @Nullable Object owner) {
+	final boolean evict(@Nullable Object key, @Nullable PendingChanges<?, ?> owner) {
 		return exclusively(() -> {
 			if (key == null) {
 				this.reserved.values().removeIf((place) -> place.owner() != owner);
-				this.cleared = nextStamp(owner);
+				this.stamps.evict(null, id(owner));
 				return removeOrPostpone(this.target::invalidate);
 			}
 			this.reserved.computeIfPresent(key, (same, place) -> (place.owner() != owner) ? null : place);
-			this.evicted.set(slot(key), nextStamp(owner));
+			this.stamps.evict(key, id(owner));
 			return removeOrPostpone(() -> remove(key));
 		});
 	}
 
-	final void evictAllExcept(Set<Object> keys, Object owner) {
+	final void evictAllExcept(Set<Object> keys, PendingChanges<?, ?> owner) {
 		exclusively(() -> {
 			Map<Object, ValueWrapper> kept = new HashMap<>();
 			if (!hasChangedKeys()) {
 				keys.forEach((key) -> kept.computeIfAbsent(key, this::peek));
 			}
 			evict(null, owner);
-			kept.forEach((key, value) -> store(key, value.get(), this.stamp, null));
+			kept.forEach((key, value) -> store(key, value.get(), stamp(), null));
 			return kept;
 		});
 	}
@@ -288,17 +305,11 @@ class LocalEntries {
 	 * @param fingerprint the fingerprint of that value
 	 * @return whether another value was there
 	 */
-	final boolean evictUnlessEqual(Object key, UUID fingerprint, @Nullable Object owner) {
+	final boolean evictUnlessEqual(Object key, UUID fingerprint, @Nullable PendingChanges<?, ?> owner) {
 		return exclusively(() -> {
 			this.reserved.computeIfPresent(key, (same,
 					place) -> (place.owner() == owner || fingerprint.equals(place.fingerprint())) ? place : null);
-			LastPut previous = this.lastPuts.get(slot(key));
-			if (previous != null && !previous.fingerprint().equals(fingerprint)) {
-				// A slot remembers one fingerprint, so the previous put becomes an
-				// eviction.
-				this.evicted.accumulateAndGet(slot(key), previous.stamp(), Math::max);
-			}
-			this.lastPuts.set(slot(key), new LastPut(nextStamp(owner), fingerprint));
+			this.stamps.put(key, fingerprint, id(owner));
 			return removeOrPostpone(() -> {
 				ValueWrapper held = peek(key);
 				return (held == null || !fingerprint.equals(ValueFingerprint.of(held.get()))) && remove(key);
@@ -316,12 +327,8 @@ class LocalEntries {
 		return false;
 	}
 
-	private long nextStamp(@Nullable Object owner) {
-		if (this.lastOwner != owner) {
-			this.lastOwner = owner;
-			this.lastOwnerSince = this.stamp;
-		}
-		return ++this.stamp;
+	private static long id(@Nullable PendingChanges<?, ?> owner) {
+		return (owner != null) ? owner.id() : 0;
 	}
 
 	private <T extends @Nullable Object> T exclusively(Supplier<T> action) {
@@ -344,14 +351,7 @@ class LocalEntries {
 		due.forEach(BooleanSupplier::getAsBoolean);
 	}
 
-	private static int slot(Object key) {
-		return Math.floorMod(key.hashCode(), SLOTS);
-	}
-
-	private record Reserved(Object owner, @Nullable UUID fingerprint) {
-	}
-
-	private record LastPut(long stamp, UUID fingerprint) {
+	private record Reserved(PendingChanges<?, ?> owner, @Nullable UUID fingerprint) {
 	}
 
 }

@@ -21,14 +21,18 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -39,9 +43,11 @@ import io.github.atomixspring.internal.spring.cache.CacheStore;
 import io.github.atomixspring.internal.spring.cache.PendingChanges;
 import io.github.atomixspring.internal.spring.cache.PendingChanges.Change;
 import io.github.atomixspring.internal.spring.cache.PendingChanges.Limits;
+import io.github.atomixspring.internal.spring.cache.ReadScopes;
 import io.github.atomixspring.internal.spring.cache.encoding.EvictedKeys;
 import io.github.atomixspring.internal.spring.cache.encoding.ValueFingerprint;
 import io.github.atomixspring.internal.spring.cache.local.Evictions.Key;
+import io.github.atomixspring.primitive.UnavailableException;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +78,7 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	private final String ownName;
 
-	private final boolean immediatePuts;
+	private final boolean keepOnRollback;
 
 	private final LocalEntries entries;
 
@@ -81,6 +87,9 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	private final Evictions evictions;
 
 	private final RecentMisses misses = new RecentMisses();
+
+	/** The values that wait for the other instances, while their keys look absent. */
+	private final Map<Object, ValueWrapper> runningPuts = new ConcurrentHashMap<>();
 
 	private final AtomicInteger evictingPuts = new AtomicInteger();
 
@@ -92,26 +101,28 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	/**
 	 * Creates a store.
-	 * @param immediatePuts whether puts do not wait for a commit
+	 * @param keepOnRollback whether the values do not come from the database
 	 * @param onLoad is told of each key that the target's own loader adds
 	 * @param onRefusal is told if the target refuses a value after a commit
 	 */
-	public LocalStore(String name, Cache target, Evictions evictions, boolean immediatePuts, Consumer<Object> onLoad,
+	public LocalStore(String name, Cache target, Evictions evictions, boolean keepOnRollback, Consumer<Object> onLoad,
 			Consumer<RuntimeException> onRefusal) {
 		this.name = name;
 		this.ownName = Objects.requireNonNullElse(target.getName(), name);
-		this.immediatePuts = immediatePuts;
+		this.keepOnRollback = keepOnRollback;
 		this.target = NativeCaches.isAdapter(target) ? target : new CustomCache(target, (all) -> {
 			// The clear would also remove the puts that are meant to survive.
-			if (!immediatePuts) {
+			if (!keepOnRollback) {
 				onLoad.accept(all);
 			}
-		}, this::watch, () -> evictions.warnOfChangedKeys(name, target.getClass()));
+		}, (key) -> watch(key, loadStamp()), () -> evictions.warnOfChangedKeys(name, target.getClass()));
 		this.evictions = evictions;
 		this.onRefusal = onRefusal;
 		this.keys = new EvictedKeys(name);
-		this.entries = CAFFEINE ? CaffeineEntries.of(target, this.target, onLoad.andThen(this.keys::encode))
-				: new LocalEntries(this.target);
+		KeyStamps stamps = evictions.newStamps(name, this.ownName);
+		this.entries = CAFFEINE
+				? CaffeineEntries.of(target, this.target, stamps, this::loadStamp, onLoad.andThen(this.keys::encode))
+				: new LocalEntries(this.target, stamps);
 	}
 
 	/**
@@ -150,6 +161,17 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	public long stamp() {
 		return this.entries.stamp();
+	}
+
+	/**
+	 * Returns the stamp from which a load of this thread dates.
+	 */
+	private long loadStamp() {
+		return backdate(stamp(), (this.keepOnRollback) ? null : ReadScopes.beginning());
+	}
+
+	private long backdate(long stamp, @Nullable Long began) {
+		return (began != null) ? Math.min(stamp, this.evictions.stampOf(began)) : stamp;
 	}
 
 	@Override
@@ -226,29 +248,35 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 
 	@Override
 	public BooleanSupplier watch(Object key) {
-		long since = stamp();
+		return watch(key, stamp());
+	}
+
+	private BooleanSupplier watch(Object key, long since) {
 		return () -> this.evictions.isCurrent() && this.entries.isUnchanged(key, since);
 	}
 
 	@Override
-	public CompletableFuture<@Nullable Claim<ValueWrapper>> claim(Object key, @Nullable ValueWrapper seen) {
-		return CompletableFuture.completedFuture(claimSince(key, stamp()));
+	public CompletableFuture<@Nullable Claim<ValueWrapper>> claim(Object key, @Nullable ValueWrapper seen,
+			@Nullable Long began) {
+		return CompletableFuture.completedFuture(claimSince(key, backdate(stamp(), began)));
 	}
 
 	public Claim<ValueWrapper> claimSince(Object key, long since) {
-		return new LocalClaim(this, key, since, null);
+		return new LocalClaim(this, key, since, null, false);
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Claim<ValueWrapper>> claimExclusively(Object key, Duration timeout,
-			boolean outdated) {
+			boolean outdated, @Nullable Long began) {
+		long since = backdate(stamp(), began);
 		// It does not always look again, since the statistics of the target count each
 		// lookup.
-		return CompletableFuture.completedFuture(new LocalClaim(this, key, stamp(), (outdated) ? read(key) : null));
+		return CompletableFuture.completedFuture(new LocalClaim(this, key, since, (outdated) ? read(key) : null,
+				began != null && !this.entries.isUnchanged(key, since)));
 	}
 
 	public void missed(Object key) {
-		this.misses.add(key, this.entries.stamp());
+		this.misses.add(key, loadStamp());
 	}
 
 	/**
@@ -258,7 +286,44 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	 */
 	@Override
 	public void put(Object key, @Nullable ValueWrapper entry, Caller caller) {
-		Object value = Objects.requireNonNull(entry).get();
+		this.runningPuts.put(key, Objects.requireNonNull(entry));
+		try {
+			replace(key, entry.get(), caller);
+		}
+		finally {
+			this.runningPuts.remove(key, entry);
+		}
+	}
+
+	@Override
+	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value,
+			BiConsumer<ValueWrapper, PendingPut<ValueWrapper>> onStored) {
+		if (!this.evictions.isSubscribed()) {
+			throw new UnavailableException(
+					"Cache '" + this.name + "' cannot tell whether a key is absent, because "
+							+ "this instance may have missed evictions. Try again when it is connected to its cluster",
+					null);
+		}
+		if (hasLoader()) {
+			ValueWrapper loaded = this.entries.findOrLoad(key);
+			if (loaded != null) {
+				return loaded;
+			}
+		}
+		this.misses.remove(key);
+		this.keys.encode(key);
+		ValueWrapper present = this.entries.storeIfAbsent(key, value, () -> {
+			ValueWrapper coming = hasChangedKeys() ? null : this.runningPuts.get(key);
+			return (coming != null) ? coming : this.entries.find(key);
+		});
+		if (present == null) {
+			onStored.accept(encode(value), (last) -> true);
+			send(Collections.singletonMap(key, fingerprint(value, true)), false);
+		}
+		return present;
+	}
+
+	private void replace(Object key, @Nullable Object value, Caller caller) {
 		Long missed = (caller.direct()) ? this.misses.remove(key) : null;
 		UUID fingerprint = (caller.direct()) ? fingerprint(value, missed != null) : null;
 		long since = since(caller, missed);
@@ -274,7 +339,8 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	}
 
 	private long since(Caller caller, @Nullable Long missed) {
-		return (caller.direct()) ? Objects.requireNonNullElse(missed, stamp()) : caller.since();
+		return backdate((caller.direct()) ? Objects.requireNonNullElse(missed, stamp()) : caller.since(),
+				caller.began());
 	}
 
 	private @Nullable UUID fingerprint(@Nullable Object value, boolean missed) {
@@ -300,7 +366,7 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	}
 
 	private void hold(@Nullable Object transaction, @Nullable Object key) {
-		if (transaction != null && !this.immediatePuts && this.target instanceof CustomCache custom) {
+		if (transaction != null && !this.keepOnRollback && this.target instanceof CustomCache custom) {
 			custom.hold(transaction, key, false);
 		}
 	}
@@ -341,7 +407,13 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 			Map<Object, @Nullable UUID> fingerprints = new LinkedHashMap<>();
 			if (transaction.isCleared()) {
 				this.misses.remove(null);
-				this.entries.evictAllExcept(transaction.retainedKeys(), transaction);
+				Set<Object> kept = new HashSet<>(transaction.retainedKeys());
+				transaction.changes().forEach((key, change) -> {
+					if (keepsWonKey(key, change, transaction)) {
+						kept.add(key);
+					}
+				});
+				this.entries.evictAllExcept(kept, transaction);
 			}
 			else {
 				transaction.changes()
@@ -368,12 +440,21 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 				: send(fingerprints, false);
 	}
 
+	// If the key were absent for a moment, another caller of putIfAbsent could win it.
+	private boolean keepsWonKey(Object key, Change<ValueWrapper> change, PendingChanges<?, ?> transaction) {
+		ValueWrapper entry = change.entry();
+		return change.isVisible() && entry != null && this.entries.keepIfPresent(key, entry, transaction);
+	}
+
 	/**
 	 * Evicts a key here, and returns the fingerprint of the value that may stay, if any.
 	 */
-	private @Nullable UUID evictAgain(Object key, Change<ValueWrapper> change, Object transaction) {
+	private @Nullable UUID evictAgain(Object key, Change<ValueWrapper> change, PendingChanges<?, ?> transaction) {
 		this.misses.remove(key);
 		ValueWrapper entry = change.entry();
+		if (entry != null && keepsWonKey(key, change, transaction)) {
+			return ValueFingerprint.of(entry.get());
+		}
 		UUID fingerprint = (change.pendingPut() instanceof LocalPendingPut reserved) ? reserved.fingerprint() : null;
 		// The transaction may have modified the object since its put.
 		fingerprint = (fingerprint != null && entry != null) ? ValueFingerprint.of(entry.get()) : null;
@@ -410,6 +491,26 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 		if (evicted == null || !evicted.stream().allMatch(this::apply)) {
 			this.entries.evict(null);
 		}
+		else if (!this.keepOnRollback && this.target instanceof CustomCache custom) {
+			custom.clearIfKeysChange();
+		}
+	}
+
+	/**
+	 * Drops what the lost evictions of a dead instance may have left. It cannot have lost
+	 * any of a cache whose changes do not wait for a commit.
+	 */
+	public void peerDied() {
+		if (!this.keepOnRollback) {
+			received(null);
+		}
+	}
+
+	/**
+	 * Removes the values that the target had before it was wrapped.
+	 */
+	public void reset() {
+		this.entries.reset();
 	}
 
 	private boolean apply(Key evicted) {
@@ -439,8 +540,8 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 		}
 	}
 
-	private record LocalClaim(LocalStore cache, Object key, long since,
-			@Nullable ValueWrapper present) implements Claim<ValueWrapper> {
+	private record LocalClaim(LocalStore cache, Object key, long since, @Nullable ValueWrapper present,
+			boolean isOutdated) implements Claim<ValueWrapper> {
 
 		@Override
 		public CompletableFuture<?> store(@Nullable ValueWrapper entry) {
@@ -460,7 +561,7 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	}
 
 	private record LocalPendingPut(LocalStore cache, Object key, @Nullable UUID fingerprint,
-			Object transaction) implements PendingPut<ValueWrapper> {
+			PendingChanges<?, ?> transaction) implements PendingPut<ValueWrapper> {
 
 		@Override
 		public boolean store(ValueWrapper entry) {

@@ -27,6 +27,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.bridge.CacheMap.Outcome;
+import io.github.atomixspring.internal.bridge.CacheMap.Write;
+import io.github.atomixspring.internal.bridge.CacheMap.Written;
 import io.github.atomixspring.internal.bridge.StrictWaits;
 import io.github.atomixspring.internal.digest.Sha256;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -73,9 +76,6 @@ final class CacheClaims {
 	 */
 	static final Duration CLAIM_TIME_TO_LIVE = Duration.ofHours(1);
 
-	/** Limits the heap that claims take in a flood of misses that store no value. */
-	private static final Duration CROWDED_CLAIM_TIME_TO_LIVE = Duration.ofSeconds(5);
-
 	/** Long enough for an instance that waits for the lock to find the claim. */
 	private static final Duration FAILED_CLAIM_TIME_TO_LIVE = Duration.ofSeconds(1);
 
@@ -89,7 +89,7 @@ final class CacheClaims {
 
 	private final CacheValues values;
 
-	private final CacheUsage usage;
+	private final CacheWrites writes;
 
 	private final CacheCounters counters;
 
@@ -97,14 +97,14 @@ final class CacheClaims {
 
 	private final AtomicLong longestLoad = new AtomicLong();
 
-	CacheClaims(Atomix atomix, String cache, DistributedMap<byte[], byte[]> map, CacheValues values, CacheUsage usage,
+	CacheClaims(Atomix atomix, String cache, DistributedMap<byte[], byte[]> map, CacheValues values, CacheWrites writes,
 			CacheCounters counters, SharedOptions options) {
 		this.atomix = atomix;
 		this.cache = cache;
 		this.lockPrefix = map.name() + "/";
 		this.map = map;
 		this.values = values;
-		this.usage = usage;
+		this.writes = writes;
 		this.counters = counters;
 		this.options = options;
 	}
@@ -112,33 +112,21 @@ final class CacheClaims {
 	/**
 	 * Claims a key for a load without waiting for other loads.
 	 * @param seen what the lookup has found: nothing, a claim, or an unreadable value
+	 * @param began since when the load may have read its data, or null for from now on
 	 * @return the claim, or null if the value is not to be stored
 	 */
-	CompletableFuture<byte @Nullable []> claimWithoutLock(byte[] key, byte @Nullable [] seen) {
-		if (seen != null && !CacheValues.isValue(seen)) {
+	CompletableFuture<byte @Nullable []> claimWithoutLock(byte[] key, byte @Nullable [] seen, @Nullable Long began) {
+		boolean claimed = seen != null && !CacheValues.isValue(seen);
+		if (claimed && began == null) {
 			return CompletableFuture.completedFuture(seen);
 		}
 		byte[] mark = newMark();
-		if (!this.usage.admitClaim(key, mark)) {
-			return CompletableFuture.completedFuture(null);
-		}
-		Duration lifetime = missLifetime();
-		CompletableFuture<byte @Nullable []> held = (seen != null)
-				? async().replace(key, seen, mark, lifetime).thenApply((taken) -> (taken) ? mark : seen)
-				: async().putIfAbsent(key, mark, lifetime).thenApply((present) -> (present != null) ? present : mark);
-		return held.handle((entry, ex) -> {
-			if (entry != mark) {
-				this.usage.release(key, mark);
-			}
-			if (entry != null) {
-				return CacheValues.isValue(entry) ? null : entry;
-			}
-			if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal) {
-				this.values.refused(mark, refusal);
-				return null;
-			}
-			throw new CompletionException(AtomixException.unwrap(ex));
-		});
+		return this.writes.sendAsync(Write.of(key, mark, missLifetime()).inPlaceOf((claimed) ? null : seen))
+			.thenApply((written) -> {
+				byte[] held = written.isDone() ? mark : written.old();
+				return (held == null || CacheValues.isValue(held) || this.writes.isChangedSince(began, written)) ? null
+						: held;
+			});
 	}
 
 	byte[] newMark() {
@@ -157,9 +145,8 @@ final class CacheClaims {
 	 * fails or its result is not to be cached, so it lives only as long as loads need it.
 	 */
 	private Duration missLifetime() {
-		long least = Math.min(TimeUnit.NANOSECONDS.convert(this.options.loadTimeout()),
-				(this.usage.hasManyClaims() ? CROWDED_CLAIM_TIME_TO_LIVE : CLAIM_TIME_TO_LIVE).toNanos());
-		return Duration.ofNanos(Math.max(least, Math.min(2 * this.longestLoad.get(), CLAIM_TIME_TO_LIVE.toNanos())));
+		long needed = Math.max(TimeUnit.NANOSECONDS.convert(this.options.loadTimeout()), 2 * this.longestLoad.get());
+		return Duration.ofNanos(Math.min(needed, CLAIM_TIME_TO_LIVE.toNanos()));
 	}
 
 	/**
@@ -178,12 +165,12 @@ final class CacheClaims {
 	 * Waits for the right to load a value, or for the value.
 	 * @return the claim, or null if the cluster has no room for one
 	 */
-	CompletableFuture<@Nullable Claim<byte[]>> claim(byte[] key, Duration timeout) {
+	CompletableFuture<@Nullable Claim<byte[]>> claim(byte[] key, Duration timeout, @Nullable Long began) {
 		DistributedLock lock = this.atomix.lock(this.lockPrefix + digest(key));
 		return acquire(lock, Duration.ZERO)
-			.thenCompose((free) -> free.isPresent() ? markOrUnlock(key, free.get(), false)
-					: acquire(lock, timeout)
-						.thenCompose((handle) -> markOrUnlock(key, handle.orElseThrow(this.options.timedOut()), true)))
+			.thenCompose((free) -> free.isPresent() ? markOrUnlock(key, free.get(), false, began)
+					: acquire(lock, timeout).thenCompose(
+							(handle) -> markOrUnlock(key, handle.orElseThrow(this.options.timedOut()), true, began)))
 			.exceptionally((ex) -> {
 				if (AtomixException.unwrap(ex) instanceof LimitExceededException refusal) {
 					this.values.refused(key, refusal);
@@ -202,9 +189,10 @@ final class CacheClaims {
 		}
 	}
 
-	private CompletableFuture<@Nullable Claim<byte[]>> markOrUnlock(byte[] key, LockHandle handle, boolean waited) {
-		return CacheFutures.attempt(() -> mark(key, handle, waited)).whenComplete((claim, ex) -> {
-			if (ex != null) {
+	private CompletableFuture<@Nullable Claim<byte[]>> markOrUnlock(byte[] key, LockHandle handle, boolean waited,
+			@Nullable Long began) {
+		return CacheFutures.attempt(() -> mark(key, handle, waited, began)).whenComplete((claim, ex) -> {
+			if (claim == null) {
 				handle.unlock();
 			}
 		});
@@ -215,22 +203,28 @@ final class CacheClaims {
 	 * @param waited whether another instance had the lock. If it has left neither a value
 	 * nor its claim, it was unable to store what it had loaded
 	 */
-	private CompletableFuture<@Nullable Claim<byte[]>> mark(byte[] key, LockHandle handle, boolean waited) {
+	private CompletableFuture<@Nullable Claim<byte[]>> mark(byte[] key, LockHandle handle, boolean waited,
+			@Nullable Long began) {
 		byte[] exclusive = CacheValues.claim(handle.fencingToken());
 		byte[] mark = (waited) ? newMark() : exclusive;
-		return async().putIfAbsent(key, mark, CLAIM_TIME_TO_LIVE).thenCompose((present) -> {
+		return this.writes.sendAsync(Write.of(key, mark, CLAIM_TIME_TO_LIVE).inPlaceOf(null)).thenCompose((first) -> {
+			if (first.outcome() == Outcome.FULL) {
+				return CompletableFuture.completedFuture(null);
+			}
+			byte[] present = first.old();
 			ValueWrapper value = this.values.decode(present);
 			if (present == null || value != null || (waited && CacheValues.isClaimWithoutLock(present))) {
-				LockedClaim claim = new LockedClaim(key, handle, (present != null) ? present : mark, value);
+				LockedClaim claim = new LockedClaim(key, handle, (present != null) ? present : mark, value,
+						this.writes.isChangedSince(began, first));
 				if (waited) {
 					claim.release(false);
 				}
 				return CompletableFuture.completedFuture(claim);
 			}
-			return async().replace(key, present, exclusive, CLAIM_TIME_TO_LIVE)
-				.thenCompose((taken) -> (taken)
-						? CompletableFuture.completedFuture(new LockedClaim(key, handle, exclusive, null))
-						: mark(key, handle, waited));
+			return this.writes.sendAsync(Write.of(key, exclusive, CLAIM_TIME_TO_LIVE).inPlaceOf(present))
+				.thenCompose((second) -> (second.outcome() == Outcome.MISMATCH) ? mark(key, handle, waited, began)
+						: CompletableFuture.completedFuture(second.isDone() ? new LockedClaim(key, handle, exclusive,
+								null, this.writes.isChangedSince(began, second)) : null));
 		});
 	}
 
@@ -264,13 +258,21 @@ final class CacheClaims {
 
 		private final @Nullable ValueWrapper present;
 
+		private final boolean outdated;
+
 		private boolean released;
 
-		LockedClaim(byte[] key, LockHandle lock, byte[] mark, @Nullable ValueWrapper present) {
+		LockedClaim(byte[] key, LockHandle lock, byte[] mark, @Nullable ValueWrapper present, boolean outdated) {
 			this.key = key;
 			this.lock = lock;
 			this.mark = mark;
 			this.present = present;
+			this.outdated = outdated;
+		}
+
+		@Override
+		public boolean isOutdated() {
+			return this.outdated;
 		}
 
 		@Override
@@ -301,23 +303,9 @@ final class CacheClaims {
 		 */
 		private CompletableFuture<Boolean> replace(byte[] value) {
 			CacheClaims.this.counters.put();
-			if (!CacheClaims.this.usage.admit(this.key, value)) {
-				return CompletableFuture.completedFuture(false);
-			}
-			AsyncDistributedMap<byte[], byte[]> map = async();
-			Duration timeToLive = CacheClaims.this.options.timeToLive();
-			CompletableFuture<Boolean> stored = (timeToLive != null)
-					? map.replace(this.key, this.mark, value, timeToLive) : map.replace(this.key, this.mark, value);
-			return stored.thenApply((replaced) -> {
-				CacheClaims.this.usage.release(this.key, (replaced) ? null : value);
-				return replaced;
-			}).exceptionally((ex) -> {
+			Write write = Write.of(this.key, value, CacheClaims.this.options.timeToLive()).inPlaceOf(this.mark);
+			return CacheClaims.this.writes.sendAsync(write).thenApply(Written::isDone).exceptionally((ex) -> {
 				Throwable cause = AtomixException.unwrap(ex);
-				if (cause instanceof LimitExceededException refusal) {
-					CacheClaims.this.usage.release(this.key, value);
-					CacheClaims.this.values.refused(value, refusal);
-					return false;
-				}
 				if (!(cause instanceof UnavailableException || cause instanceof UnknownOutcomeException)) {
 					throw new CompletionException(cause);
 				}

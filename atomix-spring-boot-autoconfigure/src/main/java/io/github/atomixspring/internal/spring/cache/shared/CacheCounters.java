@@ -35,6 +35,26 @@ public final class CacheCounters {
 
 	private final LongAdder bypasses = new LongAdder();
 
+	private final LongAdder evictions = new LongAdder();
+
+	private final LongAdder rejections = new LongAdder();
+
+	void evicted(int entries) {
+		this.evictions.add(entries);
+	}
+
+	void rejected() {
+		this.rejections.increment();
+	}
+
+	public long evictions() {
+		return this.evictions.sum();
+	}
+
+	public long rejections() {
+		return this.rejections.sum();
+	}
+
 	void lookedUp(boolean found) {
 		((found) ? this.hits : this.misses).increment();
 	}

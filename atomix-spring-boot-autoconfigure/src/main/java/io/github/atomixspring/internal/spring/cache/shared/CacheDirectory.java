@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * same prefix. A name expires after its entries, because code can make up names without
  * end.
  */
-public record CacheDirectory(Atomix atomix, String prefix, @Nullable Duration timeToLive) {
+public record CacheDirectory(Atomix atomix, String prefix) {
 
 	private static final Log logger = CacheLogs.of(CacheDirectory.class);
 
@@ -53,7 +53,7 @@ public record CacheDirectory(Atomix atomix, String prefix, @Nullable Duration ti
 	/**
 	 * Returns what keeps a cache listed, if it is run whenever one of its keys is used.
 	 */
-	public Runnable listing(String name) {
+	public Runnable listing(String name, @Nullable Duration timeToLive) {
 		Scheduler clock = Schedulers.of(this.atomix);
 		// An Interval would need a lock, which each cache hit would take.
 		AtomicLong renewal = new AtomicLong(clock.nanoTime());
@@ -61,18 +61,18 @@ public record CacheDirectory(Atomix atomix, String prefix, @Nullable Duration ti
 			long due = renewal.get();
 			long now = clock.nanoTime();
 			if (now - due >= 0 && renewal.compareAndSet(due, now + RENEWAL_INTERVAL.toNanos())) {
-				add(name);
+				add(name, timeToLive);
 			}
 		};
 	}
 
-	private void add(String name) {
+	private void add(String name, @Nullable Duration timeToLive) {
 		CacheFutures
-			.attempt(() -> (this.timeToLive != null) ? map().async().put(name, "", this.timeToLive.plus(MARGIN))
+			.attempt(() -> (timeToLive != null) ? map().async().put(name, "", timeToLive.plus(MARGIN))
 					: map().async().put(name, ""))
 			.whenComplete((previous, ex) -> {
 				if (ex != null && SharedStore.isUnanswered(AtomixException.unwrap(ex))) {
-					DelayedTasks.schedule(Schedulers.of(this.atomix), RETRY_DELAY, () -> add(name));
+					DelayedTasks.schedule(Schedulers.of(this.atomix), RETRY_DELAY, () -> add(name, timeToLive));
 				}
 				else if (ex != null && this.atomix.isRunning()) {
 					logger.warn("resetCaches() on other instances may not reach cache '" + name

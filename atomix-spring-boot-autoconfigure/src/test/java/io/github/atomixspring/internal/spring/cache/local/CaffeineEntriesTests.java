@@ -45,7 +45,8 @@ class CaffeineEntriesTests {
 					.weigher((key, value) -> weight)
 					.build());
 		cache.put("first", "content");
-		assertThat(new CaffeineEntries(cache, cache.getNativeCache()).maxPendingValues()).isEqualTo(kept);
+		assertThat(new CaffeineEntries(cache, new KeyStamps(() -> 0, 0), cache.getNativeCache()).maxPendingValues())
+			.isEqualTo(kept);
 	}
 
 	@Test
@@ -71,7 +72,7 @@ class CaffeineEntriesTests {
 		private static void load(Caffeine<Object, Object> caffeine) {
 			LocalStore store = new LocalStore("files", new CaffeineCache("files", caffeine.build()), mock(), false,
 					mock(), mock());
-			PendingChanges<Object, ValueWrapper> changes = new PendingChanges<>(store.limits());
+			PendingChanges<Object, ValueWrapper> changes = new PendingChanges<>(1, store.limits());
 			changes.clear();
 			for (int key = 0; key < 200; key++) {
 				changes.beginLoad(key).put(store.encode(new byte[1_000_000]), false);

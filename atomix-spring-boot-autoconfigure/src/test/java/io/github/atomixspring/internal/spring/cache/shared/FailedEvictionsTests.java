@@ -22,6 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.TestAtomix;
+import io.github.atomixspring.internal.bridge.CacheMap;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -40,6 +41,7 @@ import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willReturn;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.withSettings;
 
 /**
  * Tests for {@link FailedEvictions}, and for how {@link AtomixCache} uses them.
@@ -48,7 +50,7 @@ class FailedEvictionsTests {
 
 	private static final byte[] STALE = { 1 };
 
-	private final DistributedMap<byte[], byte[]> map = mock();
+	private final DistributedMap<byte[], byte[]> map = mock(withSettings().extraInterfaces(CacheMap.class));
 
 	private final AsyncDistributedMap<byte[], byte[]> async = mock();
 
@@ -69,7 +71,7 @@ class FailedEvictionsTests {
 	void keyIsNotTrustedUntilAnAttemptAfterItsLastFailureHasSucceeded() throws InterruptedException {
 		Atomix atomix = TestAtomix.create().atomix();
 		willReturn(this.map).given(atomix).map(any(), any());
-		given(this.map.remove(any())).willThrow(new UnavailableException("No answer", null));
+		given(((CacheMap) this.map).write(any(), any())).willThrow(new UnavailableException("No answer", null));
 		Cache cache = AtomixCacheManager.builder(atomix).build().getCache("prices");
 		cache.evict("tea");
 		assertThat(cache.get("tea")).isNull();

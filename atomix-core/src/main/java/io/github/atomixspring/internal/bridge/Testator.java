@@ -18,38 +18,21 @@ package io.github.atomixspring.internal.bridge;
 
 import java.util.concurrent.CompletableFuture;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * The map of a cache, whose size in bytes the cluster can tell.
+ * Lets local caches tell the other instances that this one has died.
+ *
+ * @param <T> the type of the messages
  */
-public interface MeasurableMap {
+public interface Testator<T> {
 
 	/**
-	 * The first byte of what a cache stores in the place of a value that is being loaded.
+	 * Leaves a message that the cluster publishes if the present session of this node
+	 * ends, and repeats at growing intervals for about ten minutes.
+	 * @param message the message, or null to withdraw it
+	 * @return false if the feature level of the cluster is too low
 	 */
-	byte CLAIM = 2;
-
-	CompletableFuture<Size> measure();
-
-	/**
-	 * How large a map is.
-	 */
-	sealed interface Size {
-
-	}
-
-	/**
-	 * The entries that are values and those that are claims, each with their bytes
-	 * including the keys.
-	 */
-	record Exact(long values, long valueBytes, long claims, long claimBytes) implements Size {
-
-	}
-
-	/**
-	 * The number of entries, which is all that a member of an earlier release tells.
-	 */
-	record Count(long entries) implements Size {
-
-	}
+	CompletableFuture<Boolean> leaveWill(@Nullable T message);
 
 }
