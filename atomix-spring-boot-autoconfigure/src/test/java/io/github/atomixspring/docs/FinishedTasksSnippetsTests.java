@@ -24,6 +24,7 @@ import io.github.atomixspring.messaging.FinishedTask;
 import io.github.atomixspring.messaging.TaskOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -31,6 +32,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Runs the snippet on what became of a task.
  */
+@ExtendWith(SingleMember.class)
 class FinishedTasksSnippetsTests {
 
 	private final Atomix atomix = SingleMember.atomix();

@@ -30,6 +30,7 @@ import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,6 +112,7 @@ class ShopIntegrationTests {
 	}
 
 	@Test
+	@Timeout(600)
 	void sentMailIsFoundByItsKeyAlsoAfterARestartOfAllInstances() throws IOException {
 		SampleProcess launcher = start("--three-instances");
 		try (Browser browser = new Browser()) {
