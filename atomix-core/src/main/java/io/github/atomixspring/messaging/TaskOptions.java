@@ -66,6 +66,7 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 	 * stopped, the database's clock measures the downtime.
 	 * <li>If the only instance of a cluster with a registry is killed and restarts on its
 	 * machine, the clock of that machine measures it. The task can be one second late.
+	 * <li>If all fixed members were stopped, the clocks of a majority of them measure it.
 	 * <li>If the cluster has no Raft leader for a while, each instance that connects
 	 * again corrects the due times of the tasks that it has delayed, by its own clock.
 	 * They can still be one second late. The instance must have the same
@@ -74,7 +75,7 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 	 * </ul>
 	 * <p>
 	 * A task can only be early if a clock jumps ahead: that of the submitting instance by
-	 * more than a second, or that of the database or the restarting machine during a
+	 * more than a second, or that of the database or the restarting machines during a
 	 * downtime.
 	 * @param delay the least time before the task is delivered. If it is not positive,
 	 * the task is due at once
@@ -115,10 +116,10 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 	/**
 	 * Returns these options for a task that waits for the commit of the calling thread's
 	 * Spring transaction even where there can be no outbox, as with R2DBC, JTA or a
-	 * database for each tenant. A plain {@link DistributedTaskQueue#submit(Object) submit}
-	 * is refused there. With this option, the task is sent from memory after the commit,
-	 * and is lost if the instance is killed, the queue is full, or the cluster stays
-	 * unavailable.
+	 * database for each tenant. A plain {@link DistributedTaskQueue#submit(Object)
+	 * submit} is refused there. With this option, the task is sent from memory after the
+	 * commit, and is lost if the instance is killed, the queue is full, or the cluster
+	 * stays unavailable.
 	 * <p>
 	 * Elsewhere, it behaves as a plain {@code submit}, but also with
 	 * {@code atomix.outbox.submit-after-commit=false}. The future of

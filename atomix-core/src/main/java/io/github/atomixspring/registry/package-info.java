@@ -49,9 +49,8 @@
  * the lease. It continues with all data, even without persistence, and whatever the
  * {@link io.github.atomixspring.registry.OutagePolicy} says.
  * <p>
- * After such a quick restart, delayed tasks come on time, but entries with a time to live
- * expire later, by the length of the downtime. If the instance was down for longer than
- * the lease and has persistence, it loads the archive instead, and the downtime counts.
+ * The downtime counts toward delays and times to live. If the instance was down for
+ * longer than the lease and has persistence, it loads the archive instead.
  * <p>
  * The new process logs a reason, deletes the old directory and waits for the lease in
  * these cases:

@@ -32,8 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests delayed tasks on a fixed member, whose replicated time stands still while it is
- * down.
+ * Tests delayed tasks on a fixed member that is down for a while.
  */
 @Tag("slow")
 class DelayedTasksIntegrationTests {
@@ -66,7 +65,7 @@ class DelayedTasksIntegrationTests {
 		try (AtomixReplica replica = start()) {
 			DistributedTaskQueue<String> queue = replica.taskQueue("q", String.class);
 			TaskQueueAdmin admin = replica.taskQueueAdmin();
-			// In replicated time alone, this task would be due first.
+			// Without the downtime, this task would be due first.
 			queue.submit("marker", TaskOptions.after(delay.dividedBy(2)));
 			await().atMost(Duration.ofMinutes(1)).until(() -> admin.queue("q").join().pending() == 2);
 			assertThat(admin.tasks("q", TaskState.PENDING, 0, 10).join()).extracting(TaskInfo::payload)

@@ -41,10 +41,13 @@ public final class DivisionEvents {
 
 	private final LongSupplier nanoClock;
 
+	private final Standstill standstill;
+
 	private volatile long lastAppend;
 
 	public DivisionEvents(LongSupplier nanoClock) {
 		this.nanoClock = nanoClock;
+		this.standstill = new Standstill(nanoClock);
 		this.lastAppend = nanoClock.getAsLong();
 	}
 
@@ -61,6 +64,10 @@ public final class DivisionEvents {
 	 */
 	public Signal writes() {
 		return this.writes;
+	}
+
+	public Standstill standstill() {
+		return this.standstill;
 	}
 
 	public void appending(int size) {

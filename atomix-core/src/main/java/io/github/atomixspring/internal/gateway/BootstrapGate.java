@@ -17,7 +17,7 @@
 package io.github.atomixspring.internal.gateway;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 
 import io.github.atomixspring.internal.protocol.LogEntry;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back what sessions submit until the log has the entries with which a cluster
- * begins, and the downtime that must not count for new tasks.
+ * begins, and the downtime that must not count against new tasks and times to live.
  */
 final class BootstrapGate {
 
@@ -34,7 +34,7 @@ final class BootstrapGate {
 
 	private final CompletableFuture<Void> preparation;
 
-	private final AtomicLong uncountedDowntime = new AtomicLong();
+	private final AtomicBoolean downtimeDue = new AtomicBoolean();
 
 	private volatile @Nullable LongFunction<LogEntry.Item> nextItem;
 
@@ -45,12 +45,15 @@ final class BootstrapGate {
 	BootstrapGate(GatewayInfo info, ReplicatedState state, Runnable onPrepared) {
 		this.info = info;
 		this.nextItem = info.bootstrapItem(state);
-		this.preparation = (this.nextItem != null) ? info.prepareBootstrap() : CompletableFuture.completedFuture(null);
-		LogEntry.Downtime downtime = info.servingLease().takeDowntime();
-		if (downtime != null && state.level() >= downtime.level()) {
+		CompletableFuture<Void> members = (this.nextItem != null) ? info.prepareBootstrap()
+				: CompletableFuture.completedFuture(null);
+		CompletableFuture<LogEntry.Downtime> downtime = info.takeDowntime(state.level());
+		this.preparation = (downtime != null) ? CompletableFuture.allOf(members, downtime) : members;
+		if (downtime != null) {
 			// A failed append is repeated, although its entry may be in the log.
-			this.uncountedDowntime.set(downtime.millis());
-			this.nextItem = (stamp) -> new LogEntry.Downtime(downtime.node(), this.uncountedDowntime.getAndSet(0));
+			this.downtimeDue.set(true);
+			this.nextItem = (stamp) -> new LogEntry.Downtime(downtime.join().node(),
+					(this.downtimeDue.getAndSet(false)) ? downtime.join().millis() : 0);
 		}
 		this.preparation.thenRun(onPrepared);
 	}
@@ -68,7 +71,7 @@ final class BootstrapGate {
 	}
 
 	void applied(ReplicatedState state) {
-		if (this.nextItem != null && this.uncountedDowntime.get() == 0) {
+		if (this.nextItem != null && !this.downtimeDue.get()) {
 			this.nextItem = this.info.bootstrapItem(state);
 		}
 	}

@@ -27,13 +27,14 @@ import io.github.atomixspring.internal.statemachine.ReplicatedState;
  * <p>
  * The time continues from the last stamp in the state by the monotonic clock of this
  * process. So it never runs faster than real time, stands still while nobody leads, and
- * does not depend on any wall clock.
+ * does not depend on any wall clock. It follows the state when that makes up for a
+ * downtime.
  */
 final class ReplicatedClock {
 
 	private final LongSupplier nanoClock;
 
-	private final long baseMillis;
+	private volatile long baseMillis;
 
 	private final long baseNanos;
 
@@ -71,10 +72,11 @@ final class ReplicatedClock {
 	}
 
 	/**
-	 * Reads the next deadline after an entry was applied.
+	 * Reads the time and the next deadline after an entry was applied.
 	 * @return whether there is one now, and was none before
 	 */
 	boolean applied(ReplicatedState state) {
+		this.baseMillis += Math.max(0, state.stamp() - now());
 		boolean hadNone = this.nextDeadline == ReplicatedState.NEVER;
 		this.nextDeadline = state.nextDeadline();
 		return hadNone && this.nextDeadline != ReplicatedState.NEVER;

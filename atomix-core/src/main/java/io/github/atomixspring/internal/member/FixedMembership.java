@@ -204,7 +204,11 @@ final class FixedMembership implements Membership {
 		}
 		NodeMetadata metadata = storage.metadata();
 		this.yielding = this.foreign.mustYield();
-		return (metadata.clusterId() != null && !this.yielding) ? groups(metadata) : null;
+		if (metadata.clusterId() == null || this.yielding) {
+			return null;
+		}
+		new Downtimes(this.context).measure();
+		return groups(metadata);
 	}
 
 	private RaftGroups groups(NodeMetadata metadata) {

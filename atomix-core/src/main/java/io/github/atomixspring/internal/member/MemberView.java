@@ -196,6 +196,10 @@ final class MemberView {
 		return current.provisional() && !Objects.requireNonNull(this.config.registry()).isStarting();
 	}
 
+	List<Long> standstills() {
+		return this.engines.stream().map((engine) -> engine.events().standstill().millis()).toList();
+	}
+
 	HeapBudget heapBudget() {
 		return this.headroom.ownBudget();
 	}

@@ -93,7 +93,8 @@ final class PeerRequestHandler implements NodeService.Handler {
 		List<PeerInfo> peers = (status != null) ? status.peers() : List.of();
 		return NodeDescription.of(metadata,
 				((peers.isEmpty()) ? metadata.peers() : peers).stream().map(this.memberList::current).toList(),
-				this.config.listed(), this.view.status(), this.view.heapBudget(), this.levels.offeredLevel());
+				this.config.listed(), this.view.status(), this.view.heapBudget(), this.levels.offeredLevel(),
+				this.view.standstills());
 	}
 
 	@Override

@@ -213,10 +213,11 @@ public record LogEntry(int version, long stamp, List<Item> items, @OmitIfNull @N
 	}
 
 	/**
-	 * Counts the time for which the only voter was dead toward the delays of tasks.
-	 * Replicated time does not advance, so sessions and leases keep their length.
+	 * Makes up for the time in which no member ran. Sessions and leases keep their
+	 * length. Below {@link FeatureLevel#RUNNING_TIME}, it only shortens the delays of
+	 * tasks.
 	 *
-	 * @param node the node that has died
+	 * @param node the only voter, which has died, or empty for fixed members
 	 * @param millis for how long no entry was stamped, at least
 	 */
 	@Kind(230)

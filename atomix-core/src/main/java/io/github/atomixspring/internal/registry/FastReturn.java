@@ -167,9 +167,9 @@ final class FastReturn {
 		return true;
 	}
 
-	// After a long downtime, the archive is used, since only a start from it counts the
-	// downtime against times to live. That start still waits until the lease has surely
-	// ended.
+	// After a long downtime, the archive is used, since a start from it counts the
+	// downtime against times to live at any feature level. That start still waits until
+	// the lease has surely ended.
 	private boolean mayInherit(RegistryView view, ClusterRecord record, Gossip self) {
 		boolean restores = view.mark() != null && this.context.persistence().archive() != null && record.endsWithLease()
 				&& view.seemsExpired(this.context.scheduler());

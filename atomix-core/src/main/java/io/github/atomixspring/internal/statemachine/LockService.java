@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.LockMessages;
+import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
@@ -147,6 +148,17 @@ final class LockService extends Service {
 	@Override
 	void timeOut(Bytes key, long deadline, Context context) {
 		evict(key, context);
+	}
+
+	@Override
+	void resume(LogEntry.Downtime downtime, Context context) {
+		Holder old = this.holder;
+		if (old != null && old.deadline != 0 && context.level() >= FeatureLevel.RUNNING_TIME) {
+			Holder moved = new Holder(old.request, old.token, old.lease, Timer.later(old.deadline, downtime.millis()));
+			stopTimer(Bytes.of(old.token), old.deadline, context);
+			this.holder = moved;
+			startTimer(Bytes.of(moved.token), moved.deadline, context);
+		}
 	}
 
 	private boolean evict(Bytes token, Context context) {

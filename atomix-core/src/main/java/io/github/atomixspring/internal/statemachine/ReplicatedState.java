@@ -214,7 +214,7 @@ public final class ReplicatedState {
 			refuse(refusal);
 		}
 		else if (item instanceof LogEntry.Downtime downtime) {
-			this.primitives.resume(downtime);
+			resume(downtime);
 		}
 		else if (item instanceof LogEntry.Begin begin && isBelow(begin.floor())) {
 			endSessionsOf(this);
@@ -226,6 +226,17 @@ public final class ReplicatedState {
 			if (this.level == FeatureLevel.KEY_MIGRATION) {
 				this.keyMigrationVersion = this.number + 1;
 			}
+		}
+	}
+
+	// A wall clock has measured the downtime, and may be wrong. Those who rely on a
+	// session
+	// or a lease measure it themselves, so both are moved out of the way first.
+	private void resume(LogEntry.Downtime downtime) {
+		this.primitives.resume(downtime);
+		if (this.level >= FeatureLevel.RUNNING_TIME) {
+			this.sessions.postponeAll(downtime.millis());
+			advance(Timer.later(stamp(), downtime.millis()));
 		}
 	}
 

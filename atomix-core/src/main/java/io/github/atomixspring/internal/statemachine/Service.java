@@ -312,7 +312,7 @@ abstract class Service {
 	}
 
 	/**
-	 * Called before the first command after the only voter was dead.
+	 * Called before the first command after a downtime, and before the time advances.
 	 */
 	void resume(LogEntry.Downtime downtime, Context context) {
 	}

@@ -88,8 +88,16 @@ final class SessionTable {
 	 * @param time the present time
 	 */
 	void extend(SessionRecord session, long time) {
+		setDeadline(session, time + session.timeout());
+	}
+
+	void postponeAll(long millis) {
+		all().forEach((session) -> setDeadline(session, Timer.later(session.deadline(), millis)));
+	}
+
+	private void setDeadline(SessionRecord session, long deadline) {
 		this.timers.remove(Timer.ofSession(session.id(), session.deadline()));
-		session.extend(time + session.timeout());
+		session.extend(deadline);
 		this.timers.add(Timer.ofSession(session.id(), session.deadline()));
 	}
 

@@ -733,8 +733,10 @@ final class TaskService extends Service {
 		// The dead node's consumers get no more tasks, because its session lasts for
 		// another timeout, and would hold those tasks up.
 		this.ready.removeIf((consumer) -> context.node(consumer.session()).equals(downtime.node()));
-		this.backlog.shortenDelays(downtime.millis(), context);
-		assign(context);
+		if (context.level() < FeatureLevel.RUNNING_TIME) {
+			this.backlog.shortenDelays(downtime.millis(), context);
+			assign(context);
+		}
 	}
 
 	@Override

@@ -46,6 +46,13 @@ record Timer(long deadline, @Nullable PrimitiveId primitive, long session, Bytes
 		return new Timer(deadline, primitive, 0, key);
 	}
 
+	/**
+	 * Adds milliseconds that are not negative to a time, without an overflow.
+	 */
+	static long later(long time, long millis) {
+		return (time + millis >= time) ? time + millis : Long.MAX_VALUE;
+	}
+
 	@Override
 	public int compareTo(Timer other) {
 		return ORDER.compare(this, other);

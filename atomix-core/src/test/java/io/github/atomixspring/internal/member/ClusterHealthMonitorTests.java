@@ -149,7 +149,7 @@ class ClusterHealthMonitorTests {
 		NodeStatus status = new NodeStatus("shop", "id", member.id(), NodeState.RUNNING, null, Role.FOLLOWER, null, 1,
 				1, 1, 1, -1, null, MEMBERS);
 		return CompletableFuture
-			.completedFuture(NodeDescription.of(metadata, THREE, MEMBERS, status, HeapBudget.UNLIMITED, 1));
+			.completedFuture(NodeDescription.of(metadata, THREE, MEMBERS, status, HeapBudget.UNLIMITED, 1, List.of()));
 	}
 
 }

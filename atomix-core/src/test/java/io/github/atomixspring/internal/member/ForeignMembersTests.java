@@ -80,7 +80,7 @@ class ForeignMembersTests {
 					List.of(new PeerInfo(id + "@2", "127.0.0.1:1")));
 		NodeStatus status = new NodeStatus("shop", null, id, NodeState.RUNNING, null, Role.LEADER, id, 1, 1, 1, 1, -1,
 				null, MEMBERS);
-		return NodeDescription.of(metadata, List.of(), MEMBERS, status, HeapBudget.UNLIMITED, 1);
+		return NodeDescription.of(metadata, List.of(), MEMBERS, status, HeapBudget.UNLIMITED, 1, List.of());
 	}
 
 }

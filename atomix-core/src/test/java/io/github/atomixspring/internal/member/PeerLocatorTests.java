@@ -107,7 +107,7 @@ class PeerLocatorTests {
 		NodeStatus status = new NodeStatus("shop", null, node, NodeState.RUNNING, null, Role.FOLLOWER, null, 1, 1, 1, 1,
 				-1, null, LISTED);
 		this.running.put(host, NodeDescription.of(NodeMetadata.create("shop", node, peer, 1),
-				List.of(new PeerInfo("a@1", addressOfCaller)), LISTED, status, HeapBudget.UNLIMITED, 1));
+				List.of(new PeerInfo("a@1", addressOfCaller)), LISTED, status, HeapBudget.UNLIMITED, 1, List.of()));
 	}
 
 	private CompletableFuture<NodeDescription> describe(String host) {

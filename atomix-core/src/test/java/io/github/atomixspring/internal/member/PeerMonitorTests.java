@@ -197,7 +197,7 @@ class PeerMonitorTests {
 				1, 1, 1, -1, null, MEMBERS);
 		return CompletableFuture
 			.completedFuture(NodeDescription.of(NodeMetadata.create("shop", member.id(), member.id() + "@1", 1),
-					List.of(), MEMBERS, status, HeapBudget.UNLIMITED, 1));
+					List.of(), MEMBERS, status, HeapBudget.UNLIMITED, 1, List.of()));
 	}
 
 }

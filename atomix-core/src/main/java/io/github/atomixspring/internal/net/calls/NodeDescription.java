@@ -64,13 +64,16 @@ import org.jspecify.annotations.Nullable;
  * @param memoryLimit up to how many such bytes it accepts writes, or 0
  * @param memoryShortage why it refuses writes for lack of memory, or null
  * @param heapBudget what its heap has room for, or null from an earlier release
+ * @param standstills for how many milliseconds it has seen no leader serve each
+ * partition, counted from before its start, or null from an earlier release
  */
 public record NodeDescription(int version, String cluster, @Nullable String clusterId, String node, String peer,
 		String phase, List<PeerInfo> peers, List<String> members, String state, @Nullable String problem, String role,
 		@Nullable String leader, long term, long lastIndex, long commitIndex, long appliedIndex, long snapshotIndex,
 		long digestIndex, @Nullable String digest, int partitions, @Nullable List<PartitionDescription> more, int level,
 		long freeSpace, long requiredSpace, @Nullable String shortage, long usedMemory, long memoryLimit,
-		@Nullable String memoryShortage, @OmitIfNull @Nullable HeapBudget heapBudget) {
+		@Nullable String memoryShortage, @OmitIfNull @Nullable HeapBudget heapBudget,
+		@OmitIfNull @Nullable List<Long> standstills) {
 
 	/**
 	 * The version of the protocol between members.
@@ -101,7 +104,7 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 	 * @param level the greatest feature level that this software supports
 	 */
 	public static NodeDescription of(NodeMetadata metadata, List<PeerInfo> peers, List<Member> members,
-			NodeStatus status, HeapBudget heapBudget, int level) {
+			NodeStatus status, HeapBudget heapBudget, int level, List<Long> standstills) {
 		StateDigest digest = status.digest();
 		StorageStatus storage = status.storage();
 		MemoryStatus memory = status.memory();
@@ -113,7 +116,8 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 				status.partitions().stream().skip(1).map(PartitionDescription::of).toList(), level,
 				(storage != null) ? storage.free() : -1, (storage != null) ? storage.required() : 0,
 				(storage != null) ? storage.shortage() : null, (memory != null) ? memory.used() : 0,
-				(memory != null) ? memory.limit() : 0, (memory != null) ? memory.shortage() : null, heapBudget);
+				(memory != null) ? memory.limit() : 0, (memory != null) ? memory.shortage() : null, heapBudget,
+				standstills);
 	}
 
 	/**
@@ -159,6 +163,14 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 			return this.lastIndex;
 		}
 		return (others != null && partition <= others.size()) ? others.get(partition - 1).lastIndex() : -1;
+	}
+
+	/**
+	 * Returns the milliseconds of the standstill of a partition, or 0 if it is not known.
+	 */
+	public long standstill(int partition) {
+		List<Long> all = this.standstills;
+		return (all != null && partition < all.size()) ? all.get(partition) : 0;
 	}
 
 	/**

@@ -47,11 +47,6 @@ final class DirectoryLeftovers implements Leftovers {
 	 */
 	private static final String ADOPTED = "adopted";
 
-	/**
-	 * By how much the modification time of a file may be rounded.
-	 */
-	private static final Duration FILE_TIME_PRECISION = Duration.ofSeconds(1);
-
 	private final Path own;
 
 	private final InheritanceFile file;
@@ -139,7 +134,7 @@ final class DirectoryLeftovers implements Leftovers {
 			// The move has just set the modification time of the directory. That gives
 			// the current time by the file system's clock, which also dated the log.
 			Instant now = Files.getLastModifiedTime(DirectoryLeftovers.this.own).toInstant();
-			long age = Math.max(0, Duration.between(written, now).minus(FILE_TIME_PRECISION).toNanos());
+			long age = Math.max(0, Duration.between(written, now).minus(LogAge.FILE_TIME_PRECISION).toNanos());
 			return new AdoptedLog(DirectoryLeftovers.this.logs.apply(moved), verified.lastIndex(),
 					DirectoryLeftovers.this.scheduler.nanoTime() - age);
 		}

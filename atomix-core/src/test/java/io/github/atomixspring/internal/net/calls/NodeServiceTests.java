@@ -78,7 +78,7 @@ class NodeServiceTests {
 		return new NodeDescription(NodeDescription.VERSION, "c", "id", "n1", "n1@1", NodeMetadata.Phase.FORMED.name(),
 				List.of(new PeerInfo("n1@1", "127.0.0.1:5001")), NodeDescription.describe(members),
 				NodeState.RUNNING.name(), null, Role.FOLLOWER.name(), null, term, index, index, index, none, none, null,
-				partitions, null, 0, none, 0, null, 0, 0, null, null);
+				partitions, null, 0, none, 0, null, 0, 0, null, null, null);
 	}
 
 	private static byte[] asArray(@Nullable Object... components) {
