@@ -16,9 +16,7 @@
 
 package io.github.atomixspring.spring.bucket4j;
 
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,6 +40,8 @@ import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.Versioned;
 import io.github.atomixspring.spring.limit.NameBudget;
 import io.github.bucket4j.TimeMeter;
+import io.github.bucket4j.distributed.ExpirationAfterWriteStrategy;
+import io.github.bucket4j.distributed.expiration.BasedOnTimeForRefillingBucketUpToMaxExpirationAfterWriteStrategy;
 import io.github.bucket4j.distributed.proxy.AbstractProxyManager;
 import io.github.bucket4j.distributed.proxy.ClientSideConfig;
 import io.github.bucket4j.distributed.remote.CommandResult;
@@ -68,7 +68,12 @@ import org.springframework.util.Assert;
  * <li>With persistence, buckets survive a restart like other rate limits, and do not wait
  * for the database. If you change {@code atomix.bucket4j.map}, each write waits for it,
  * unless you add that name to {@code atomix.persistence.async}.
- * <li>A bucket is removed one minute after it has all its tokens again.
+ * <li>A bucket is removed one minute after it has all its tokens again, if making it
+ * again gives the same bucket. So it stays while it has more tokens than its capacity,
+ * and after {@code replaceConfiguration}, until you call {@code removeProxy}.
+ * <li>A bucket also stays if it has other {@code initialTokens} than its capacity, or if
+ * {@code refillIntervally} counts from its creation. Since that can apply to every
+ * caller, such a bucket does expire if it is written while half of the budget is used.
  * </ul>
  * <p>
  * Buckets have their own budget, {@code atomix.bucket4j.max-buckets}. The default is as
@@ -181,21 +186,16 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 			return result;
 		}
 		return buckets().async().getVersioned(key).thenCompose((stored) -> {
-			// The time of the write, and then what Bucket4j keeps.
 			Optional<byte[]> bytes = stored.map(Versioned::value);
-			long now = timeAfter(bytes.map((value) -> ByteBuffer.wrap(value).getLong()));
-			MutableBucketEntry entry = new MutableBucketEntry(
-					bytes.map((value) -> Arrays.copyOfRange(value, Long.BYTES, value.length)).orElse(null));
+			long now = timeAfter(bytes.map(StoredBucket::writtenAt));
+			StoredBucket entry = new StoredBucket(bytes.orElse(null));
 			CommandResult<T> answer = request.getCommand().execute(entry, now);
 			if (!entry.isStateModified()) {
 				return CompletableFuture.completedFuture(answer);
 			}
-			byte[] state = entry.getStateBytes(request.getBackwardCompatibilityVersion());
-			byte[] value = ByteBuffer.allocate(Long.BYTES + state.length).putLong(now).put(state).array();
-			long life = getClientSideConfig().getExpirationAfterWriteStrategy()
-				.map((strategy) -> strategy.calculateTimeToLiveMillis(entry.get(), now))
-				.orElse(-1L);
-			Supplier<CompletableFuture<Optional<CommandResult<T>>>> write = () -> write(key, stored, value, life)
+			byte[] value = entry.encode(now, request.getBackwardCompatibilityVersion());
+			Supplier<CompletableFuture<Optional<CommandResult<T>>>> write = () -> write(key, stored, value,
+					life(entry, now))
 				.thenApply((won) -> (won) ? Optional.of(answer) : Optional.empty());
 			return ((stored.isPresent()) ? write.get() : this.budget.admit(buckets().async(), key.length(), write,
 					(whenFull) -> Optional
@@ -203,6 +203,19 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 				.thenCompose((decided) -> decided.map(CompletableFuture::completedFuture)
 					.orElseGet(() -> apply(key, request, result)));
 		});
+	}
+
+	/**
+	 * Returns the time to live in milliseconds, which is negative for none.
+	 */
+	private long life(StoredBucket bucket, long now) {
+		ExpirationAfterWriteStrategy strategy = getClientSideConfig().getExpirationAfterWriteStrategy()
+			.orElseGet(ExpirationAfterWriteStrategy::none);
+		// Every caller's bucket can start differently. Keeping them all would in the end
+		// lock out new callers.
+		boolean kept = strategy instanceof BasedOnTimeForRefillingBucketUpToMaxExpirationAfterWriteStrategy
+				&& (bucket.wasChangedByHand() || (bucket.startsDifferently() && !this.budget.isHalfUsed()));
+		return (kept) ? -1 : strategy.calculateTimeToLiveMillis(bucket.get(), now);
 	}
 
 	// Bucket4j has no other way to reject a request than a bucket that is empty.

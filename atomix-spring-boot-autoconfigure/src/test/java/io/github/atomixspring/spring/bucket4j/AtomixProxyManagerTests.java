@@ -22,13 +22,17 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.spring.limit.NameBudget;
+import io.github.bucket4j.BandwidthBuilder.BandwidthBuilderBuildStage;
+import io.github.bucket4j.BandwidthBuilder.BandwidthBuilderCapacityStage;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.TimeMeter;
+import io.github.bucket4j.TokensInheritanceStrategy;
 import io.github.bucket4j.distributed.ExpirationAfterWriteStrategy;
 import io.github.bucket4j.distributed.proxy.ClientSideConfig;
 import org.junit.jupiter.api.Test;
@@ -48,6 +52,11 @@ class AtomixProxyManagerTests {
 	private static final BucketConfiguration PLAN = BucketConfiguration.builder()
 		.addLimit((limit) -> limit.capacity(40).refillGreedy(1, Duration.ofSeconds(1)))
 		.build();
+
+	private static final Duration MOMENT = Duration.ofMillis(10);
+
+	private static final BucketConfiguration STARTS_EMPTY = plan(
+			(limit) -> limit.capacity(10).refillGreedy(10, MOMENT).initialTokens(0));
 
 	private final String map = UUID.randomUUID().toString();
 
@@ -85,6 +94,59 @@ class AtomixProxyManagerTests {
 			.withExpirationAfterWriteStrategy(ExpirationAfterWriteStrategy.fixedTimeToLive(Duration.ofMillis(50))));
 		assertThat(manager.getProxy("a", () -> PLAN).tryConsume(1)).isTrue();
 		await().until(() -> manager.getProxyConfiguration("a").isEmpty());
+	}
+
+	@Test
+	void fullBucketExpiresOnlyIfMakingItAgainGivesTheSame() {
+		AtomixProxyManager manager = new AtomixProxyManager(SingleMember.atomix(), this.map, expiringWhenFull());
+		BucketConfiguration small = plan((limit) -> limit.capacity(10).refillGreedy(10, MOMENT));
+		BucketConfiguration large = plan((limit) -> limit.capacity(500).refillGreedy(500, MOMENT));
+		Function<String, Bucket> buckets = (key) -> manager.getProxy(key, () -> small);
+		buckets.apply("bought").forceAddTokens(1000);
+		buckets.apply("spent").forceAddTokens(1000);
+		buckets.apply("spent").tryConsume(1001);
+		buckets.apply("raised").replaceConfiguration(large, TokensInheritanceStrategy.RESET);
+		buckets.apply("raised").tryConsume(1);
+		buckets.apply("unchanged").replaceConfiguration(small, TokensInheritanceStrategy.RESET);
+		buckets.apply("versioned").replaceConfiguration(large, TokensInheritanceStrategy.RESET);
+		manager.builder()
+			.withImplicitConfigurationReplacement(2, TokensInheritanceStrategy.RESET)
+			.build("versioned", () -> small)
+			.tryConsume(1);
+		manager.getProxy("empty", () -> STARTS_EMPTY).tryConsume(1);
+		manager.getProxy("interval", () -> plan((limit) -> limit.capacity(10).refillIntervally(10, MOMENT)))
+			.tryConsume(1);
+		awaitExpiry(manager);
+		assertThat(SingleMember.atomix().map(this.map, String.class, byte[].class)).containsOnlyKeys("bought", "raised",
+				"empty", "interval");
+		assertThat(buckets.apply("bought").getAvailableTokens()).isEqualTo(1010);
+		assertThat(manager.getProxyConfiguration("raised")).contains(large);
+	}
+
+	@Test
+	void bucketsThatOnlyStartDifferentlyLeaveHalfOfTheBudgetToNewCallers() {
+		AtomixProxyManager manager = new AtomixProxyManager(SingleMember.atomix(), this.map, expiringWhenFull(),
+				NameBudget.forBuckets(SingleMember.atomix(), 6, NameBudget.WhenFull.REJECT));
+		List.of("a", "b", "c", "d").forEach((key) -> manager.getProxy(key, () -> STARTS_EMPTY).tryConsume(1));
+		manager.getProxy("bought", () -> STARTS_EMPTY).forceAddTokens(1000);
+		awaitExpiry(manager);
+		assertThat(SingleMember.atomix().map(this.map, String.class, byte[].class)).containsOnlyKeys("a", "b", "c",
+				"bought");
+	}
+
+	private ClientSideConfig expiringWhenFull() {
+		return clock(0).withExpirationAfterWriteStrategy(
+				ExpirationAfterWriteStrategy.basedOnTimeForRefillingBucketUpToMax(Duration.ofMillis(300)));
+	}
+
+	// This bucket is written last, and takes longest to fill.
+	private static void awaitExpiry(AtomixProxyManager manager) {
+		manager.getProxy("last", () -> plan((limit) -> limit.capacity(1).refillGreedy(1, MOMENT))).tryConsume(1);
+		await().until(() -> manager.getProxyConfiguration("last").isEmpty());
+	}
+
+	private static BucketConfiguration plan(Function<BandwidthBuilderCapacityStage, BandwidthBuilderBuildStage> limit) {
+		return BucketConfiguration.builder().addLimit(limit).build();
 	}
 
 	@ParameterizedTest

@@ -43,7 +43,8 @@ public class AtomixBucket4jProperties {
 	private String map = "bucket4j";
 
 	/**
-	 * Time for which an unused bucket is kept after it is full again.
+	 * Time for which an unused bucket is kept after it is full again. A bucket that
+	 * differs from a new one is not removed.
 	 */
 	private Duration keepAfterRefill = Duration.ofMinutes(1);
 
