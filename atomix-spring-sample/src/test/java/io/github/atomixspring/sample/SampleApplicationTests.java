@@ -88,10 +88,12 @@ class SampleApplicationTests {
 				.extractingPath("history[?(@.manual == true)].outcome")
 				.asArray()
 				.containsExactly("SUCCEEDED"));
-		assertThat(this.mvc.post().uri(job + "/run/2020-01-03T03:00:00.5+01:00")).hasStatusOk();
+		assertThat(this.mvc.post().uri(job + "/run/2020-01-03T03:00:00.5+0100")).hasStatusOk();
 		await().atMost(Limits.TIMEOUT)
 			.untilAsserted(() -> assertThat(this.mvc.get().uri(job)).bodyText().contains("2020-01-03T02:00:00.500Z"));
-		assertThat(this.mvc.post().uri(job + "/run/friday")).hasStatus(HttpStatus.BAD_REQUEST);
+		assertThat(this.mvc.post().uri(job + "/run/friday")).hasStatus(HttpStatus.BAD_REQUEST)
+			.bodyText()
+			.contains("'friday'");
 		assertThat(this.mvc.post().uri(job + "/forget/2020-01-03T02:00:00Z")).hasStatus(HttpStatus.BAD_REQUEST);
 		assertThat(this.mvc.post().uri(job + "/pause")).hasStatusOk();
 		assertThat(this.mvc.get().uri("/actuator/atomixjobs")).bodyJson()

@@ -56,9 +56,7 @@ public class AtomixOrders {
 	}
 
 	public void subscribe(long tenantId, String cron, ZoneId zone) {
-		// Spring's cron expressions always begin with the seconds.
-		String sixFields = (cron.trim().split("\\s+").length == 5) ? "0 " + cron : cron;
-		JobSchedule schedule = JobSchedule.cron(sixFields, zone).overrun(Overrun.SKIP).maxAttempts(11);
+		JobSchedule schedule = JobSchedule.cron(cron, zone).overrun(Overrun.SKIP).maxAttempts(11);
 		this.jobs.schedule("report-" + tenantId, schedule, "report", tenantId);
 	}
 

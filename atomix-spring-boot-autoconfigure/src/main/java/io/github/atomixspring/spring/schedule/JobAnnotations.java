@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.spring.schedule;
 
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.TimeTexts;
 import io.github.atomixspring.internal.spring.diagnostics.DurationAttributes;
 import io.github.atomixspring.internal.spring.diagnostics.Placeholders;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
@@ -35,8 +35,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeansException;
 import org.springframework.context.event.EventListener;
-import org.springframework.format.annotation.DurationFormat;
-import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
@@ -238,26 +236,17 @@ final class JobAnnotations {
 			throw this.method.invalid("has an initialDelay and a cron expression", "Remove the initialDelay");
 		}
 		try {
-			Schedule.Cron cron = new Schedule.Cron(trigger.cron(), zone(trigger.zone()).getId());
+			ZoneId zone = (trigger.zone().isEmpty()) ? ZoneId.systemDefault() : TimeTexts.zone(trigger.zone());
+			Schedule.Cron cron = new Schedule.Cron(CronSyntax.accept(trigger.cron()), zone.getId());
 			if (cron.matchesAnyDate()) {
 				return Optional.of(cron);
 			}
 			logger.info(this.method + " has the cron expression '" + trigger.cron() + "', which matches no date");
 			return Optional.empty();
 		}
-		catch (IllegalArgumentException | DateTimeException ex) {
+		catch (IllegalArgumentException ex) {
 			throw new InvalidAnnotationException(this.method + " has an invalid cron or zone: " + ex.getMessage(),
-					"Use six fields such as '0 0 2 * * *', and a zone such as 'Europe/Paris'", ex);
-		}
-	}
-
-	private static ZoneId zone(String text) {
-		try {
-			return (text.isEmpty()) ? ZoneId.systemDefault() : ZoneId.of(text, ZoneId.SHORT_IDS);
-		}
-		catch (DateTimeException ex) {
-			// Spring reads a TimeZone, which has further forms such as GMT+5:30.
-			return StringUtils.parseTimeZoneString(text).toZoneId();
+					"Use an expression such as '0 0 2 * * *', and a zone such as 'Europe/Paris'", ex);
 		}
 	}
 
@@ -284,7 +273,7 @@ final class JobAnnotations {
 
 	private Duration duration(String attribute, String text, TimeUnit unit) {
 		try {
-			return DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.fromChronoUnit(unit.toChronoUnit()));
+			return TimeTexts.duration(text, unit);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidAnnotationException(this.method + " has " + attribute + " = '" + text + "'",

@@ -41,10 +41,10 @@ public final class JobSchedule {
 
 	/**
 	 * Creates a schedule from a cron expression in the default time zone of this JVM.
-	 * @param expression six fields, as in {@link ClusterScheduled#cron()}
+	 * @param expression five, six or seven fields, as in {@link ClusterScheduled#cron()}
 	 * @return the schedule
-	 * @throws IllegalArgumentException if the expression is invalid or matches no date.
-	 * For an invalid field, the message names the field and what it allows
+	 * @throws IllegalArgumentException if the expression is invalid, matches no date, or
+	 * would run at other times than it says. The message names the field and the cause
 	 */
 	public static JobSchedule cron(String expression) {
 		return cron(expression, ZoneId.systemDefault());
@@ -52,16 +52,23 @@ public final class JobSchedule {
 
 	/**
 	 * Creates a schedule from a cron expression.
-	 * @param expression six fields, as in {@link ClusterScheduled#cron()}
+	 * @param expression five, six or seven fields, as in {@link ClusterScheduled#cron()}
 	 * @param zone the time zone of the expression
 	 * @return the schedule
-	 * @throws IllegalArgumentException if the expression is invalid or matches no date.
-	 * For an invalid field, the message names the field and what it allows
+	 * @throws IllegalArgumentException if the expression is invalid, matches no date, or
+	 * would run at other times than it says. The message names the field and the cause
 	 */
 	public static JobSchedule cron(String expression, ZoneId zone) {
 		Assert.hasText(expression, "'expression' must not be empty");
 		Assert.notNull(zone, "'zone' must not be null");
-		Schedule.Cron cron = new Schedule.Cron(expression.trim(), zone.getId());
+		return storedCron(CronSyntax.accept(expression), zone);
+	}
+
+	/**
+	 * Creates a schedule from an expression that a cluster has accepted before.
+	 */
+	static JobSchedule storedCron(String expression, ZoneId zone) {
+		Schedule.Cron cron = new Schedule.Cron(expression, zone.getId());
 		Assert.isTrue(cron.matchesAnyDate(), () -> "The cron expression '" + expression + "' matches no date");
 		return of(Schedule.of(List.of(cron)));
 	}

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.spring.schedule;
 
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +23,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
+import io.github.atomixspring.internal.spring.TimeTexts;
 import io.github.atomixspring.internal.text.StackTraceText;
 import org.jspecify.annotations.Nullable;
 
@@ -151,10 +150,10 @@ public class JobsEndpoint {
 	public MessageDescriptor runFor(@Selector String name, @Selector Operation operation, @Selector String tick) {
 		try {
 			Assert.isTrue(operation == Operation.RUN, "Only the operation 'run' takes a tick");
-			long number = this.jobs.runFor(name, Instant.parse(tick));
+			long number = this.jobs.runFor(name, TimeTexts.instant(tick));
 			return new MessageDescriptor("Run " + number + " of job '" + name + "' was triggered for " + tick);
 		}
-		catch (DateTimeParseException | IllegalArgumentException ex) {
+		catch (IllegalArgumentException ex) {
 			String message = ex.getMessage() + ". Use a path such as " + name + "/run/2027-01-08T02:00:00Z";
 			throw new InvalidEndpointRequestException(message, message, ex);
 		}

@@ -21,11 +21,13 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Objects;
 
+import io.github.atomixspring.internal.spring.TimeTexts;
 import io.github.atomixspring.internal.spring.export.JsonLine;
 import io.github.atomixspring.transaction.Transaction;
 import io.github.atomixspring.transaction.TransactionalMap;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.Assert;
 
 /**
@@ -72,23 +74,21 @@ record ScheduleLine(String name, StoredSchedule stored, boolean paused, @Nullabl
 		String name = line.required("name");
 		String handler = line.required("handler");
 		String argument = line.json("argument").orElseThrow(() -> JsonLine.missing("argument"));
-		JobSchedule schedule = readSchedule(line);
+		Instant next = line.time("next").orElse(null);
+		JobSchedule schedule = readSchedule(line, next != null);
 		jobs.checkStored(name, schedule, handler);
 		jobs.checkArgument(name, handler, argument);
 		Assert.isTrue(handler.length() <= MAX_HANDLER_LENGTH,
 				"'handler' is longer than " + MAX_HANDLER_LENGTH + " characters");
-		Instant next = line.time("next").orElse(null);
 		Assert.isTrue(next == null || (next.isAfter(Instant.EPOCH) && next.isBefore(JobDates.LATEST_START)),
 				() -> "'next' must be between 1970 and " + JobDates.LATEST_START + ", not " + next);
 		return new ScheduleLine(name, new StoredSchedule(handler, argument, schedule.settings()), line.flag("paused"),
 				next);
 	}
 
-	private static JobSchedule readSchedule(JsonLine line) {
+	private static JobSchedule readSchedule(JsonLine line, boolean exported) {
 		JobSchedule schedule = line.text("cron")
-			.map((cron) -> JobSchedule.cron(cron,
-					line.text("zone", "a time zone such as \"Europe/Paris\"", ZoneId::of)
-						.orElseThrow(() -> JsonLine.missing("zone"))))
+			.map((cron) -> readCron(cron, TimeTexts.zone(line.required("zone")), exported))
 			.or(() -> line.duration("fixedRate").map(JobSchedule::fixedRate))
 			.or(() -> line.duration("fixedDelay").map(JobSchedule::fixedDelay))
 			.orElseThrow(() -> new IllegalArgumentException("It needs one of 'cron', 'fixedRate' and 'fixedDelay'"));
@@ -103,6 +103,13 @@ record ScheduleLine(String name, StoredSchedule stored, boolean paused, @Nullabl
 		schedule = line.number("maxAttempts").map(schedule::maxAttempts).orElse(schedule);
 		schedule = line.duration("backoff").map(schedule::backoff).orElse(schedule);
 		return line.duration("maxBackoff").map(schedule::maxBackoff).orElse(schedule);
+	}
+
+	// A schedule that already has a next tick goes on as it ran, even with an expression
+	// that is refused for a new one.
+	private static JobSchedule readCron(String expression, ZoneId zone, boolean exported) {
+		return (exported && CronExpression.isValidExpression(expression))
+				? JobSchedule.storedCron(expression.trim(), zone) : JobSchedule.cron(expression, zone);
 	}
 
 	/**

@@ -42,7 +42,9 @@ import io.github.atomixspring.messaging.TaskQueueSummary;
  * level 5.
  * <p>
  * The file is UTF-8, and each line is an object with a {@code type}. Times and durations
- * are in ISO-8601. A field that is null or left out has its default. The last line is
+ * are written in ISO-8601. An import also reads a time as SQL writes it, with an offset,
+ * and durations, zones and cron expressions as {@link ClusterScheduled} does. A duration
+ * needs its unit. A field that is null or left out has its default. The last line is
  * <code>{"type":"end"}</code>, and a file without it is incomplete.
  * <p>
  * A line of the type {@code schedule} has these fields:
@@ -57,7 +59,8 @@ import io.github.atomixspring.messaging.TaskQueueSummary;
  * {@code timeout}, {@code maxAttempts}, {@code backoff} and {@code maxBackoff}.</li>
  * <li>{@code paused}, which is true or false.</li>
  * <li>{@code next}: the first tick that has not run, with which a new schedule goes on.
- * If it lies after {@code endAt}, the schedule has ended.</li>
+ * If it lies after {@code endAt}, the schedule has ended. With this field, a cron
+ * expression is taken as it ran before, even if a new schedule could not have it.</li>
  * </ul>
  * <p>
  * Lines of the type {@code task} are in the order of each ordering key, and have these

@@ -46,7 +46,7 @@ final class ZonedCron {
 	private final ZoneRules rules;
 
 	ZonedCron(String expression, String zone) {
-		this.expression = CronSyntax.parse(expression);
+		this.expression = CronExpression.parse(expression);
 		this.rules = ZoneId.of(zone).getRules();
 	}
 
@@ -100,6 +100,22 @@ final class ZonedCron {
 	}
 
 	private @Nullable LocalDateTime atOrAfter(LocalDateTime time) {
+		LocalDateTime match = search(time);
+		if (match == null || !this.expression.toString().contains("1W")) {
+			return match;
+		}
+		// If the first is a Saturday, Spring misses its Monday when it comes from Sunday.
+		LocalDateTime third = YearMonth.from(time).atDay(3).atStartOfDay();
+		for (; third.isBefore(match); third = third.plusMonths(1)) {
+			LocalDateTime other = (third.isAfter(time)) ? search(third) : null;
+			if (other != null && other.isBefore(match)) {
+				return other;
+			}
+		}
+		return match;
+	}
+
+	private @Nullable LocalDateTime search(LocalDateTime time) {
 		// With a day such as L-28, Spring answers with a past time before a short month.
 		LocalDateTime from = time;
 		for (int month = 0; month <= Month.values().length; month++) {

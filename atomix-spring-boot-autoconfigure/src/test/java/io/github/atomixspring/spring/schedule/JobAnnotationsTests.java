@@ -47,6 +47,7 @@ class JobAnnotationsTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = ';', textBlock = """
 			zone;         job: cron 0 0 9 * * * (GMT+05:30)
+			unix;         job: cron 0 0 9 * * * (GMT+08:00)
 			noDate;
 			oneOfTwo;     job: cron @daily (UTC)
 			noDelay;      job: cron @daily (UTC)
@@ -143,6 +144,10 @@ class JobAnnotationsTests {
 		@Scheduled(cron = "0 0 9 * * *", zone = "GMT+5:30")
 		@ClusterScheduled("job")
 		void zone() {
+		}
+
+		@ClusterScheduled(name = "job", cron = "0 9 * * *", zone = "GMT + 8")
+		void unix() {
 		}
 
 		@Scheduled(cron = "0 0 0 31 2 *")

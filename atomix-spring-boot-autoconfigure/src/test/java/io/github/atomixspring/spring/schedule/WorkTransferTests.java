@@ -190,6 +190,22 @@ class WorkTransferTests {
 		assertThat(export(this.transfer)).contains("\"name\":\"a\"", "2130-01-31T08:00:00Z", "2131-01-31T08:00:00Z");
 	}
 
+	@Test
+	void scheduleMayBeWrittenAsInAnAnnotation() throws IOException {
+		load(SCHEDULE + "'name':'a','cron':'30 8 * * mon','zone':'asia/tokyo ','timeout':'1h30m','missed':'skip',"
+				+ "'startAt':'2130-01-31T09:00+0100'}\n" + END);
+		assertThat(export(this.transfer)).contains("0 30 8 * * MON", "Asia/Tokyo", "PT1H30M", "SKIP",
+				"2130-01-31T08:00:00Z");
+	}
+
+	@Test
+	void exportedScheduleKeepsAnExpressionThatANewOneCannotHave() throws IOException {
+		load(SCHEDULE + "'name':'a','cron':'0 0/120 * * * ?','zone':'UTC','next':'2100-01-01T00:00:00Z'}\n" + END);
+		String file = export(this.transfer);
+		assertThat(file).contains("0 0/120 * * * ?");
+		assertThat(load(file).schedules()).isOne();
+	}
+
 	static Stream<Arguments> wrongLines() {
 		return Stream.of(Arguments.of("JSON", TASK), Arguments.of("JSON object", "[]"),
 				Arguments.of("jq -c", "{\n  'type': 'task'\n}"), Arguments.of("'type'", "{'type':'job'}"),
@@ -204,6 +220,9 @@ class WorkTransferTests {
 				Arguments.of("'dueAt'", TASK + "'content':1,'dueAt':'2030-01-01'}"),
 				Arguments.of("'dead'", TASK + "'content':1,'dead':'yes'}"),
 				Arguments.of("25", SCHEDULE + "'name':'b','cron':'0 0 25 * * *','zone':'UTC'}"),
+				Arguments.of("0/120", SCHEDULE + "'name':'b','cron':'0 0/120 * * * *','zone':'UTC'}"),
+				Arguments.of("Asia/Dhaka", SCHEDULE + "'name':'b','cron':'@daily','zone':'BST'}"),
+				Arguments.of("'timeout'", DAILY + "'name':'b','timeout':'60'}"),
 				Arguments.of("fixedDelay", DAILY + "'name':'b','fixedDelay':'P1D'}"),
 				Arguments.of("'a'", DAILY + "'name':'a'}"),
 				Arguments.of("4096", DAILY.replace(":1,", ":'" + "x".repeat(4096) + "',") + "'name':'b'}"));

@@ -48,6 +48,12 @@ class ZonedCronTests {
 	}
 
 	@Test
+	void firstWeekdayIsFoundFromTheSundayBefore() {
+		assertThat(new ZonedCron("0 0 8 1W * *", "UTC").after(Instant.parse("2025-02-02T12:00:00Z")))
+			.isEqualTo("2025-02-03T08:00:00Z");
+	}
+
+	@Test
 	void dayThatIsAlwaysInThePastNeverMatches() {
 		assertThat(new ZonedCron("0 0 8 L-100 * *", "UTC").after(START)).isNull();
 	}

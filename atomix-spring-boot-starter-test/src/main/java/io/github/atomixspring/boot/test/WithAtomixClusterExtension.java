@@ -16,6 +16,9 @@
 
 package io.github.atomixspring.boot.test;
 
+import java.util.concurrent.TimeUnit;
+
+import io.github.atomixspring.internal.spring.TimeTexts;
 import io.github.atomixspring.internal.spring.diagnostics.DurationAttributes;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -26,7 +29,6 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-import org.springframework.boot.convert.DurationStyle;
 import org.springframework.util.Assert;
 
 /**
@@ -51,7 +53,7 @@ class WithAtomixClusterExtension
 		DurationAttributes.checkUnit("@WithAtomixCluster", "sessionTimeout", annotation.sessionTimeout());
 		AtomixTestCluster cluster = AtomixTestCluster.builder()
 			.members(annotation.members())
-			.sessionTimeout(DurationStyle.detectAndParse(annotation.sessionTimeout()))
+			.sessionTimeout(TimeTexts.duration(annotation.sessionTimeout(), TimeUnit.MILLISECONDS))
 			.build();
 		cluster.start();
 		return cluster;

@@ -17,8 +17,6 @@
 package io.github.atomixspring.boot.autoconfigure.console;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -31,6 +29,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.TimeTexts;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -129,7 +128,7 @@ final class ConsoleOperations {
 	}
 
 	private String repeat(String job, String tick) {
-		clusterJobs().runFor(job, Instant.parse(tick));
+		clusterJobs().runFor(job, TimeTexts.instant(tick));
 		return "Job '" + job + "' was triggered for " + tick;
 	}
 
@@ -203,7 +202,7 @@ final class ConsoleOperations {
 
 	private static ConsoleResponse failure(Throwable failure) {
 		String message = String.valueOf(failure.getMessage());
-		if (failure instanceof IllegalArgumentException || failure instanceof DateTimeParseException) {
+		if (failure instanceof IllegalArgumentException) {
 			return ConsoleResponse.text(HttpStatus.BAD_REQUEST, message);
 		}
 		if (failure instanceof IllegalStateException || failure instanceof NotLeadingException

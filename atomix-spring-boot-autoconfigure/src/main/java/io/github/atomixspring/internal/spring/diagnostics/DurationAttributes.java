@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.spring.diagnostics;
 
+import io.github.atomixspring.internal.spring.TimeTexts;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 
 /**
@@ -31,14 +32,10 @@ public final class DurationAttributes {
 	 * @param method describes the annotated method
 	 */
 	public static void checkUnit(String method, String attribute, String text) {
-		if (lacksUnit(text)) {
+		if (TimeTexts.lacksUnit(text)) {
 			throw new InvalidAnnotationException("The attribute '" + attribute + "' of " + method + " is '" + text
 					+ "', which has no unit, and would mean milliseconds", advice(text));
 		}
-	}
-
-	public static boolean lacksUnit(String text) {
-		return text.strip().matches("\\+?0*[1-9]\\d*");
 	}
 
 	public static String advice(String number) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 
 import io.github.atomixspring.internal.settings.SettingRules.Violation;
+import io.github.atomixspring.internal.spring.TimeTexts;
 
 import org.springframework.core.env.Environment;
 import org.springframework.util.unit.DataSize;
@@ -49,7 +50,7 @@ record MistakenValues(Environment environment, Violation violation) {
 			return;
 		}
 		String value = this.environment.resolvePlaceholders(written).strip();
-		if (DurationAttributes.lacksUnit(value)) {
+		if (TimeTexts.lacksUnit(value)) {
 			throw (type == Duration.class)
 					? this.violation.of(property, value, "it has no unit, and would mean milliseconds",
 							DurationAttributes.advice(value))

@@ -16,17 +16,19 @@
 
 package io.github.atomixspring.internal.spring.export;
 
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.spring.TimeTexts;
 import io.github.atomixspring.internal.text.Texts;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -123,7 +125,7 @@ public final class JsonLine {
 			try {
 				return parser.apply(json);
 			}
-			catch (IllegalArgumentException | DateTimeException | ArithmeticException ex) {
+			catch (IllegalArgumentException | ArithmeticException ex) {
 				throw new IllegalArgumentException(
 						"'" + name + "' must be " + expected + ", not " + StringUtils.truncate(json), ex);
 			}
@@ -134,7 +136,7 @@ public final class JsonLine {
 	 * Reads a field that is a string.
 	 * @param expected what the parser takes, for the message if it fails
 	 */
-	public <T> Optional<T> text(String name, String expected, Function<String, T> parser) {
+	<T> Optional<T> text(String name, String expected, Function<String, T> parser) {
 		return json(name, expected, (json) -> {
 			Assert.isTrue(json.startsWith("\""), "It is no string");
 			String text = MAPPER.readValue(json, String.class);
@@ -163,21 +165,19 @@ public final class JsonLine {
 	}
 
 	public Optional<Instant> time(String name) {
-		return text(name, TIME, JsonLine::parseTime);
-	}
-
-	// SQL and many scripts write a space instead of the T, and PostgreSQL leaves out the
-	// minutes of the offset.
-	static Instant parseTime(String text) {
-		return Instant.parse(text.replaceFirst("(?<=\\d) (?=\\d)", "T").replaceFirst("[+-]\\d\\d$", "$0:00"));
+		return text(name, TIME, TimeTexts::instant);
 	}
 
 	public Optional<Duration> duration(String name) {
-		return text(name, "a duration such as \"PT5M\"", Duration::parse);
+		return text(name, "a duration such as \"5m\" or \"PT5M\"", (text) -> {
+			Assert.isTrue(!TimeTexts.lacksUnit(text), "It has no unit");
+			return TimeTexts.duration(text, TimeUnit.MILLISECONDS);
+		});
 	}
 
 	public <E extends Enum<E>> Optional<E> constant(String name, Class<E> type) {
-		return text(name, "one of " + EnumSet.allOf(type), (text) -> Enum.valueOf(type, text));
+		return text(name, "one of " + EnumSet.allOf(type),
+				(text) -> Enum.valueOf(type, text.strip().toUpperCase(Locale.ROOT).replace('-', '_')));
 	}
 
 	Map<String, String> texts() {

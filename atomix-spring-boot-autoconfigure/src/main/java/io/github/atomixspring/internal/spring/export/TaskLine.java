@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.spring.TimeTexts;
 import io.github.atomixspring.internal.task.TaskTransfer;
 
 /**
@@ -107,7 +108,7 @@ public record TaskLine(String queue, TaskTransfer.Item task) {
 	}
 
 	private static long millis(JsonLine line, String name) {
-		return line.text(name, JsonLine.TIME, (text) -> JsonLine.parseTime(text).toEpochMilli()).orElse(0L);
+		return line.text(name, JsonLine.TIME, (text) -> TimeTexts.instant(text).toEpochMilli()).orElse(0L);
 	}
 
 	/**
