@@ -64,7 +64,7 @@ record InjectedPrimitives<P extends DeclaredPrimitive>(PrimitiveKind<P, ?> kind,
 				return new PrimitiveSpec<>(this.kind.path(bean), name, found, elementTypes, this.codecs);
 			}
 		}
-		this.names.used(name);
+		this.names.check(name, InvalidConfigurationException::new);
 		return new PrimitiveSpec<>(this.kind.path(name), name, this.kind.undeclared().get(), elementTypes, this.codecs);
 	}
 

@@ -36,7 +36,7 @@ import org.springframework.core.env.MapPropertySource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the warnings about settings that apply to nothing.
+ * Tests the reports of settings that apply to nothing.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("full-length")
@@ -46,8 +46,7 @@ class IneffectiveSettingsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "cache.time-to-live=1h, atomix.cache.enabled=true",
-			"cache.local.topic=shop, atomix.cache.local.enabled=true", "cache.enabled=true, @EnableCaching",
-			"maps.access-tokens.value-type=java.lang.String, atomix.maps.accessTokens" })
+			"cache.local.topic=shop, atomix.cache.local.enabled=true", "cache.enabled=true, @EnableCaching" })
 	void warningSaysWhatToType(String setting, String advice, CapturedOutput output) {
 		run(setting);
 		assertThat(output).containsOnlyOnce(advice);
@@ -67,6 +66,14 @@ class IneffectiveSettingsTests {
 		with(setting).run((context) -> assertThat(context).getFailure()
 			.isInstanceOfSatisfying(InvalidConfigurationException.class,
 					(failure) -> assertThat(failure.getAction()).contains(advice, ".userroles")));
+	}
+
+	@Test
+	void injectedPrimitiveThatMissesTheSettingsOfALookalikeIsRefused() {
+		with("maps.access-tokens.value-type=java.lang.String").run((context) -> assertThat(context).getFailure()
+			.rootCause()
+			.isInstanceOfSatisfying(InvalidConfigurationException.class,
+					(failure) -> assertThat(failure.getAction()).contains("atomix.maps.accessTokens")));
 	}
 
 	private void run(String... settings) {

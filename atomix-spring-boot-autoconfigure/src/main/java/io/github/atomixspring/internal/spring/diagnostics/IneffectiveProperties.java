@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.spring.diagnostics;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.internal.settings.SettingRules.Violation;
 import io.github.atomixspring.internal.spring.Switches;
 
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -78,26 +80,35 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 	}
 
 	/**
-	 * Finds an expiry that was set for the caches that those of Atomix have replaced.
+	 * Refuses an expiry that is set for another kind of caches than the application has,
+	 * whose entries would then be served for longer than it says.
 	 */
-	Stream<String> ofFormerExpiry(Predicate<String> hasBean) {
+	void refuseIgnoredExpiry(Predicate<String> hasBean, Violation violation) {
 		// For Redis, zero or less means that entries never expire.
 		boolean redis = value(REDIS_EXPIRY).matches("[^-]*[1-9].*");
 		boolean caffeine = value(CAFFEINE_SPEC).contains("expireAfter");
+		Optional<String> own = this.set.stream()
+			.filter((name) -> name.matches("atomix\\.cache\\..*time-?to-?live") && !value(name).isEmpty())
+			.findFirst();
 		if (hasBean.test("atomixCacheManager")) {
-			boolean own = !value("atomix.cache.time-to-live").isEmpty()
-					|| this.set.stream().anyMatch((name) -> name.matches("atomix\\.cache\\.caches.*\\.time-?to-?live"));
-			return ((redis || caffeine) && !own)
-					? ofExpiry((redis) ? REDIS_EXPIRY : CAFFEINE_SPEC, "shared", "atomix.cache.time-to-live")
-					: Stream.empty();
+			if ((redis || caffeine) && own.isEmpty()) {
+				throw ignored((redis) ? REDIS_EXPIRY : CAFFEINE_SPEC, "shared", "atomix.cache.time-to-live", violation);
+			}
 		}
-		return (hasBean.test("atomixCoherentCacheManager") && redis && !caffeine && !mayUseRedis())
-				? ofExpiry(REDIS_EXPIRY, "local", CAFFEINE_SPEC + "=expireAfterWrite=...") : Stream.empty();
+		else if (hasBean.test("atomixCoherentCacheManager") && !caffeine && !mayUseRedis()) {
+			// A profile that turns shared caches off may leave their properties alone.
+			String property = (redis) ? REDIS_EXPIRY
+					: own.filter((name) -> Switches.isOn(this.environment, SHARED, true)).orElse(null);
+			if (property != null) {
+				throw ignored(property, "local", CAFFEINE_SPEC + "=expireAfterWrite=...", violation);
+			}
+		}
 	}
 
-	private static Stream<String> ofExpiry(String property, String kind, String remedy) {
-		return Stream.of("Property '" + property + "' does not apply to " + kind
-				+ " caches, whose entries never expire by default. Set '" + remedy + "', or remove the property");
+	private RuntimeException ignored(String property, String kind, String remedy, Violation violation) {
+		return violation.of(property, value(property),
+				"it does not apply to the " + kind + " caches of this application",
+				"Set '" + remedy + "', or remove the property");
 	}
 
 	private boolean mayUseRedis() {
@@ -107,7 +118,9 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 
 	// Unlike the environment, the binder accepts a placeholder that cannot be resolved.
 	private String value(String property) {
-		return Binder.get(this.environment).bind(property, String.class).orElseGet(() -> "");
+		return Binder.get(this.environment)
+			.bind(ConfigurationPropertyName.adapt(property, '.'), Bindable.of(String.class))
+			.orElseGet(() -> "");
 	}
 
 	private String advice(String enabled, boolean otherKind) {
@@ -146,7 +159,7 @@ record IneffectiveProperties(ConfigurableEnvironment environment, PropertyNames 
 		String bound = name.replaceAll("[^\\w-]", "");
 		if (!bound.equals(name) && this.known.types().get(ConfigurationPropertyName.adapt(group, '.')) == Map.class
 				&& !this.environment.containsProperty(group + "." + name + ".name")) {
-			throw violation.of(property, value(ConfigurationPropertyName.adapt(property, '.').toString()),
+			throw violation.of(property, value(property),
 					"Spring Boot reads '" + name + "' as the name '" + bound + "'",
 					"For the name '" + name + "', write " + SettingNames.spell(group, name)
 							+ ". If you have data under the name '" + bound + "', write " + group + "." + bound);

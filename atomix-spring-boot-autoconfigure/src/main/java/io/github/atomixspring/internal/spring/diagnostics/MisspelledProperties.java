@@ -98,7 +98,10 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 		});
 		IneffectiveProperties ineffective = new IneffectiveProperties(this.environment, known, set);
 		ineffective.refuseShortenedNames(this.violation);
-		Stream.concat(ineffective.ofCaches(hasBean), ineffective.ofFormerExpiry(hasBean)).forEach(warnings::add);
+		if (deployed) {
+			ineffective.refuseIgnoredExpiry(hasBean, this.violation);
+		}
+		ineffective.ofCaches(hasBean).forEach(warnings::add);
 		return warnings;
 	}
 

@@ -34,8 +34,8 @@ record MistakenValues(Environment environment, Violation violation) {
 	 * The properties whose text names something that the instances share, or a place of
 	 * data. Any text works there, so nothing else would show the mistake.
 	 */
-	private static final Pattern NAME = Pattern.compile("atomix\\..*[.-](name|namespace|id|directory|map|topic|prefix"
-			+ "|group|election|elections|shared-with|async)");
+	private static final Pattern NAME = Pattern
+		.compile("atomix\\..*[.-]((?<!table-)name|id|directory|map|topic|prefix" + "|group|election|elections|async)");
 
 	/**
 	 * What Kubernetes, Helm, a shell and Maven leave in place if they do not resolve it.

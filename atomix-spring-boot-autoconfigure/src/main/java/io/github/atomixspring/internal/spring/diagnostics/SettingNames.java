@@ -17,9 +17,11 @@
 package io.github.atomixspring.internal.spring.diagnostics;
 
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.atomixspring.internal.settings.SettingRules.Violation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -45,14 +47,31 @@ public final class SettingNames {
 	 * Warns once if a name has no settings, although a name that looks the same has some.
 	 */
 	public void used(String name) {
-		for (String other : this.configured) {
-			if (!this.configured.contains(name) && letters(other).equalsIgnoreCase(letters(name))
-					&& this.warned.add(other)) {
-				logger.warn("The settings for '" + other + "' under '" + this.group + "' do not apply to '" + name
-						+ "', because the names must match exactly. If they should, write " + spell(this.group, name)
-						+ ". The name of an environment variable cannot express capitals or punctuation");
-			}
-		}
+		lookalike(name).filter(this.warned::add)
+			.ifPresent((other) -> logger.warn("The settings for '" + other + "' under '" + this.group
+					+ "' do not apply to '" + name + "', because the names must match exactly. " + advice(name)));
+	}
+
+	/**
+	 * Refuses a name that has no settings, although a name that looks the same has some.
+	 */
+	public void check(String name, Violation violation) {
+		lookalike(name).ifPresent((other) -> {
+			throw violation.of(path(this.group, other), "declared",
+					"its settings do not apply to '" + name + "', because the names must match exactly",
+					advice(name) + ". If they are two primitives, declare both");
+		});
+	}
+
+	private Optional<String> lookalike(String name) {
+		return this.configured.stream()
+			.filter((other) -> !this.configured.contains(name) && letters(other).equalsIgnoreCase(letters(name)))
+			.findFirst();
+	}
+
+	private String advice(String name) {
+		return "If they should, write " + spell(this.group, name)
+				+ ". The name of an environment variable cannot express capitals or punctuation";
 	}
 
 	private static String letters(String name) {

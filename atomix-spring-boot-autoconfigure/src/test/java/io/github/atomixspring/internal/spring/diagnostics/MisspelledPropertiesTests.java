@@ -41,6 +41,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests for {@link MisspelledProperties}.
@@ -156,15 +157,21 @@ class MisspelledPropertiesTests {
 					atomixCoherentCacheManager; spring.cache.redis.time-to-live=5m spring.cache.type=redis;
 					atomixCoherentCacheManager; spring.cache.redis.time-to-live=5m spring.cache.caffeine.spec=expireAfterWrite=5m;
 					atomixCoherentCacheManager; spring.cache.caffeine.spec=expireAfterWrite=5m;
+					atomixCoherentCacheManager; atomix.cache.time-to-live=5m spring.cache.type=caffeine;            spring.cache.caffeine.spec
+					atomixCoherentCacheManager; atomix.cache.time-to-live=5m spring.cache.type=caffeine atomix.cache.enabled=no;
 					cacheManager;               spring.cache.redis.time-to-live=5m;
 					""")
-	void expiryOfFormerCachesGetsAWarning(String manager, String properties, String remedy) {
+	void expiryForAnotherKindOfCachesIsRefused(String manager, String properties, String remedy) {
 		TestPropertyValues.of(properties.split(" ")).applyTo(this.environment);
-		List<String> warnings = new MisspelledProperties(this.environment, AtomixProperties.class,
+		ThrowingCallable check = () -> new MisspelledProperties(this.environment, AtomixProperties.class,
 				InvalidConfigurationException::new)
 			.check((type) -> true, manager::equals, this.loader);
-		assertThat(warnings).hasSize((remedy != null) ? 1 : 0)
-			.allSatisfy((warning) -> assertThat(warning).contains("Property 'spring.cache.", "Set '" + remedy));
+		if (remedy == null) {
+			assertThatNoException().isThrownBy(check);
+		}
+		else {
+			assertRefused(check, properties.split("=")[0].replace("timeToLive", "time-to-live"), "Set '" + remedy);
+		}
 	}
 
 	@Test
