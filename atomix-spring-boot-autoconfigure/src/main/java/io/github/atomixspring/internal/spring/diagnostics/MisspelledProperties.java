@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.settings.SettingRules.Violation;
 import io.github.atomixspring.internal.spring.Switches;
+import io.github.atomixspring.internal.spring.node.TestProperties;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -84,13 +85,17 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 		MistakenValues values = new MistakenValues(this.environment, this.violation);
 		// A build, or a test without the feature, lacks the variables of the deployment.
 		boolean deployed = !TrainingRun.isBuild() && Switches.isOn(this.environment, "atomix.enabled", true);
+		// A test with a cluster of its own shares no name with anyone.
+		boolean isolated = hasBean.test("atomixOwnClusterAdvisor")
+				|| this.environment.getPropertySources().contains("atomixTestNode");
+		TestProperties test = new TestProperties(this.environment);
 		List<String> set = new ArrayList<>();
 		known.types().forEach((name, type) -> {
 			for (ConfigurationProperty property : effective(name, sources)) {
 				if (!known.isGroup(name)) {
 					set.add(name.toString());
 					values.checkUnit(name.toString(), type, property.getValue().toString());
-					if (deployed && isBound.test(known.owner(name))) {
+					if (deployed && isBound.test(known.owner(name)) && !(isolated && test.isSetByApplication(name))) {
 						values.checkName(name.toString(), property.getValue().toString());
 					}
 				}

@@ -25,6 +25,7 @@ import java.util.stream.StreamSupport;
 import io.github.atomixspring.registry.ClusterRegistry;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -70,7 +71,8 @@ public final class TestProperties {
 
 	private boolean setsOtherThan(String name, String value) {
 		// A list with indexes has no value under its own name.
-		return isSetByTest(name) && !value.equalsIgnoreCase(this.environment.getProperty(name, "[]").strip());
+		return isSetByTest(name) && !value
+			.equalsIgnoreCase(Binder.get(this.environment).bind(name, String.class).orElseGet(() -> "[]").strip());
 	}
 
 	public boolean isSetByTest(String name) {

@@ -191,7 +191,7 @@ class MisspelledPropertiesTests {
 			.replace(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, new SystemEnvironmentPropertySource(
 					StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, Map.of(variable, value)));
 		return new MisspelledProperties(this.environment, AtomixProperties.class, InvalidConfigurationException::new)
-			.check((type) -> true, (bean) -> true, this.loader);
+			.check((type) -> true, (bean) -> bean.endsWith("CacheManager"), this.loader);
 	}
 
 }
