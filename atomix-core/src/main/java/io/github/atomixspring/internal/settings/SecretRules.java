@@ -51,6 +51,9 @@ public record SecretRules(SettingRules.Violation violation) {
 	private static final String REFERENCE = "it looks like a path, a URL or a template, which Atomix does not resolve. "
 			+ "Whoever guesses that text can read and change all data";
 
+	/** What editors on Windows put at the beginning of a file. */
+	private static final String BYTE_ORDER_MARK = "\uFEFF";
+
 	private static final int MIN_LENGTH = 32;
 
 	/**
@@ -82,9 +85,9 @@ public record SecretRules(SettingRules.Violation violation) {
 	public List<String> check(@Nullable String secret, @Nullable String previous) {
 		List<String> secrets = new ArrayList<>();
 		if (secret != null) {
-			secrets.add(checkOne(SECRET, secret.strip(),
+			secrets.add(checkOne(SECRET, clean(secret),
 					"Create a random secret with " + COMMAND + ", and give the same one to all members and clients"));
-			if (isReference(secret.strip())) {
+			if (isReference(clean(secret))) {
 				throw this.violation.of(SECRET, HIDDEN, REFERENCE, "Create a random secret with " + COMMAND
 						+ ". To read it from a file in Spring Boot, name the file " + SECRET + ", and import its "
 						+ "directory with spring.config.import=configtree:. If the cluster is running, keep the present "
@@ -96,10 +99,18 @@ public record SecretRules(SettingRules.Violation violation) {
 				throw this.violation.of(SECRET, null, "'" + PREVIOUS + "' is set, which only works beside a new secret",
 						"Set " + SECRET + ", or remove " + PREVIOUS);
 			}
-			secrets.add(checkOne(PREVIOUS, previous.strip(),
+			secrets.add(checkOne(PREVIOUS, clean(previous),
 					"Set it to the secret that the cluster has used so far, or leave it empty"));
 		}
+		// Members of the last release take the mark for a part of the secret.
+		Stream.of(secret, previous)
+			.filter((text) -> text != null && text.startsWith(BYTE_ORDER_MARK))
+			.forEach((text) -> secrets.add(text.strip()));
 		return secrets;
+	}
+
+	private static String clean(String text) {
+		return text.substring((text.startsWith(BYTE_ORDER_MARK)) ? 1 : 0).strip();
 	}
 
 	private String checkOne(String property, String secret, String action) {

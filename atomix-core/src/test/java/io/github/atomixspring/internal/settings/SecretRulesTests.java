@@ -64,6 +64,12 @@ class SecretRulesTests {
 	}
 
 	@Test
+	void fileWithAByteOrderMarkGivesTheSameSecret() {
+		assertThat(SecretRules.BUILDER.check("\uFEFF" + RANDOM + "\r\n", null)).containsExactly(RANDOM,
+				"\uFEFF" + RANDOM);
+	}
+
+	@Test
 	void randomSecretIsAccepted() {
 		Random random = new Random(1);
 		for (int i = 0; i < 5000; i++) {

@@ -32,8 +32,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.PresentAnnotations;
-import io.github.atomixspring.internal.spring.ProxyMethods;
 import io.github.atomixspring.internal.spring.SuspendingFunctions;
+import io.github.atomixspring.internal.spring.diagnostics.ProxyMethods;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnce;
 import io.github.atomixspring.internal.spring.fencing.ExactlyOnceSupport;
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod;

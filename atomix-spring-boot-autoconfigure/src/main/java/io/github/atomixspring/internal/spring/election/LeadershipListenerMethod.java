@@ -23,7 +23,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.spring.ProxyMethods;
+import io.github.atomixspring.internal.spring.diagnostics.ProxyMethods;
 import io.github.atomixspring.internal.spring.election.listener.BeanCallback;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;

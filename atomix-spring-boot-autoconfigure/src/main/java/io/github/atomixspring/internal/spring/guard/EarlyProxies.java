@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-import io.github.atomixspring.internal.spring.ProxyMethods;
+import io.github.atomixspring.internal.spring.diagnostics.ProxyMethods;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import org.jspecify.annotations.Nullable;
 

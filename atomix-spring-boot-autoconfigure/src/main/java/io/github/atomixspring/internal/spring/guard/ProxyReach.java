@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.spring.ProxyMethods;
+import io.github.atomixspring.internal.spring.diagnostics.ProxyMethods;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 
 import org.springframework.aop.support.AopUtils;

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring;
+package io.github.atomixspring.internal.spring.diagnostics;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
