@@ -686,9 +686,8 @@ public final class AtomixReplica extends AbstractNode {
 
 		/**
 		 * Sets where a cluster with a registry keeps its data, so that the data survives
-		 * the loss of all instances. A new cluster uses the archive if that is set up. An
-		 * existing one only does after persistence is {@linkplain #persistence turned
-		 * on}.
+		 * the loss of all instances. The replica does not start if the archive is not set
+		 * up, unless persistence is {@linkplain #persistence turned off}.
 		 * @param archive the archive, the same for all replicas. It must be usable until
 		 * the replica has stopped
 		 * @return this builder
@@ -1076,7 +1075,7 @@ public final class AtomixReplica extends AbstractNode {
 		AtomixReplica build(Function<ServerConfig, RaftMember> factory) {
 			checkRatisVersion();
 			RegistryNodeConfig registryConfig = (this.registry != null) ? new RegistryNodeConfig(this.registry,
-					this.options, this.leaveTimeout, this.backupDirectory, this.archive, this.persistence, this.started)
+					this.options, this.leaveTimeout, this.backupDirectory, this.archive, persistence(), this.started)
 					: null;
 			List<Member> all = knownMembers();
 			Member self = MemberRules.BUILDER.self(this.nodeId, all);
@@ -1102,6 +1101,11 @@ public final class AtomixReplica extends AbstractNode {
 					backupSchedule(), scheduler);
 			return configure(
 					new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()), automaticTls));
+		}
+
+		private PersistenceOptions persistence() {
+			return (this.archive != null && this.persistence.enabled() == null) ? this.persistence.withEnabled(true)
+					: this.persistence;
 		}
 
 		private @Nullable BackupSchedule backupSchedule() {

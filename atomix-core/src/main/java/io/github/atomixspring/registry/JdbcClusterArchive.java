@@ -25,6 +25,8 @@ import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.jdbc.UniqueKey;
+
 /**
  * An archive with one row for each piece, in a table of PostgreSQL, MySQL, MariaDB,
  * Oracle, SQL Server or H2. The script {@code schema-archive-<database>.sql} in this
@@ -87,7 +89,7 @@ public final class JdbcClusterArchive implements ClusterArchive {
 	public static final String DEFAULT_TABLE = "ATOMIX_ARCHIVE";
 
 	static final JdbcTable.Definition DEFINITION = new JdbcTable.Definition("archive", DEFAULT_TABLE, "schema-archive-",
-			"SELECT, INSERT, DELETE", "atomix.persistence.jdbc.table-name");
+			"SELECT, INSERT, DELETE", "atomix.persistence.jdbc.table-name", UniqueKey.of("NAME", "PIECE"));
 
 	// Oracle wants a large value to be the last parameter.
 	private static final String INSERT = "INSERT INTO {table} (NAME, PIECE, BYTES, WRITTEN_AT, CONTENT) ";
@@ -136,8 +138,7 @@ public final class JdbcClusterArchive implements ClusterArchive {
 		List<Piece> pieces = this.table.read((statements) -> statements.select("T.PIECE, T.BYTES, {now} - T.WRITTEN_AT",
 				"T.NAME = ?", List.of(EntryName.of(cluster)), JdbcStatements.TIMEOUT_SECONDS,
 				(row) -> new Piece(row.getString(1), row.getInt(2), JdbcStatements.age(row, 3))));
-		// An archive with data must never look as if it were not set up: a new cluster
-		// would start without it.
+		// A start from an archive with data must be possible with the right to read it.
 		if (pieces.isEmpty()) {
 			confirmRights();
 		}

@@ -22,13 +22,14 @@ import java.util.Objects;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.jdbc.UniqueKey;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A registry with one row for each cluster, in a table of PostgreSQL, MySQL, MariaDB,
  * Oracle, SQL Server or H2. The script {@code schema-<database>.sql} in this package
  * creates the table. The user needs {@code SELECT}, {@code INSERT} and {@code UPDATE} on
- * it.
+ * it. The first call fails if the table lacks its unique key.
  * <p>
  * Each call borrows a connection for one statement, which auto-commits and times out
  * after five seconds, with a network timeout of ten seconds. On H2, its lock timeout
@@ -53,7 +54,7 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 	public static final String DEFAULT_TABLE = "ATOMIX_CLUSTER";
 
 	static final JdbcTable.Definition DEFINITION = new JdbcTable.Definition("registry", DEFAULT_TABLE, "schema-",
-			"SELECT, INSERT, UPDATE", "atomix.registry.jdbc.table-name");
+			"SELECT, INSERT, UPDATE", "atomix.registry.jdbc.table-name", UniqueKey.of("NAME"));
 
 	private static final String INSERT = "INSERT INTO {table} (VERSION, CONTENT, NAME, WRITTEN_AT) VALUES (?, ?, ?, {now})";
 
@@ -84,6 +85,11 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 	@Override
 	public @Nullable RegistryEntry read(String cluster) {
 		List<RegistryEntry> entries = this.table.read((statements) -> select(statements, EntryName.of(cluster)));
+		// The key of the table behind a view cannot be checked ahead.
+		if (entries.size() > 1) {
+			throw new RegistrySetupException("The " + this.table + " has several rows of cluster '" + cluster + "'",
+					"Stop all instances, keep only the latest of the rows, and add a primary key on NAME", null);
+		}
 		return (entries.isEmpty()) ? null : entries.get(0);
 	}
 

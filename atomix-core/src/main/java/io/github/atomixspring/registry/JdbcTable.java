@@ -29,11 +29,13 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.internal.jdbc.ConnectionBorrower;
 import io.github.atomixspring.internal.jdbc.ConnectionSettings;
+import io.github.atomixspring.internal.jdbc.MissingKeyException;
 import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.jdbc.SqlFailures;
 import io.github.atomixspring.internal.jdbc.StatementIsolation;
 import io.github.atomixspring.internal.jdbc.StatementRunner;
 import io.github.atomixspring.internal.jdbc.StatementRunner.SqlFunction;
+import io.github.atomixspring.internal.jdbc.UniqueKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +53,8 @@ final class JdbcTable {
 	private final AtomicBoolean wasWritable = new AtomicBoolean();
 
 	private final String name;
+
+	private volatile boolean keyChecked;
 
 	JdbcTable(Definition definition, DataSource dataSource, String name) {
 		this.definition = definition;
@@ -119,7 +123,14 @@ final class JdbcTable {
 	private <T extends @Nullable Object> T run(String problem, JdbcStatements statements,
 			SqlFunction<JdbcStatements, T> work) throws SQLException {
 		try {
+			if (!this.keyChecked) {
+				this.definition.key().check(statements.runner().connection(), statements.dialect(), this.name);
+				this.keyChecked = true;
+			}
 			return statements.runner().retryConflicts((runner) -> work.apply(statements));
+		}
+		catch (MissingKeyException ex) {
+			throw new RegistrySetupException(ex.problem(), ex.action(), null);
 		}
 		catch (SQLException ex) {
 			if (statements.dialect().isMissingRight(ex)) {
@@ -135,8 +146,6 @@ final class JdbcTable {
 
 	private String createAction(JdbcStatements statements) throws SQLException {
 		String script = this.definition.script(statements.dialect());
-		// A cluster that is formed without the archive does not become persistent by
-		// itself, so the script for all tables comes first.
 		return "Create all tables of Atomix with io/github/atomixspring/schema-" + statements.dialect().platform()
 				+ ".sql in atomix-core, or set atomix.registry.jdbc.initialize-schema=always. "
 				+ SqlFailures.otherSchemaAdvice(this.definition.property()) + ". This table alone is created with \""
@@ -174,8 +183,9 @@ final class JdbcTable {
 	 * @param scriptPrefix the name of the scripts, up to that of the database
 	 * @param rights the rights that its user needs, as {@code GRANT} lists them
 	 * @param property the property that sets its name
+	 * @param key what decides between concurrent inserts
 	 */
-	record Definition(String purpose, String defaultName, String scriptPrefix, String rights, String property) {
+	record Definition(String purpose, String defaultName, String scriptPrefix, String rights, String property, UniqueKey key) {
 
 		String script(SqlDialect dialect) {
 			return "io/github/atomixspring/registry/" + this.scriptPrefix + dialect.platform() + ".sql";

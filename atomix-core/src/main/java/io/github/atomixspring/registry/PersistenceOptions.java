@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Says whether and how a cluster with a registry keeps its data in a
  * {@link ClusterArchive}.
  *
- * @param enabled true to turn persistence on, false to turn it off, or null to leave an
- * existing cluster as it is
+ * @param enabled true to turn persistence on, false to turn it off, or null to turn it on if the
+ * replica has an archive
  * @param async the names of the primitives whose writes do not wait for the archive, in
  * which {@code *} stands for any text
  * @param acceptLoss the history whose damaged archive may be given up, or 0 for none
@@ -45,8 +45,7 @@ public record PersistenceOptions(@Nullable Boolean enabled, List<String> async, 
 	}
 
 	/**
-	 * Returns the defaults: a new cluster is persistent if the archive is set up, an
-	 * existing cluster stays as it is, each write waits for the archive, and no loss is
+	 * Returns the defaults: a replica that has an archive turns persistence on, each write waits for the archive, and no loss is
 	 * accepted.
 	 * @return the options
 	 */
@@ -63,13 +62,8 @@ public record PersistenceOptions(@Nullable Boolean enabled, List<String> async, 
 	 * cluster stops being persistent as soon as one instance with this setting becomes a
 	 * voter. Once a cluster is persistent, an instance that has no usable archive does
 	 * not start.
-	 * <p>
-	 * A cluster counts as existing once it has its row in the registry, even while no
-	 * instance is running. If a cluster is not persistent and this option is not set,
-	 * each instance logs a hint at startup. If the table is missing, the hint includes
-	 * the SQL to create it.
-	 * @param newEnabled true to turn it on, false to turn it off, or null to leave an
-	 * existing cluster as it is
+	 * @param newEnabled true to turn it on, false to turn it off, or null to turn it on if the
+	 * replica has an archive
 	 * @return the copy
 	 */
 	public PersistenceOptions withEnabled(@Nullable Boolean newEnabled) {

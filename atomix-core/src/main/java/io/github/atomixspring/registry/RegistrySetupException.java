@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Thrown when a {@link ClusterRegistry} or a {@link ClusterArchive} cannot work until its
  * setup is corrected, for example because its table or a permission is missing. If this
- * happens at startup, the node does not start, unless its cluster can do without the
- * archive.
+ * happens at startup, the node does not start.
  *
  * @since 0.1.0
  */

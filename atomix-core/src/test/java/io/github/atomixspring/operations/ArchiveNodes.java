@@ -33,12 +33,11 @@ final class ArchiveNodes {
 
 	/**
 	 * Gives a replica the archive.
-	 * @param enabled whether it is asked to turn persistence on; otherwise the option is
-	 * left out
+	 * @param enabled whether it turns persistence on or off
 	 */
 	static void addArchive(AtomixReplica.Builder builder, DataSource database, boolean enabled) {
 		builder.archive(new JdbcClusterArchive(database),
-				PersistenceOptions.defaults().withEnabled((enabled) ? true : null));
+				PersistenceOptions.defaults().withEnabled(enabled));
 	}
 
 	static String state(AtomixReplica node) {

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * fence: how to read their clock and their role, and what their errors and warnings mean.
  * <p>
  * What belongs to one feature stays with it, in a switch without a default, so that the
- * compiler asks for each new constant. Such switches are in {@link StatementIsolation}
+ * compiler asks for each new constant. Such switches are in {@link StatementIsolation}, {@link UniqueKey}
  * and, in the Spring module, in {@code OutboxTable}, {@code OldSnapshots},
  * {@code SessionTarget} and {@code FenceDialect}. No other class compares a dialect with
  * a constant.

@@ -40,16 +40,12 @@ import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.PersistenceOptions;
 import io.github.atomixspring.registry.RegistrySetupException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What this node does about the archive: whether it uses one, and how far that has come
  * while this node leads. May be used by any thread.
  */
 final class Persistence implements ArchivePolicy, AutoCloseable {
-
-	private static final Logger logger = LoggerFactory.getLogger(Persistence.class);
 
 	private static final long CHECK_TIMEOUT = TimeUnit.SECONDS.toNanos(5);
 
@@ -112,18 +108,8 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 		this.engine.archiveGate().use(this);
 		return this.member.scheduler().orTimeout(this.archive.list(), CHECK_TIMEOUT).handle((pieces, failure) -> {
 			// Any other failure shows when the archive is needed, and is retried.
-			if (failure != null && AtomixException.unwrap(failure) instanceof RegistrySetupException setup) {
-				if (required) {
-					throw setup;
-				}
-				logger.warn("Cluster '{}' is not persistent: its maps, tasks, schedules and job history are lost when"
-						+ " its last instance stops. To keep them, set up the archive and set atomix.persistence.enabled=true."
-						+ " To go on without, set it to false. {}", this.member.cluster(), setup.getMessage());
-			}
-			else if (!required && this.store.record() != null) {
-				logger.warn("Cluster '{}' is not persistent: its maps, tasks, schedules and job history are lost when"
-						+ " its last instance stops. To keep them in the archive ({}), set atomix.persistence.enabled=true."
-						+ " To go on without, set it to false", this.member.cluster(), this.archive);
+			if (required && failure != null && AtomixException.unwrap(failure) instanceof RegistrySetupException setup) {
+				throw setup;
 			}
 			return null;
 		});

@@ -119,7 +119,7 @@ record NodeSettings(String id, List<Member> members) {
 					"it is set, but lists no member. Without the others, this instance would form a separate "
 							+ "cluster, elect its own leaders, and grant locks that the others already hold",
 					"Set atomix.cluster.members to the same list on all members, and check for an empty "
-							+ "environment variable. If this instance is meant to run alone, remove the property or set "
+							+ "environment variable. If this instance is meant to run alone, set "
 							+ "atomix.cluster.single=true");
 		}
 	}

@@ -150,11 +150,6 @@ public final class ProblemRegister {
 	public enum Topic {
 
 		/**
-		 * A setup that defeats the cluster, such as an instance that runs alone.
-		 */
-		CLUSTER,
-
-		/**
 		 * Fenced transactions that are rejected.
 		 */
 		FENCING,

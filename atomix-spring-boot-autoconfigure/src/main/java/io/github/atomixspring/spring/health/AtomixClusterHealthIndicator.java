@@ -45,8 +45,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  * other members.
  * <p>
  * A member that is UP may still be catching up. It reports a {@code problem} if its disk
- * or heap is nearly full, if it makes no progress, if other fixed members are down, or if
- * it is a cluster of one, probably by mistake.
+ * or heap is nearly full, if it makes no progress, or if other fixed members are down.
  * <p>
  * The details are {@code cluster}, {@code node}, {@code state}, {@code role},
  * {@code term} and {@code appliedIndex}. There are also {@code freeSpace}, the free bytes

@@ -71,8 +71,7 @@ class MissingPrimitiveFailureAnalyzer extends AbstractInjectionFailureAnalyzer<N
 			return new FailureAnalysis(
 					required + ", but there is no Atomix instance: "
 							+ new PropertySource(this.environment).describe("atomix.enabled") + " switches it off.",
-					"Set atomix.enabled=true. For a test that must not join the cluster, use @AutoConfigureAtomix of "
-							+ "atomix-spring-boot-starter-test instead.",
+					"Set atomix.enabled=true. A test gets a cluster of its own, and does not join that of your servers.",
 					cause);
 		}
 		if (!hasNode()) {

@@ -128,7 +128,7 @@ public final class AtomixHealthContributorAutoConfiguration {
 		Map<String, HealthIndicator> contributors = new LinkedHashMap<>();
 		if (atomix instanceof AtomixReplica replica) {
 			contributors.put("cluster",
-					new AtomixClusterHealthIndicator(replica::status, () -> problems.text(Topic.CLUSTER)));
+					new AtomixClusterHealthIndicator(replica::status));
 		}
 		if (atomix.registryStatus().isPresent()) {
 			contributors.put("registry",
