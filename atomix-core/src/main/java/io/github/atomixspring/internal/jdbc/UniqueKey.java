@@ -69,21 +69,26 @@ public record UniqueKey(List<String> columns) {
 
 	// Only the database knows its search path, its synonyms, and the case of its names.
 	private @Nullable Location locate(StatementRunner runner, String table) throws SQLException {
+		return switch (runner.dialect()) {
+			case H2, MYSQL, MARIADB -> probe(runner, table);
+			case POSTGRESQL -> {
+				// Its driver does not name the schema.
+				probe(runner, table);
+				yield runner.execute(RESOLVE, TIMEOUT_SECONDS, List.of(table),
+						(row) -> new Location(null, row.getString(1), row.getString(2))).get(0);
+			}
+			case ORACLE, SQLSERVER -> null;
+		};
+	}
+
+	private Location probe(StatementRunner runner, String table) throws SQLException {
 		String probe = "SELECT " + String.join(", ", this.columns) + " FROM " + table + " WHERE 1 = 0";
-		Location named = runner.run(probe, TIMEOUT_SECONDS, List.of(), (select) -> {
+		return runner.run(probe, TIMEOUT_SECONDS, List.of(), (select) -> {
 			try (ResultSet rows = select.executeQuery()) {
 				ResultSetMetaData first = rows.getMetaData();
 				return new Location(first.getCatalogName(1), first.getSchemaName(1), first.getTableName(1));
 			}
 		});
-		return switch (runner.dialect()) {
-			case H2, MYSQL, MARIADB -> named;
-			case POSTGRESQL -> runner
-				.execute(RESOLVE, TIMEOUT_SECONDS, List.of(table),
-						(row) -> new Location(null, row.getString(1), row.getString(2)))
-				.get(0);
-			case ORACLE, SQLSERVER -> null;
-		};
 	}
 
 	private static boolean isTable(DatabaseMetaData metadata, Location location) throws SQLException {

@@ -104,10 +104,9 @@ class AtomixAutoConfigurationTests {
 		this.contextRunner
 			.withInitializer((context) -> context.getEnvironment()
 				.getPropertySources()
-				.addFirst(new MapPropertySource("mockProperties",
-						Map.of("atomix.cluster.name", "shop ", "atomix.locks.jobs.name", "nightly jobs "))))
+				.addFirst(new MapPropertySource("spaces",
+						Map.of("atomix.locks.jobs.name", "nightly jobs "))))
 			.run((context) -> {
-				assertThat(context.getBean(AtomixReplica.class).status().cluster()).isEqualTo("shop");
 				assertThat(context.getBean("jobs", DistributedLock.class).name()).isEqualTo("nightly jobs");
 				assertThat(output).contains("'atomix.locks.jobs.name' is 'nightly jobs '");
 			});

@@ -24,15 +24,19 @@ import javax.sql.DataSource;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties.SchemaInitialization;
+import io.github.atomixspring.internal.jdbc.MissingKeyException;
 import io.github.atomixspring.internal.jdbc.SqlDialect;
+import io.github.atomixspring.internal.jdbc.SqlFailures;
 import io.github.atomixspring.internal.spring.jdbc.DataSourceProxies;
 import io.github.atomixspring.internal.spring.outbox.OutboxConnections;
 import io.github.atomixspring.internal.spring.outbox.OutboxSource;
+import io.github.atomixspring.registry.RegistrySetupException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -51,6 +55,8 @@ final class PrimaryOutboxSource implements OutboxSource {
 
 	private final BooleanSupplier takesWork;
 
+	private final boolean required;
+
 	private final String table;
 
 	private final String cluster;
@@ -61,7 +67,7 @@ final class PrimaryOutboxSource implements OutboxSource {
 
 	PrimaryOutboxSource(ObjectProvider<DataSource> dataSources, ObjectProvider<DataSourcePoolMetadataProvider> pools,
 			AtomixOutboxProperties properties, String cluster, SchemaInitialization initialization,
-			ResourceLoader resources, BooleanSupplier takesWork) {
+			ResourceLoader resources, BooleanSupplier takesWork, boolean expected) {
 		String table = properties.getTableName().strip();
 		if (!SqlDialect.isTableName(table)) {
 			throw new InvalidConfigurationException("atomix.outbox.table-name", table,
@@ -71,6 +77,7 @@ final class PrimaryOutboxSource implements OutboxSource {
 		this.pools = pools;
 		this.forward = properties.getForward();
 		this.takesWork = takesWork;
+		this.required = expected && properties.getSubmitAfterCommit();
 		this.table = table;
 		this.cluster = cluster;
 		this.initialization = initialization;
@@ -117,10 +124,30 @@ final class PrimaryOutboxSource implements OutboxSource {
 
 	@Override
 	public boolean initializeSchema(DataSource connections) {
+		return schema(connections).initialize();
+	}
+
+	private RegistrySchema schema(DataSource connections) {
 		RegistryProperties.Jdbc properties = new RegistryProperties.Jdbc();
 		properties.setInitializeSchema(this.initialization);
-		return RegistrySchema.ofOutbox(RegistryDatabase.of(connections), properties, this.resources, this.table)
-			.initialize();
+		return RegistrySchema.ofOutbox(RegistryDatabase.of(connections), properties, this.resources, this.table);
+	}
+
+	@Override
+	public void refuseStartIfRequired(Exception failure) {
+		if (failure instanceof MissingKeyException missing) {
+			throw new RegistrySetupException(missing.problem(), missing.action(), null);
+		}
+		if (this.required) {
+			throw new RegistrySetupException(
+					"Cannot read the outbox in the table " + this.table + ": " + NestedExceptionUtils.getMostSpecificCause(failure).getMessage(),
+					"Add this to your migrations, and let the user of the application select, insert and delete: \""
+							+ schema(dataSource()).createStatement() + "\". "
+							+ SqlFailures.otherSchemaAdvice("atomix.outbox.table-name")
+							+ ". The other way is atomix.outbox.submit-after-commit=false, with which the tasks of "
+							+ "transactions that are rolled back still run",
+					failure);
+		}
 	}
 
 	@Override

@@ -37,7 +37,6 @@ import org.apache.commons.logging.LogFactory;
 
 import org.springframework.boot.jdbc.init.PlatformPlaceholderDatabaseDriverResolver;
 import org.springframework.core.io.ByteArrayResource;
-import org.springframework.core.io.Resource;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
@@ -130,11 +129,24 @@ final class RegistrySchema {
 		}
 	}
 
+	/**
+	 * Returns the SQL that creates the table, in one line.
+	 */
+	String createStatement() {
+		try {
+			return this.database.withAutoCommit(this::script).replaceAll("--.*", "").replaceAll("\\s+", " ").strip();
+		}
+		catch (SQLException ex) {
+			throw new CannotGetJdbcConnectionException("Failed to obtain JDBC Connection", ex);
+		}
+	}
+
 	private boolean createIfMissing(DataSource connection) {
 		if (exists(connection)) {
 			return false;
 		}
-		ResourceDatabasePopulator populator = new ResourceDatabasePopulator(script(connection));
+		ResourceDatabasePopulator populator = new ResourceDatabasePopulator(
+				new ByteArrayResource(script(connection).getBytes(StandardCharsets.UTF_8), this.table.script()));
 		populator.setSqlScriptEncoding(StandardCharsets.UTF_8.name());
 		try {
 			populator.execute(connection);
@@ -162,7 +174,7 @@ final class RegistrySchema {
 		}
 	}
 
-	private Resource script(DataSource connection) {
+	private String script(DataSource connection) {
 		String schema = this.table.script();
 		String platform = this.properties.getPlatform();
 		PlatformPlaceholderDatabaseDriverResolver resolver = new PlatformPlaceholderDatabaseDriverResolver();
@@ -176,9 +188,8 @@ final class RegistrySchema {
 					.filter((sql) -> sql.contains(this.table.nameInScript()))
 					.collect(Collectors.joining(";", "", ";"));
 			}
-			String renamed = script.replaceAll("\\b" + this.table.nameInScript() + "\\b",
+			return script.replaceAll("\\b" + this.table.nameInScript() + "\\b",
 					Matcher.quoteReplacement(this.table.name()));
-			return new ByteArrayResource(renamed.getBytes(StandardCharsets.UTF_8), location);
 		}
 		catch (IOException | IllegalStateException ex) {
 			throw invalid("schema", schema, "the script cannot be loaded", ex,

@@ -95,6 +95,7 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 		Outbox current = this.outboxes.renew();
 		if (current != null) {
 			current.awaitFirstAttempt();
+			current.checkTable();
 			if (!this.managersMarked) {
 				this.managersMarked = true;
 				ForeignTransactions.mark(this.beans, current.dataSource());

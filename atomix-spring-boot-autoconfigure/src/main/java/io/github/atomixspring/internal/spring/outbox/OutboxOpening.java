@@ -84,6 +84,8 @@ final class OutboxOpening {
 
 	private volatile boolean stopped;
 
+	private volatile @Nullable Exception lastFailure;
+
 	OutboxOpening(Atomix atomix, OutboxSource source, OutboxSource.Connections connections,
 			EventLoop loop, Function<OutboxTable, Open> forwarding) {
 		this.source = source;
@@ -107,6 +109,18 @@ final class OutboxOpening {
 
 	void awaitFirstAttempt() {
 		this.firstAttempt.join();
+	}
+
+	/**
+	 * Lets the source refuse the start if the database has answered, and has no usable table.
+	 */
+	void checkTable() {
+		State known = this.state;
+		Exception failure = this.lastFailure;
+		Kind kind = known.problem().kind();
+		if (failure != null && known.readable() == null && (kind == Kind.MISSING || kind == Kind.REFUSED)) {
+			this.source.refuseStartIfRequired(failure);
+		}
 	}
 
 	State state() {
@@ -166,6 +180,7 @@ final class OutboxOpening {
 		}
 		catch (SQLException | RuntimeException ex) {
 			logger.debug("The outbox cannot be used", ex);
+			this.lastFailure = ex;
 			report(OutboxProblem.of(this.source.table(), ex));
 		}
 		if (this.state.readable() == null) {

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.spring.outbox;
 
 import java.sql.SQLException;
 
+import io.github.atomixspring.internal.jdbc.MissingKeyException;
 import io.github.atomixspring.internal.jdbc.SqlDialect;
 import io.github.atomixspring.internal.jdbc.SqlFailures;
 import io.github.atomixspring.internal.runtime.Causes;
@@ -37,6 +38,9 @@ record OutboxProblem(Kind kind, String reason) {
 	static final OutboxProblem NOT_FORWARDED = new OutboxProblem(Kind.TRANSIENT, "atomix.outbox.forward is false");
 
 	static OutboxProblem of(String table, Exception failure) {
+		if (failure instanceof MissingKeyException) {
+			return new OutboxProblem(Kind.REFUSED, "the table " + table + " lacks its key. " + failure.getMessage());
+		}
 		Kind kind = kindOf(failure);
 		return new OutboxProblem(kind, "the table " + table + " cannot be used (" + Failures.reason(failure) + ")"
 				+ ((kind == Kind.TRANSIENT || kind == Kind.UNSUPPORTED) ? "" : ". Create it with the script for your database, such as "

@@ -31,6 +31,12 @@ public interface OutboxSource {
 	@Nullable String unusableReason();
 
 	/**
+	 * Fails if the application must not start without the table.
+	 * @param failure why the table cannot be used
+	 */
+	void refuseStartIfRequired(Exception failure);
+
+	/**
 	 * Returns whether this instance forwards rows, instead of only writing them.
 	 */
 	boolean forwards();
