@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.statemachine;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -57,7 +56,7 @@ final class CacheTable {
 
 	private final Map<PrimitiveId, Cache> caches = new TreeMap<>();
 
-	private final Map<String, Budget> budgets = new HashMap<>();
+	private final Map<String, Budget> budgets = new TreeMap<>();
 
 	private final CacheChanges changes = new CacheChanges();
 

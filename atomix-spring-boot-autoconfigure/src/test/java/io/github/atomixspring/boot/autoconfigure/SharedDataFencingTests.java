@@ -322,7 +322,7 @@ class SharedDataFencingTests {
 			.withConfiguration(AutoConfigurations.of(AtomixCacheAutoConfiguration.class,
 					AtomixLocalCacheAutoConfiguration.class, CacheAutoConfiguration.class))
 			.withUserConfiguration(Caching.class)
-			.withPropertyValues(kind, "atomix.cache.time-to-live=1h")
+			.withPropertyValues(kind)
 			.run((context) -> assertLoses(() -> context.getBean(Shop.class).locked(NAME, () -> {
 				Cache cache = context.getBean(CacheManager.class).getCache("fenced-stock");
 				await().pollInSameThread().untilAsserted(() -> {
@@ -333,9 +333,8 @@ class SharedDataFencingTests {
 				await().pollInSameThread().until(() -> !HeldLock.current().orElseThrow().isHeld());
 				cache.put("tea", "1");
 				assertThat(cache.get("tea")).isNull();
-				// The answer of a shared cache decides a race, so it cannot be made up.
-				assertThat(catchThrowable(() -> cache.putIfAbsent("tea", "1")) instanceof StaleWriteException)
-					.isEqualTo(!kind.contains("local"));
+				// The answer decides a race, so it cannot be made up.
+				assertThatExceptionOfType(StaleWriteException.class).isThrownBy(() -> cache.putIfAbsent("tea", "1"));
 				assertThat(cache.get("tea")).isNull();
 			})));
 	}

@@ -51,7 +51,9 @@ record CachingInstance(AnnotationConfigApplicationContext context) implements Au
 	 */
 	static CachingInstance start(Atomix node, Kind kind, String group, List<String> settings, Class<?>... beans) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-		TestPropertyValues.of(settings)
+		// A busy machine must not end the wait for an eviction.
+		TestPropertyValues.of("atomix.cache.local.max-wait=1m")
+			.and(settings)
 			.and((kind == Kind.LOCAL)
 					? List.of("atomix.cache.local.enabled=true", "atomix.cache.local.topic=" + group,
 							"spring.cache.type=simple")

@@ -39,6 +39,7 @@ import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.testing.Cable;
 import io.github.atomixspring.spring.testing.OneMember;
+import net.bytebuddy.ByteBuddy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -123,7 +124,7 @@ class CoherentCacheManagerTests {
 
 	private static ConfigurableApplicationContext start(Atomix node, Class<?>... more) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-		TestPropertyValues.of("atomix.cache.local.enabled=true").applyTo(context);
+		TestPropertyValues.of("atomix.cache.local.enabled=true", "atomix.cache.local.max-wait=1m").applyTo(context);
 		context.getBeanFactory().registerSingleton("atomix", node);
 		context.register(Caching.class, Prices.class);
 		Stream.of(more).forEach(context::register);
@@ -455,6 +456,17 @@ class CoherentCacheManagerTests {
 	}
 
 	@Test
+	void managerOfRedisIsRefused() {
+		Class<?> redis = new ByteBuddy().subclass(ConcurrentMapCacheManager.class)
+			.name("org.springframework.data.redis.cache.RedisCacheManager")
+			.make()
+			.load(getClass().getClassLoader())
+			.getLoaded();
+		assertThatExceptionOfType(BeanCreationException.class).isThrownBy(() -> start(cluster.node(), redis))
+			.withMessageContainingAll("atomix.cache.local.enabled", "spring.cache.type=caffeine");
+	}
+
+	@Test
 	void severalManagersAreRefused() {
 		assertThatExceptionOfType(BeanCreationException.class)
 			.isThrownBy(() -> start(cluster.node(), CaffeineCacheManager.class, ConcurrentMapCacheManager.class))
@@ -464,7 +476,7 @@ class CoherentCacheManagerTests {
 
 	@Test
 	@Tag("slow")
-	void nodeThatIsCutOffStopsAnsweringAndMakesUpForItsEvictions() {
+	void nodeThatIsCutOffAnswersNothingOldAndMakesUpForItsEvictions() {
 		try (Cable cable = new Cable(cluster.port());
 				Atomix node = cluster.client("far", cable.port(), Duration.ofSeconds(2), Duration.ofSeconds(1));
 				ConfigurableApplicationContext context = start(node)) {
@@ -473,7 +485,7 @@ class CoherentCacheManagerTests {
 			this.here.get("milk", () -> 1);
 			cable.cut();
 			this.here.evict("tea");
-			await().atMost(TIMEOUT).until(() -> far.get("tea", () -> 2) == 2);
+			assertThat(far.get("tea", () -> 2)).isEqualTo(2);
 			far.evict("milk");
 			cable.mend();
 			await().atMost(TIMEOUT).until(context.getBean(CoherentCacheManager.class)::isCurrent);

@@ -48,7 +48,7 @@ class DeadInstanceTests {
 			}
 			// A will would have arrived before this eviction.
 			survivor.cache().evictIfPresent("milk");
-			await().untilAsserted(() -> assertThat(survivor.cached("tea")).isOne());
+			assertThat(survivor.cached("tea")).isOne();
 			try (Cable cable = new Cable(cluster.port());
 					Atomix node = cluster.client("mortal", cable.port(), Duration.ofSeconds(2), Duration.ofSeconds(2));
 					CachingInstance mortal = start(node)) {
@@ -56,7 +56,8 @@ class DeadInstanceTests {
 				cable.cut();
 				Map<?, ?> values = (Map<?, ?>) survivor.cache().getNativeCache();
 				await().atMost(Duration.ofMinutes(1)).until(values::isEmpty);
-				await().untilAsserted(() -> assertThat(survivor.manager().getCache("logins").get("ann")).isNotNull());
+				survivor.cache().evictIfPresent("milk");
+				assertThat(survivor.manager().getCache("logins").get("ann")).isNotNull();
 			}
 		}
 	}

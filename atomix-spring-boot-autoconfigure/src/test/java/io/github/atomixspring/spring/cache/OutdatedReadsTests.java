@@ -176,7 +176,7 @@ class OutdatedReadsTests {
 	}
 
 	private CachingInstance start(Atomix node, Kind kind, Class<?>... beans) {
-		return CachingInstance.start(node, kind, this.group, List.of("atomix.cache.local.max-wait=30s"),
+		return CachingInstance.start(node, kind, this.group, List.of(),
 				Stream.concat(Stream.of(beans), Stream.of(Reactive.class)).toArray(Class<?>[]::new));
 	}
 

@@ -97,10 +97,9 @@ public final class AtomixLocalCacheAutoConfiguration {
 			ConfigurableListableBeanFactory beanFactory) {
 		return () -> {
 			// A tracing library may hide the type of the auto-configured manager.
-			if (beanFactory.containsBean("atomixCacheManager") || beanFactory.getBeanProvider(CacheManager.class)
-				.stream()
-				.anyMatch((bean) -> bean instanceof CoherentCacheManager
-						|| (SHARED_CACHES && bean instanceof AtomixCacheManager))) {
+			if (beanFactory.containsBean("atomixCacheManager")
+					|| beanFactory.getBeanNamesForType(CoherentCacheManager.class).length > 0
+					|| (SHARED_CACHES && beanFactory.getBeanNamesForType(AtomixCacheManager.class).length > 0)) {
 				node.stream().findFirst().map(Schedulers::of).ifPresent(scopes::start);
 			}
 		};

@@ -191,6 +191,7 @@ public final class Evictions {
 
 	public void setMaxWait(@Nullable Duration maxWait) {
 		this.maxWait = maxWait;
+		this.pauses.setMaxWait(maxWait);
 	}
 
 	public void start() {
@@ -273,7 +274,7 @@ public final class Evictions {
 	 * Returns whether the caches may answer.
 	 */
 	public boolean isCurrent() {
-		return isSubscribed() && (this.maxWait == null || this.pauses.isCaughtUp());
+		return isSubscribed() && this.pauses.isCaughtUp();
 	}
 
 	/**

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.spring.cache.local;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -36,8 +37,8 @@ final class PauseGuard {
 
 	private static final long TICK = Duration.ofMillis(250).toNanos();
 
-	/** A little less than the default of the wait for the other instances. */
-	private static final long MAX_PAUSE = Duration.ofMillis(900).toNanos();
+	/** Shorter pauses cannot be told from a late tick. */
+	private static final long MIN_PAUSE = Duration.ofMillis(900).toNanos();
 
 	private final Scheduler scheduler;
 
@@ -50,6 +51,8 @@ final class PauseGuard {
 	/** The message that ends the last pause, until it has arrived. */
 	private final AtomicReference<@Nullable UUID> awaited = new AtomicReference<>();
 
+	private volatile long maxPause = MIN_PAUSE;
+
 	private volatile long lastTick;
 
 	private volatile boolean running;
@@ -57,6 +60,14 @@ final class PauseGuard {
 	PauseGuard(Scheduler scheduler, Function<UUID, CompletableFuture<?>> publisher) {
 		this.scheduler = scheduler;
 		this.publisher = publisher;
+	}
+
+	/**
+	 * Takes note of how long the others wait, if they have the settings of this instance.
+	 */
+	void setMaxWait(@Nullable Duration maxWait) {
+		this.maxPause = (maxWait != null) ? Math.max(MIN_PAUSE, TimeUnit.NANOSECONDS.convert(maxWait) - TICK)
+				: Long.MAX_VALUE;
 	}
 
 	void start() {
@@ -72,7 +83,7 @@ final class PauseGuard {
 
 	boolean isCaughtUp() {
 		// In this order, since a tick notes the pause first.
-		return this.scheduler.nanoTime() - this.lastTick <= MAX_PAUSE && this.awaited.get() == null;
+		return this.scheduler.nanoTime() - this.lastTick <= this.maxPause && this.awaited.get() == null;
 	}
 
 	void received(UUID message) {
@@ -81,7 +92,7 @@ final class PauseGuard {
 
 	private void tick() {
 		long now = this.scheduler.nanoTime();
-		if (now - this.lastTick > MAX_PAUSE) {
+		if (now - this.lastTick > this.maxPause) {
 			this.awaited.set(this.scheduler.randomUuid());
 		}
 		this.lastTick = now;
