@@ -47,8 +47,8 @@ public class AtomixOrders {
 
 	public void placed(long orderId, String address, Instant paymentDue) {
 		// In a transaction, these are submitted after its commit, and not on a rollback.
-		this.confirmations.submit(new Confirmation(orderId, address), TaskOptions.now().afterCommit());
-		this.reminders.submitIfAbsent(orderId, TaskOptions.at(paymentDue).withKey("order-" + orderId).afterCommit());
+		this.confirmations.submit(new Confirmation(orderId, address));
+		this.reminders.submitIfAbsent(orderId, TaskOptions.at(paymentDue).withKey("order-" + orderId));
 	}
 
 	public void paid(long orderId) {

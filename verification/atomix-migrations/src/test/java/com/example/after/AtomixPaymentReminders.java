@@ -47,7 +47,7 @@ public class AtomixPaymentReminders {
 	}
 
 	public void placed(long orderId, Instant due) {
-		this.reminders.submitIfAbsent(orderId, TaskOptions.at(due).withKey("order-" + orderId).afterCommit());
+		this.reminders.submitIfAbsent(orderId, TaskOptions.at(due).withKey("order-" + orderId));
 	}
 	// end::task[]
 

@@ -192,12 +192,14 @@ final class OutboxOpening {
 	private void report(OutboxProblem found) {
 		boolean known = found.equals(this.state.problem());
 		this.state = this.state.withProblem(found);
-		// Without a table, only a call is wrong. A data source that has never had a
-		// connection for this thread may be one that needs a tenant.
 		if (!this.state.isProblemTransient()) {
+			// Without a table, only a call is wrong.
 			this.notOpen.resolve();
+			return;
 		}
-		else if (!known && !this.stopped && (this.state.oneDatabase() || this.state.writer() != null)) {
+		// There may be a table, so the next attempt prepares for calls.
+		request();
+		if (!known && !this.stopped && this.state.mayHaveRows()) {
 			this.notOpen.report(
 					"This instance forwards no rows of the outbox yet, and keeps trying, because " + found.reason());
 		}
@@ -206,10 +208,14 @@ final class OutboxOpening {
 	private void open() throws SQLException {
 		// On this thread, no tenant of a request can influence the answer.
 		this.state = this.state.withOneDatabase(this.connections.hasOneDatabase());
-		this.needed = false;
-		// Rows can then be written even if the next steps fail.
-		prepareWriter();
+		// Rows can then be written even if the next steps fail. Otherwise the
+		// application's pool is left alone until there is a table.
+		if (this.needed) {
+			this.needed = false;
+			prepareWriter();
+		}
 		OutboxTable table = findTable();
+		prepareWriter();
 		table.checkWritable();
 		this.state = this.source.forwards() ? this.state.withOpen(this.forwarding.apply(table))
 				: this.state.withProblem(OutboxProblem.NOT_FORWARDED);
@@ -329,6 +335,14 @@ final class OutboxOpening {
 
 		boolean isProblemTransient() {
 			return this.problem.kind() == Kind.TRANSIENT;
+		}
+
+		/**
+		 * Returns whether an outage may hide rows. An unknown data source that has never
+		 * had a connection for this thread may instead be one that needs a tenant.
+		 */
+		boolean mayHaveRows() {
+			return isProblemTransient() && (this.oneDatabase || this.writer != null);
 		}
 
 		private boolean mayHaveTable() {
