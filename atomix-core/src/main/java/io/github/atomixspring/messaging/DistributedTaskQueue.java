@@ -55,8 +55,8 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	/**
 	 * Submits a task, which is processed as soon as a consumer is available.
 	 * <p>
-	 * In a Spring transaction, it writes a row to the table {@code ATOMIX_OUTBOX}, and does
-	 * not wait for the cluster. These cases can occur:
+	 * In a Spring transaction, it writes a row to the table {@code ATOMIX_OUTBOX}, and
+	 * does not wait for the cluster. These cases can occur:
 	 * <ul>
 	 * <li><b>The transaction commits:</b> The task is submitted, with the content that it
 	 * had when you called {@code submit}. A delay counts from that call.</li>
@@ -143,10 +143,10 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * {@link Task#fencingToken()} to reject its writes.</li>
 	 * </ul>
 	 * <p>
-	 * Tasks that {@linkplain #submit(Object) wait for a commit} keep the order
-	 * of the calls in their transaction, and follow those of all transactions that had
-	 * committed before the call. If a row lock orders your transactions, take it before
-	 * you submit. With JPA, that may need a flush.
+	 * Tasks that {@linkplain #submit(Object) wait for a commit} keep the order of the
+	 * calls in their transaction, and follow those of all transactions that had committed
+	 * before the call. If a row lock orders your transactions, take it before you submit.
+	 * With JPA, that may need a flush.
 	 * <p>
 	 * A call fails rather than overtake another one. If it waits for a commit, it needs a
 	 * row in the outbox, and throws an {@link IllegalStateException} where none can be

@@ -131,7 +131,8 @@ class ReactiveTasksAfterCommitTests {
 				Map.entry("publishOn", (task) -> query().publishOn(Schedulers.parallel()).map((row) -> submit(task))),
 				Map.entry("delay", (task) -> Mono.delay(Duration.ofMillis(1)).map((tick) -> submit(task))),
 				Map.entry("future",
-						(task) -> Mono.fromFuture(() -> queue().async().immediately().cancel("none")).map((inTime) -> submit(task))),
+						(task) -> Mono.fromFuture(() -> queue().async().immediately().cancel("none"))
+							.map((inTime) -> submit(task))),
 				Map.entry("parallel",
 						(task) -> Flux.just(task).parallel().runOn(Schedulers.parallel()).map(this::submit)),
 				Map.entry("inner", (task) -> this.service.mono(() -> submitting(task))));

@@ -78,7 +78,8 @@ class TenantShop {
 	static AnnotationConfigApplicationContext start(DataSource dataSource, Map<String, Object> jpa, Class<?>... beans) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		TestPropertyValues
-			.of("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc", "atomix.registry.host=127.0.0.1", "atomix.cache.enabled=true")
+			.of("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc", "atomix.registry.host=127.0.0.1",
+					"atomix.cache.enabled=true")
 			.applyTo(context);
 		LocalContainerEntityManagerFactoryBean unit = new LocalContainerEntityManagerFactoryBean();
 		unit.setDataSource(dataSource);

@@ -147,7 +147,8 @@ class TenantShopTests {
 
 	private static long submitAndCountCallsFromMemory(AnnotationConfigApplicationContext shop, String tenant) {
 		DistributedTaskQueue<String> mails = shop.getBean(Atomix.class).taskQueue("mails", String.class);
-		shop.getBean(Customers.class).commitAsTenant(tenant, () -> mails.submit(tenant, TaskOptions.now().afterCommit()));
+		shop.getBean(Customers.class)
+			.commitAsTenant(tenant, () -> mails.submit(tenant, TaskOptions.now().afterCommit()));
 		return shop.getBean(OutboxLifecycle.class).callsFromMemory().total();
 	}
 

@@ -68,8 +68,8 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests for {@link TestWork}.
  */
-@SpringBootTest(properties = { "atomix.task-queues.small.capacity=1",
-		"atomix.task-queues.small.type=java.lang.String" })
+@SpringBootTest(
+		properties = { "atomix.task-queues.small.capacity=1", "atomix.task-queues.small.type=java.lang.String" })
 @AutoConfigureAtomix
 @Import(TestWorkTests.Workers.class)
 @Tag("full-length")

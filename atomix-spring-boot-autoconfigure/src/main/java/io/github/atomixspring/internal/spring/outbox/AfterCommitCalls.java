@@ -73,8 +73,7 @@ public final class AfterCommitCalls implements CallerTransaction {
 	 * Creates an instance.
 	 * @param always tells whether all submissions wait for the commit
 	 */
-	AfterCommitCalls(BooleanSupplier always, @Nullable OutboxProvider outboxes,
-			CallsFromMemory fromMemory) {
+	AfterCommitCalls(BooleanSupplier always, @Nullable OutboxProvider outboxes, CallsFromMemory fromMemory) {
 		this.always = always;
 		this.outboxes = outboxes;
 		this.fromMemory = fromMemory;

@@ -164,7 +164,8 @@ final class EarlierRows {
 
 		boolean retriesAfter(Throwable failure) {
 			return switch (this.policy) {
-				case ALL_OR_FAIL -> Failures.isStallOfDatabase(failure) || failure instanceof InheritedRows.KeptException;
+				case ALL_OR_FAIL ->
+					Failures.isStallOfDatabase(failure) || failure instanceof InheritedRows.KeptException;
 				case ALL_OR_OVERTAKE, ALL_OR_OVERTAKE_OTHER_KEYS -> false;
 				case WITHDRAWALS_OR_OVERTAKE -> failure instanceof DataAccessException;
 			};

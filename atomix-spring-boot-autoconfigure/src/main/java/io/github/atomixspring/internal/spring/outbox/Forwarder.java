@@ -214,7 +214,8 @@ final class Forwarder {
 	// the cancellations, so the search goes round the rows, a few at a time.
 	private void searchCancellations(Backlog backlog) {
 		long now = this.clock.nanoTime();
-		if (this.inherited.areForwarded() && (backlog.lastSearch == null || now - backlog.lastSearch >= SEARCH_INTERVAL)) {
+		if (this.inherited.areForwarded()
+				&& (backlog.lastSearch == null || now - backlog.lastSearch >= SEARCH_INTERVAL)) {
 			backlog.lastSearch = now;
 			backlog.searchedUpTo = this.table.findCancellations(backlog.name, backlog.searchedUpTo,
 					(key) -> withdraw(backlog.name, key));

@@ -86,8 +86,8 @@ final class OutboxOpening {
 
 	private volatile @Nullable Exception lastFailure;
 
-	OutboxOpening(Atomix atomix, OutboxSource source, OutboxSource.Connections connections,
-			EventLoop loop, Function<OutboxTable, Open> forwarding) {
+	OutboxOpening(Atomix atomix, OutboxSource source, OutboxSource.Connections connections, EventLoop loop,
+			Function<OutboxTable, Open> forwarding) {
 		this.source = source;
 		this.connections = connections;
 		this.clock = Schedulers.of(atomix);

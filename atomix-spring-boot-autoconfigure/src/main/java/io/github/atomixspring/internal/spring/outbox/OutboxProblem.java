@@ -43,9 +43,10 @@ record OutboxProblem(Kind kind, String reason) {
 		}
 		Kind kind = kindOf(failure);
 		return new OutboxProblem(kind, "the table " + table + " cannot be used (" + Failures.reason(failure) + ")"
-				+ ((kind == Kind.TRANSIENT || kind == Kind.UNSUPPORTED) ? "" : ". Create it with the script for your database, such as "
-						+ "io/github/atomixspring/schema-postgresql.sql in atomix-core, or set atomix.outbox.initialize-schema=always. "
-						+ SqlFailures.otherSchemaAdvice("atomix.outbox.table-name")));
+				+ ((kind == Kind.TRANSIENT || kind == Kind.UNSUPPORTED) ? ""
+						: ". Create it with the script for your database, such as "
+								+ "io/github/atomixspring/schema-postgresql.sql in atomix-core, or set atomix.outbox.initialize-schema=always. "
+								+ SqlFailures.otherSchemaAdvice("atomix.outbox.table-name")));
 	}
 
 	static Kind kindOf(Exception failure) {

@@ -107,8 +107,8 @@ final class RowWriter {
 		String url = this.transaction
 			.execute((ConnectionCallback<String>) (connection) -> connection.getMetaData().getURL());
 		if (!isSameDatabase.test(this.database.url(), String.valueOf(url))) {
-			throw NoRowException.withoutOutbox(
-					"the transaction was routed to another database, where no instance would find a row");
+			throw NoRowException
+				.withoutOutbox("the transaction was routed to another database, where no instance would find a row");
 		}
 		// Hibernate restores auto-commit before the callbacks of a commit.
 		if (Boolean.TRUE.equals(this.transaction.execute(Connection::getAutoCommit))
