@@ -94,6 +94,27 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	}
 
 	/**
+	 * Counts the data of a bulk call toward the limit on large calls.
+	 * @return ends the count, and must be closed once
+	 * @throws io.github.atomixspring.primitive.LimitExceededException if the limit is
+	 * reached
+	 */
+	default Registration reserveHeap(long bytes) {
+		return () -> {
+		};
+	}
+
+	/**
+	 * Submits a command whose {@linkplain #reserveHeap room is reserved}, so that no
+	 * limit on waiting calls refuses it.
+	 * @param awaited whether its caller blocks as for {@link #submitAwaited}
+	 * @return the result, as for {@link #submit(Command, Command)}
+	 */
+	default CompletableFuture<Result> submitReserved(Command command, @Nullable Command migrated, boolean awaited) {
+		return (awaited) ? submitAwaited(command, migrated) : submit(command, migrated);
+	}
+
+	/**
 	 * Asks a query whose caller blocks until the future completes.
 	 * @return the result, as for {@link #query}
 	 */

@@ -96,6 +96,19 @@ public interface GatewayInfo {
 	Admission admission();
 
 	/**
+	 * Takes note of commands that are about to be admitted.
+	 */
+	default void arriving(long bytes) {
+	}
+
+	/**
+	 * Returns why this member's heap has no room for a bulk write, or null if it has.
+	 */
+	default @Nullable String refusalOf(long bytes) {
+		return null;
+	}
+
+	/**
 	 * Returns what the heaps of the members have room for.
 	 */
 	default HeapBudget heapBudget() {

@@ -30,11 +30,34 @@ final class CborWriter {
 	 */
 	private static final int TEXT_CHUNK = 3996;
 
-	private static final int MAX_HEAD = 1 + Long.BYTES;
+	private static final int FIRST_CAPACITY = 256;
 
-	private byte[] buffer = new byte[256];
+	private final int maxKept;
+
+	private byte[] buffer;
 
 	private int size;
+
+	/**
+	 * The bytes that were counted, but not kept.
+	 */
+	private long dropped;
+
+	CborWriter() {
+		this(Integer.MAX_VALUE);
+	}
+
+	/**
+	 * Creates a writer that only counts the bytes of a large message.
+	 */
+	CborWriter(int maxKept) {
+		this(FIRST_CAPACITY, maxKept);
+	}
+
+	CborWriter(int capacity, int maxKept) {
+		this.buffer = new byte[capacity];
+		this.maxKept = maxKept;
+	}
 
 	void writeNull() {
 		writeByte(Cbor.NULL);
@@ -92,11 +115,19 @@ final class CborWriter {
 	}
 
 	byte[] toByteArray() {
-		return Arrays.copyOf(this.buffer, this.size);
+		return (this.size == this.buffer.length) ? this.buffer : Arrays.copyOf(this.buffer, this.size);
+	}
+
+	long size() {
+		return this.dropped + this.size;
 	}
 
 	private void writeString(int type, byte[] content) {
 		writeHead(type, content.length);
+		if (content.length > this.maxKept) {
+			this.dropped += content.length;
+			return;
+		}
 		ensureCapacity(content.length);
 		System.arraycopy(content, 0, this.buffer, this.size, content.length);
 		this.size += content.length;
@@ -111,7 +142,7 @@ final class CborWriter {
 		while (exponent < 3 && number >>> (Byte.SIZE << exponent) != 0) {
 			exponent++;
 		}
-		ensureCapacity(MAX_HEAD);
+		ensureCapacity(1 + (1 << exponent));
 		this.buffer[this.size++] = (byte) (type | (Cbor.ONE_BYTE + exponent));
 		for (int shift = (Byte.SIZE << exponent) - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
 			this.buffer[this.size++] = (byte) (number >>> shift);
@@ -124,6 +155,10 @@ final class CborWriter {
 	}
 
 	private void ensureCapacity(int count) {
+		if (this.size > this.maxKept) {
+			this.dropped += this.size;
+			this.size = 0;
+		}
 		if (count > this.buffer.length - this.size) {
 			// The old length is added, so that the few bytes after a large value fit.
 			this.buffer = Arrays.copyOf(this.buffer,

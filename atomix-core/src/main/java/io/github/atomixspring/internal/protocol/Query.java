@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A query. Its answer is a {@link Result}.
  */
-public sealed interface Query extends Operation permits Query.Inspect, Query.ListPrimitives, Query.ListSessions,
+public sealed interface Query extends Operation permits Query.Inspect, Query.ListPrimitives, Query.ListSessions, Query.Room,
 		LockMessages.Info, ElectionMessages.Info, MapMessages.Get, MapMessages.Size, MapMessages.ContainsValue,
 		MapMessages.Page, ValueMessages.Get, LongMessages.Get, SemaphoreMessages.Info, LongMessages.GetVersioned,
 		DeliveryMessages.Content, TaskMessages.Count, LatchMessages.Get, BarrierMessages.Info, SetMessages.Get,
@@ -85,6 +85,23 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 		@Override
 		public @Nullable PrimitiveId target() {
 			return null;
+		}
+
+	}
+
+	/**
+	 * Asks whether a bulk write can fit, from {@link FeatureLevel#BULK_WRITES} on. The
+	 * leader refuses it if its heap is too full. Answers {@link Result.Number} with the
+	 * number of elements that the primitive can take, or {@link Long#MAX_VALUE} if it has
+	 * no capacity.
+	 *
+	 * @param bytes about how much heap the stored data will take
+	 */
+	@Kind(310)
+	record Room(PrimitiveId target, long bytes) implements Query {
+
+		public Room {
+			RequiredFields.check(target);
 		}
 
 	}

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.storage.OldGenerationProbe;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -56,12 +57,19 @@ public final class CallLimit {
 
 	private final long heap;
 
+	private final LargeWrites largeWrites;
+
 	/**
 	 * Creates the limit of a node.
 	 * @param heap the maximum size of the heap, in bytes
 	 */
 	public CallLimit(long heap) {
 		this.heap = heap;
+		this.largeWrites = new LargeWrites(() -> heap - new OldGenerationProbe().use().live());
+	}
+
+	LargeWrites largeWrites() {
+		return this.largeWrites;
 	}
 
 	/**

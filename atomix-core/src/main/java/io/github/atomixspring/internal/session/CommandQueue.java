@@ -110,7 +110,7 @@ final class CommandQueue {
 		long size = 0;
 		PendingCommand command;
 		while ((command = (!this.resend.isEmpty()) ? this.resend.peek() : this.queued.peek()) != null) {
-			size += size(command);
+			size += command.size() + COMMAND_OVERHEAD;
 			if (size > MAX_BATCH_BYTES && !batch.isEmpty()) {
 				break;
 			}
@@ -122,7 +122,7 @@ final class CommandQueue {
 				command.sequence = ++this.lastSequence;
 				this.sent.add(command);
 			}
-			batch.add(new Sequenced(command.sequence, command.bytes, command.migrated));
+			batch.add(command.encode());
 			if (command.applyInOutage) {
 				applyInOutage.accept(command.sequence);
 			}
@@ -326,15 +326,14 @@ final class CommandQueue {
 	}
 
 	/**
-	 * Returns the size of all commands that are kept.
+	 * Returns the size of the small commands that are kept.
 	 */
 	long bytes() {
 		return this.bytes;
 	}
 
 	private static long size(PendingCommand command) {
-		byte[] migrated = command.migrated;
-		return (long) command.bytes.length + ((migrated != null) ? migrated.length : 0) + COMMAND_OVERHEAD;
+		return command.smallSize() + COMMAND_OVERHEAD;
 	}
 
 }

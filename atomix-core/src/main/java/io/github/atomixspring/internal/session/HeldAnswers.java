@@ -84,7 +84,7 @@ final class HeldAnswers {
 		boolean refused = command.result instanceof Result.Failure failure
 				&& failure.code() == ErrorCode.ARCHIVE.code();
 		return !refused && hold(this.commands, command, command.primitive, command.barrier, command.index,
-				command.bytes.length);
+				command.smallSize());
 	}
 
 	/**

@@ -22,6 +22,7 @@ import io.github.atomixspring.internal.problem.StartupDelay;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.internal.protocol.SizedMessage;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +34,12 @@ final class PendingCommand {
 
 	final PrimitiveId primitive;
 
-	final byte[] bytes;
+	final SizedMessage message;
 
 	/**
 	 * What takes its place at a later feature level, see {@link Sequenced#migrated()}.
 	 */
-	final byte @Nullable [] migrated;
+	final @Nullable SizedMessage migrated;
 
 	final long deadline;
 
@@ -90,20 +91,37 @@ final class PendingCommand {
 	 */
 	boolean refused;
 
-	PendingCommand(PrimitiveId primitive, byte[] bytes, byte @Nullable [] migrated, long deadline,
+	PendingCommand(PrimitiveId primitive, SizedMessage message, @Nullable SizedMessage migrated, long deadline,
 			CompletableFuture<Result> future) {
 		this.primitive = primitive;
-		this.bytes = bytes;
+		this.message = message;
 		this.migrated = migrated;
 		this.deadline = deadline;
 		this.future = future;
+	}
+
+	Sequenced encode() {
+		return new Sequenced(this.sequence, this.message.encoder().get(),
+				(this.migrated != null) ? this.migrated.encoder().get() : null);
+	}
+
+	long size() {
+		return this.message.size() + ((this.migrated != null) ? this.migrated.size() : 0);
+	}
+
+	/**
+	 * Returns what counts toward the limit on small operations. Large ones have a limit
+	 * of their own, so that they cannot crowd out the others.
+	 */
+	long smallSize() {
+		return (this.message.isLarge()) ? 0 : size();
 	}
 
 	/**
 	 * Returns a command without a number that takes the place of this one.
 	 */
 	PendingCommand afterRefusal() {
-		PendingCommand next = new PendingCommand(this.primitive, this.bytes, this.migrated, this.deadline, this.future);
+		PendingCommand next = new PendingCommand(this.primitive, this.message, this.migrated, this.deadline, this.future);
 		next.awaited = this.awaited;
 		next.counted = this.counted;
 		next.refused = true;

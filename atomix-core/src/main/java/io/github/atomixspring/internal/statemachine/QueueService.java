@@ -391,6 +391,9 @@ final class QueueService extends PublishingService {
 		if (query instanceof QueueMessages.Size) {
 			return new Result.Number(this.elements.size());
 		}
+		if (query instanceof Query.Room) {
+			return new Result.Number(room());
+		}
 		if (query instanceof QueueMessages.Contains contains) {
 			return new Result.Flag(containsAll(contains.elements(), context));
 		}

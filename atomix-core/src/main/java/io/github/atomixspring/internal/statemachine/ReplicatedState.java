@@ -40,6 +40,7 @@ import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TaskRecordMessages;
+import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -496,6 +497,9 @@ public final class ReplicatedState {
 						.mapToInt((session) -> Revision.ofToken(session.token()))
 						.min()
 						.orElse(Revision.LATEST));
+		}
+		if (query instanceof Query.Room room && room.target().type() != PrimitiveType.QUEUE.code()) {
+			return new Result.Number(Long.MAX_VALUE);
 		}
 		if (query instanceof TaskRecordMessages.Find find) {
 			return this.finishedTasks.find(find, this.time);

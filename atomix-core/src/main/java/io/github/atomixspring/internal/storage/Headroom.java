@@ -80,6 +80,23 @@ public final class Headroom implements FreeSpace {
 		reportBacklog(taskBytes, budget());
 	}
 
+	/**
+	 * Takes note of commands that are about to be admitted. A burst can fill the heap
+	 * between two periodic measurements.
+	 */
+	public void arriving(long bytes) {
+		if (this.heap.arrives(bytes)) {
+			this.heap.measure(taskFootprint(), this.records.getAsLong());
+		}
+	}
+
+	/**
+	 * Returns why this member's heap has no room for a bulk write, or null if it has.
+	 */
+	public @Nullable String refusalOf(long bytes) {
+		return this.heap.refusalOf(bytes);
+	}
+
 	private void reportBacklog(long taskBytes, HeapBudget budget) {
 		// The report only ends well below the budget, because a queue that is refilled as
 		// it drains stays just below it.

@@ -30,7 +30,7 @@ public record HeapUse(long used, long collected, long max) {
 	 * Estimates the bytes that are not garbage. The estimate never exceeds the used
 	 * bytes, also if the last collection was long ago.
 	 */
-	long live() {
+	public long live() {
 		return Math.min(this.used, this.collected);
 	}
 

@@ -17,12 +17,14 @@
 package io.github.atomixspring.internal.storage;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.cluster.MemoryStatus;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.peer.MemberConfig;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * against a write, because the leader drops them when it is told that they have no room.
  * <p>
  * A shortage ends well below the limit at which it began, so that it does not flap. One
- * thread measures periodically, and any thread may read.
+ * thread measures periodically, and so do those that bring a burst of data.
  */
 class MemoryGuard {
 
@@ -71,6 +73,18 @@ class MemoryGuard {
 	 * The records of finished tasks take at most this share of the limit.
 	 */
 	private static final int RECORD_BUDGETS_PER_LIMIT = 10;
+
+	/**
+	 * The heap is measured again whenever this share of the limit has arrived.
+	 */
+	private static final int MEASUREMENTS_PER_LIMIT = 100;
+
+	/**
+	 * The log keeps a copy of the latest writes, in about this share of the heap.
+	 */
+	private static final int LOG_SHARE = 16;
+
+	private final AtomicLong arrived = new AtomicLong();
 
 	private final String node;
 
@@ -134,7 +148,7 @@ class MemoryGuard {
 	 * @param taskBytes the estimated heap of all tasks
 	 * @param recordBytes the estimated heap of the records of finished tasks
 	 */
-	void measure(long taskBytes, long recordBytes) {
+	synchronized void measure(long taskBytes, long recordBytes) {
 		if (this.percent == 0 || this.percent == ALL_PERCENT) {
 			return;
 		}
@@ -147,6 +161,43 @@ class MemoryGuard {
 			use = read();
 		}
 		updateStatus(use);
+	}
+
+	/**
+	 * Counts commands that are about to be admitted.
+	 * @return whether so much has arrived that the heap must be measured first
+	 */
+	boolean arrives(long bytes) {
+		long limit = this.status.limit();
+		if (limit == 0 || this.arrived.addAndGet(bytes) < limit / MEASUREMENTS_PER_LIMIT) {
+			return false;
+		}
+		this.arrived.set(0);
+		return true;
+	}
+
+	/**
+	 * Returns why the heap has no room for the data of a bulk write, or null if it has.
+	 */
+	synchronized @Nullable String refusalOf(long bytes) {
+		if (this.status.limit() == 0) {
+			return null;
+		}
+		HeapUse use = read();
+		long needed = bytes + Math.min(bytes, use.max() / LOG_SHARE);
+		// A caller that repeats a refused write must not cause one collection after another.
+		if (use.used() + needed > ceiling(use) && (liveWithoutRecords(use) + needed <= ceiling(use)
+				|| this.nanoClock.getAsLong() - this.lastRequest >= this.pause)) {
+			collect();
+			use = read();
+			updateStatus(use);
+		}
+		long free = Math.max(0, ceiling(use) - liveWithoutRecords(use));
+		return (needed <= free) ? null
+				: "Nothing was written, because the write needs about " + StorageGuard.megabytes(needed)
+						+ " of heap, and instance '" + this.node + "' has " + StorageGuard.megabytes(free)
+						+ " left below the " + this.percent + " % of atomix.memory.max-heap-use: write less, "
+						+ "remove data, or give it a larger heap (-Xmx)";
 	}
 
 	private long limit(HeapUse use) {

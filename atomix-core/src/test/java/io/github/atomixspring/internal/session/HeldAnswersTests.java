@@ -27,6 +27,7 @@ import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.protocol.SizedMessage;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.VirtualTime;
@@ -257,7 +258,7 @@ class HeldAnswersTests {
 	}
 
 	private static PendingCommand command(PrimitiveId primitive, long index, long barrier) {
-		PendingCommand command = new PendingCommand(primitive, new byte[1000], null, 0, new CompletableFuture<>());
+		PendingCommand command = new PendingCommand(primitive, SizedMessage.of(new byte[1000]), null, 0, new CompletableFuture<>());
 		command.result = new Result.Done();
 		command.index = index;
 		command.barrier = barrier;
