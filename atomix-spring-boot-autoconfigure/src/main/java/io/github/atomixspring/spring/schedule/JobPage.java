@@ -18,7 +18,6 @@ package io.github.atomixspring.spring.schedule;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,16 +40,23 @@ public record JobPage(List<JobStatus> jobs, int total, int failing) {
 		.thenComparing(PROBLEMS_FIRST);
 
 	static JobPage of(List<JobStatus> all, String filter, Comparator<JobStatus> order, int offset, int limit) {
-		String part = filter.toLowerCase(Locale.ROOT);
-		List<JobStatus> matching = all.stream()
-			.filter((job) -> contains(job.name(), part) || contains(job.handler(), part))
-			.toList();
+		List<JobStatus> matching = all.stream().filter((job) -> matches(job.name(), job.handler(), filter)).toList();
 		return new JobPage(matching.stream().sorted(order).skip(offset).limit(limit).toList(), matching.size(),
 				(int) all.stream().filter(JobStatus::failing).count());
 	}
 
-	private static boolean contains(@Nullable String text, String part) {
-		return text != null && text.toLowerCase(Locale.ROOT).contains(part);
+	static boolean matches(String name, @Nullable String handler, String filter) {
+		return contains(name, filter) || (handler != null && contains(handler, filter));
+	}
+
+	// A search looks at thousands of names, so it makes no copies in lower case.
+	private static boolean contains(String text, String part) {
+		for (int start = 0; start + part.length() <= text.length(); start++) {
+			if (text.regionMatches(true, start, part, 0, part.length())) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 }

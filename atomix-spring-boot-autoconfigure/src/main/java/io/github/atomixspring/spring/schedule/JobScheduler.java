@@ -20,6 +20,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.BackgroundWork;
@@ -73,6 +75,8 @@ final class JobScheduler extends AbstractLoop {
 	private final AtomicBoolean mustLoad = new AtomicBoolean();
 
 	private final AtomicBoolean nodesChanged = new AtomicBoolean();
+
+	private final JobIndex index = new JobIndex();
 
 	private final JobStore store;
 
@@ -177,10 +181,18 @@ final class JobScheduler extends AbstractLoop {
 	private void update(String job, Consumer<JobRunner> change) {
 		this.runners.compute(job, (name, existing) -> {
 			JobRunner runner = (existing != null) ? existing
-					: new JobRunner(name, this.store, this.clock, this.handlers, this.outageLog, this::isStopped);
+					: new JobRunner(name, this.store, this.clock, this.handlers, this.outageLog, this::isStopped, this::reindex);
 			change.accept(runner);
 			this.queue.reschedule(runner);
+			this.index.update(runner, this.clock.now());
 			return (runner.seen() != null || runner.declaration().job() != null) ? runner : null;
+		});
+	}
+
+	private void reindex(String job) {
+		this.runners.computeIfPresent(job, (name, runner) -> {
+			this.index.update(runner, this.clock.now());
+			return runner;
 		});
 	}
 
@@ -191,6 +203,10 @@ final class JobScheduler extends AbstractLoop {
 			Instant now = this.clock.now();
 			// Retries that were planned before the time went back would come too late.
 			boolean setBack = now.isBefore(this.lastTime.minus(CLOCK_JITTER));
+			if (this.lastTime.equals(Instant.EPOCH)) {
+				// The jobs that arrived earlier were assessed by this node's own clock.
+				this.runners.keySet().forEach(this::reindex);
+			}
 			this.lastTime = now;
 			if (this.nodesChanged.getAndSet(false) || setBack) {
 				((setBack) ? this.runners.keySet() : this.offered.scheduled())
@@ -243,12 +259,23 @@ final class JobScheduler extends AbstractLoop {
 		return this.runners.values();
 	}
 
-	List<JobStatus> statuses() {
+	JobIndex.Selection select(Instant now, String filter, long limit) {
+		return this.index.select(now, this.missing::includes, filter, limit);
+	}
+
+	/**
+	 * Returns a page of the jobs.
+	 * @param order must sort the stored schedules without a problem by name
+	 */
+	JobPage page(String filter, Comparator<JobStatus> order, int offset, int limit) {
 		Instant now = this.clock.now();
-		return runners().stream()
+		JobIndex.Selection jobs = select(now, filter, (long) offset + limit);
+		List<JobStatus> statuses = Stream.concat(jobs.assessed().stream(), jobs.quiet().stream())
 			.map((runner) -> runner.status(now, this.missing::includes))
 			.filter(Objects::nonNull)
 			.toList();
+		JobPage page = JobPage.of(statuses, filter, order, offset, limit);
+		return new JobPage(page.jobs(), page.total() + jobs.quietCount() - jobs.quiet().size(), page.failing());
 	}
 
 	/**

@@ -94,12 +94,13 @@ public class JobsHealthIndicator implements HealthIndicator {
 
 	private static void addDetails(JobScheduler scheduler, int maxNamed, Health.Builder health) {
 		Instant now = scheduler.clock().now();
-		List<String> paused = new ArrayList<>();
+		JobIndex.Selection jobs = scheduler.select(now, "", maxNamed);
+		List<String> paused = new ArrayList<>(jobs.paused());
 		Map<String, String> problems = new TreeMap<>();
 		Set<String> missingHandlers = new TreeSet<>();
 		Set<String> missingJobs = new TreeSet<>();
-		int stored = 0;
-		for (JobRunner runner : scheduler.runners()) {
+		int stored = jobs.quietCount();
+		for (JobRunner runner : jobs.assessed()) {
 			JobStatus status = runner.status(now, scheduler.missing()::includes);
 			String handler = (status != null) ? status.handler() : null;
 			JobState state = runner.seen();
@@ -128,7 +129,7 @@ public class JobsHealthIndicator implements HealthIndicator {
 		problems.entrySet().stream().limit(maxNamed).forEach((entry) -> named.put(entry.getKey(), entry.getValue()));
 		health.withDetail("storedSchedules", stored)
 			.withDetail("paused", paused.stream().sorted().limit(maxNamed).toList())
-			.withDetail("pausedCount", paused.size())
+			.withDetail("pausedCount", paused.size() - jobs.paused().size() + jobs.pausedCount())
 			.withDetail("problems", named)
 			.withDetail("problemCount", problems.size())
 			.withDetail("missingJobs", missingJobs.stream().limit(maxNamed).toList())
