@@ -84,6 +84,12 @@ class MisspelledPropertiesTests {
 	}
 
 	@Test
+	void immediatePutsOfACacheNamesItsReplacement() {
+		TestPropertyValues.of("atomix.cache.caches.logins.immediate-puts=true").applyTo(this.environment);
+		assertRefused(() -> find("A", "x"), "atomix.cache.caches.logins.immediate-puts", "keep-on-rollback");
+	}
+
+	@Test
 	void removedPropertyIsRefusedWithItsReplacement(@TempDir Path directory) throws IOException {
 		Files.writeString(
 				Files.createDirectory(directory.resolve("META-INF"))
