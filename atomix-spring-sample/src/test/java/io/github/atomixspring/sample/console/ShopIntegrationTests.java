@@ -113,7 +113,7 @@ class ShopIntegrationTests {
 
 	@Test
 	@Timeout(600)
-	void sentMailIsFoundByItsKeyAlsoAfterARestartOfAllInstances() throws IOException {
+	void sentMailIsFoundByItsKeyAlsoAfterARestartOfAllInstances() {
 		SampleProcess launcher = start("--three-instances");
 		try (Browser browser = new Browser()) {
 			open(browser, launcher.awaitPrinted("Open the console: +(.*)"));
@@ -122,13 +122,12 @@ class ShopIntegrationTests {
 				.evaluate("fetch('/orders?article=tea', { method: 'POST' }).then((answer) => answer.text())");
 			String sent = findSentMail(browser, key);
 			assertThat(sent).containsPattern("ID \\d+ .* shop-[123]");
-			browser.screenshot("search", "light", 1280, 900);
 			assertThat(browser.complaints()).isEmpty();
 
 			List<ProcessHandle> instances = launcher.children();
 			launcher.stop();
 			assertThat(instances).hasSize(3).noneMatch(ProcessHandle::isAlive);
-			open(browser, start("--three-instances").awaitPrinted("Open the console: +(.*)"));
+			open(browser, start().awaitPrinted("Console: (.*)"));
 			assertThat(findSentMail(browser, key)).isEqualTo(sent);
 		}
 	}
