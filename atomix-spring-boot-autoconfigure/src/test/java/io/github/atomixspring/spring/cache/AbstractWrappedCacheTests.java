@@ -74,7 +74,6 @@ abstract class AbstractWrappedCacheTests {
 	CoherentCacheManager wrap(CacheManager target) {
 		CoherentCacheManager manager = new CoherentCacheManager(cluster.node(), target, this.topic,
 				Duration.ofMinutes(1));
-		manager.setMaxWait(null);
 		this.managers.add(manager);
 		manager.start();
 		await().pollDelay(Duration.ZERO).until(manager::isCurrent);

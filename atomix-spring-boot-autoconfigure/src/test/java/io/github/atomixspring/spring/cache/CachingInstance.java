@@ -51,9 +51,7 @@ record CachingInstance(AnnotationConfigApplicationContext context) implements Au
 	 */
 	static CachingInstance start(Atomix node, Kind kind, String group, List<String> settings, Class<?>... beans) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-		// A busy machine must not end the wait for an eviction.
-		TestPropertyValues.of("atomix.cache.local.max-wait=1m")
-			.and(settings)
+		TestPropertyValues.of(settings)
 			.and((kind == Kind.LOCAL)
 					? List.of("atomix.cache.local.enabled=true", "atomix.cache.local.topic=" + group,
 							"spring.cache.type=simple")

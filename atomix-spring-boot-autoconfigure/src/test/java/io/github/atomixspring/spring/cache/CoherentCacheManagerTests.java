@@ -124,7 +124,7 @@ class CoherentCacheManagerTests {
 
 	private static ConfigurableApplicationContext start(Atomix node, Class<?>... more) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-		TestPropertyValues.of("atomix.cache.local.enabled=true", "atomix.cache.local.max-wait=1m").applyTo(context);
+		TestPropertyValues.of("atomix.cache.local.enabled=true").applyTo(context);
 		context.getBeanFactory().registerSingleton("atomix", node);
 		context.register(Caching.class, Prices.class);
 		Stream.of(more).forEach(context::register);

@@ -24,7 +24,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheProperties;
 import io.github.atomixspring.internal.spring.cache.local.Evictions.Eviction;
 import io.github.atomixspring.internal.spring.jpa.OpenRequest;
 import io.github.atomixspring.messaging.AsyncDistributedTopic;
@@ -136,10 +135,9 @@ class EvictionWaitTests {
 	}
 
 	@Test
-	void waitEndsByDefaultAndReturnsTheConnectionOfARequest() {
+	void longWaitReturnsTheConnectionOfARequest() {
 		try (OpenRequest request = new OpenRequest(getClass());
-				CachingInstance one = start(cluster.node(), List
-					.of("atomix.cache.local.max-wait=" + new AtomixCacheProperties().getLocal().getMaxWait()))) {
+				CachingInstance one = start(cluster.node(), List.of("atomix.cache.local.max-wait=1s"))) {
 			request.entities.createNativeQuery("SELECT 1").getSingleResult();
 			LogicalConnection connection = request.entities.unwrap(SessionImplementor.class)
 				.getJdbcCoordinator()

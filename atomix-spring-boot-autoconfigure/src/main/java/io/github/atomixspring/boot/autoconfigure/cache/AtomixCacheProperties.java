@@ -253,9 +253,9 @@ public class AtomixCacheProperties {
 		/**
 		 * Time after which an eviction that the cluster has accepted returns normally,
 		 * even if an instance has not confirmed it. An instance that is cut off can then
-		 * return the old value until its session timeout.
+		 * return the old value until its session timeout. By default it waits for all instances.
 		 */
-		private @Nullable Duration maxWait = Duration.ofSeconds(1);
+		private @Nullable Duration maxWait;
 
 		public boolean isEnabled() {
 			return this.enabled;

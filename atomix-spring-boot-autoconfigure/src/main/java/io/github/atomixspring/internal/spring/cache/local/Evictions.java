@@ -79,9 +79,6 @@ public final class Evictions {
 	/** Names share the times of their evictions, which only matter for a new cache. */
 	private static final int NAME_SLOTS = 257;
 
-	/** Is the name of no cache. */
-	private static final String NO_CACHE = "";
-
 	private final Scheduler scheduler;
 
 	private final Session session;
@@ -112,13 +109,11 @@ public final class Evictions {
 	/** When each name was last evicted from, even if this instance has no such cache. */
 	private final AtomicLongArray lastEvictions = new AtomicLongArray(NAME_SLOTS);
 
-	private final PauseGuard pauses;
-
 	private final RegistrationSlot willRetry = new RegistrationSlot();
 
 	private final AtomicBoolean warnedOfChangedKeys = new AtomicBoolean();
 
-	private volatile @Nullable Duration maxWait = Duration.ofSeconds(1);
+	private volatile @Nullable Duration maxWait;
 
 	private volatile @Nullable CacheErrorHandler errorHandler;
 
@@ -135,8 +130,6 @@ public final class Evictions {
 		this.topic = atomix.topic(topic, Eviction.class);
 		this.timeout = timeout;
 		this.origin = this.scheduler.nanoTime();
-		this.pauses = new PauseGuard(this.scheduler,
-				(id) -> CacheFutures.attempt(() -> this.topic.async().publish(Eviction.of(id, NO_CACHE, null))));
 	}
 
 	/**
@@ -191,7 +184,6 @@ public final class Evictions {
 
 	public void setMaxWait(@Nullable Duration maxWait) {
 		this.maxWait = maxWait;
-		this.pauses.setMaxWait(maxWait);
 	}
 
 	public void start() {
@@ -199,7 +191,6 @@ public final class Evictions {
 				"Listener of the evictions in '" + this.topic.name() + "'",
 				() -> this.topic.async().subscribeLeased(new Listener()).thenApply(Registration.class::cast));
 		this.registration = retrying;
-		this.pauses.start();
 		retrying.open();
 		this.sessionListener.set(this.session.addListener((id, state) -> warnIfBypassed(state)));
 		List.copyOf(this.cachesToClear).forEach(this::clearEverywhere);
@@ -253,13 +244,12 @@ public final class Evictions {
 		CompletableFuture<Boolean> withdrawn = CompletableFuture.completedFuture(false);
 		synchronized (this) {
 			// The will stays if an eviction has yet to reach the others.
-			if (isSubscribed() && this.failing.isEmpty()) {
+			if (isCurrent() && this.failing.isEmpty()) {
 				withdrawn = setWill(null);
 			}
 			this.registration = null;
 		}
 		this.willRetry.cancel();
-		this.pauses.stop();
 		if (retrying != null) {
 			retrying.close();
 		}
@@ -271,16 +261,9 @@ public final class Evictions {
 	}
 
 	/**
-	 * Returns whether the caches may answer.
-	 */
-	public boolean isCurrent() {
-		return isSubscribed() && this.pauses.isCaughtUp();
-	}
-
-	/**
 	 * Returns whether all evictions of the others have arrived or are on their way.
 	 */
-	public boolean isSubscribed() {
+	public boolean isCurrent() {
 		LeasedSubscription leased = this.subscription;
 		return leased != null && leased.isCurrent();
 	}
@@ -299,7 +282,7 @@ public final class Evictions {
 		note(cache);
 		try {
 			// Only the first eviction of an outage waits for the cluster.
-			done = (strict || isSubscribed() || !this.failing.contains(cache))
+			done = (strict || isCurrent() || !this.failing.contains(cache))
 					&& publish(Eviction.of(this.sender, cache, keys).from(ownName), strict);
 			return done;
 		}
@@ -328,7 +311,7 @@ public final class Evictions {
 			logger.debug("An eviction from cache '" + eviction.cache() + "' has failed", ex);
 			return false;
 		}
-		if (strict || isSubscribed()) {
+		if (strict || isCurrent()) {
 			throw new UnknownOutcomeException("evict",
 					"Not all instances have confirmed an eviction from cache '" + eviction.cache() + "' within "
 							+ this.timeout.toMillis()
@@ -492,10 +475,7 @@ public final class Evictions {
 				return;
 			}
 			note(eviction.cache());
-			if (NO_CACHE.equals(eviction.cache())) {
-				Evictions.this.pauses.received(eviction.sender());
-			}
-			else if (eviction.died() != null) {
+			if (eviction.died() != null) {
 				logger.debug("Local caches are cleared, since an instance has died, and may have lost evictions");
 				all().forEach(Receiver::peerDied);
 			}

@@ -298,7 +298,7 @@ public final class LocalStore implements CacheStore<Object, ValueWrapper> {
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value,
 			BiConsumer<ValueWrapper, PendingPut<ValueWrapper>> onStored) {
-		if (!this.evictions.isSubscribed()) {
+		if (!this.evictions.isCurrent()) {
 			throw new UnavailableException(
 					"Cache '" + this.name + "' cannot tell whether a key is absent, because "
 							+ "this instance may have missed evictions. Try again when it is connected to its cluster",
