@@ -14,4 +14,4 @@ atomix:
   console:
     enabled: true
     allow-operations: true
-server.address: 127.0.0.1          # the console has no login
+server.address: 127.0.0.1          # on loopback, the console needs no login
