@@ -140,7 +140,8 @@ class KubernetesDeploymentTests {
 		assertThat(jdbc.getSelector().getMatchLabels()).isEqualTo(jdbc.getTemplate().getMetadata().getLabels());
 		AtomixProperties properties = properties(jdbcContainer);
 		assertThat(properties.getCluster().getRegistry()).hasToString("JDBC");
-		assertThat(properties.getPersistence().getEnabled()).isTrue();
+		assertThat(properties.getPersistence().getEnabled()).as("persistence is on by default").isNull();
+		assertThat(properties().getPersistence().getEnabled()).as("without a database").isFalse();
 		assertThat(properties.getRegistry()).usingRecursiveComparison().isEqualTo(properties().getRegistry());
 	}
 

@@ -79,7 +79,7 @@ class KubernetesManifestsTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', value = { "podManagementPolicy: Parallel | podManagmentPolicy: Parallel",
-			"value: ready | value: true", "replicas: 3 | replicas: \"3\"", "replicas: 3 | replicas: three",
+			"value: server | value: true", "replicas: 3 | replicas: \"3\"", "replicas: 3 | replicas: three",
 			"runAsNonRoot: true | runAsNonRoot: true, runAsNonRot: true", "kind: StatefulSet | kind: StatefulSett",
 			"serviceName: atomix | serviceName: atomix\\n  serviceName: other",
 			"publishNotReadyAddresses: true | publishNotReadyAddresses: maybe",

@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link RegistrationAwaiter}.
  */
-@SpringBootTest
+@SpringBootTest(properties = "atomix.work.start=context")
 @AutoConfigureAtomix
 @Import(RegistrationAwaiterTests.Shop.class)
 class RegistrationAwaiterTests {

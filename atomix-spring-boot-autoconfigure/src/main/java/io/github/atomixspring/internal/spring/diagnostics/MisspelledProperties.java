@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.settings.SettingRules.Violation;
 import io.github.atomixspring.internal.spring.Switches;
+import io.github.atomixspring.internal.spring.node.Launch;
 import io.github.atomixspring.internal.spring.node.TestProperties;
 import io.github.atomixspring.internal.spring.node.TrainingRun;
 import org.apache.commons.logging.Log;
@@ -66,7 +67,8 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
 		check((type) -> beanFactory.getBeanNamesForType(type, true, false).length > 0, beanFactory::containsBean,
-				Objects.requireNonNullElse(beanFactory.getBeanClassLoader(), getClass().getClassLoader()))
+				Objects.requireNonNullElse(beanFactory.getBeanClassLoader(), getClass().getClassLoader()),
+				Launch.of(beanFactory) == Launch.TEST)
 			.forEach(logger::warn);
 	}
 
@@ -76,18 +78,15 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 	 * @param loader has the configuration metadata
 	 * @return the warnings
 	 */
-	List<String> check(Predicate<Class<?>> isBound, Predicate<String> hasBean, ClassLoader loader) {
+	List<String> check(Predicate<Class<?>> isBound, Predicate<String> hasBean, ClassLoader loader, boolean inTest) {
 		List<ConfigurationPropertySource> sources = new ArrayList<>();
 		ConfigurationPropertySources.from(this.environment.getPropertySources()).forEach(sources::add);
 		PropertyNames known = new PropertyNames(this.root, sources);
 		List<String> warnings = new ArrayList<>(
 				new UnknownProperties(this.environment, sources, known, loader).check(this.violation));
 		MistakenValues values = new MistakenValues(this.environment, this.violation);
-		// A build, or a test without the feature, lacks the variables of the deployment.
+		// A build or a test lacks the variables of the deployment.
 		boolean deployed = !TrainingRun.isBuild() && Switches.isOn(this.environment, "atomix.enabled", true);
-		// A test with a cluster of its own shares no name with anyone.
-		boolean isolated = hasBean.test("atomixOwnClusterAdvisor")
-				|| this.environment.getPropertySources().contains("atomixTestNode");
 		TestProperties test = new TestProperties(this.environment);
 		List<String> set = new ArrayList<>();
 		known.types().forEach((name, type) -> {
@@ -95,7 +94,7 @@ public final class MisspelledProperties implements BeanFactoryPostProcessor {
 				if (!known.isGroup(name)) {
 					set.add(name.toString());
 					values.checkUnit(name.toString(), type, property.getValue().toString());
-					if (deployed && isBound.test(known.owner(name)) && !(isolated && test.isSetByApplication(name))) {
+					if (deployed && isBound.test(known.owner(name)) && !(inTest && test.isSetByApplication(name))) {
 						values.checkName(name.toString(), property.getValue().toString());
 					}
 				}

@@ -171,7 +171,7 @@ class MisspelledPropertiesTests {
 		TestPropertyValues.of(properties.split(" ")).applyTo(this.environment);
 		ThrowingCallable check = () -> new MisspelledProperties(this.environment, AtomixProperties.class,
 				InvalidConfigurationException::new)
-			.check((type) -> true, manager::equals, this.loader);
+			.check((type) -> true, manager::equals, this.loader, false);
 		if (remedy == null) {
 			assertThatNoException().isThrownBy(check);
 		}
@@ -197,7 +197,7 @@ class MisspelledPropertiesTests {
 			.replace(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, new SystemEnvironmentPropertySource(
 					StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, Map.of(variable, value)));
 		return new MisspelledProperties(this.environment, AtomixProperties.class, InvalidConfigurationException::new)
-			.check((type) -> true, (bean) -> bean.endsWith("CacheManager"), this.loader);
+			.check((type) -> true, (bean) -> bean.endsWith("CacheManager"), this.loader, false);
 	}
 
 }
