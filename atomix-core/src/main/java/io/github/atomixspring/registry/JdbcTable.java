@@ -185,7 +185,8 @@ final class JdbcTable {
 	 * @param property the property that sets its name
 	 * @param key what decides between concurrent inserts
 	 */
-	record Definition(String purpose, String defaultName, String scriptPrefix, String rights, String property, UniqueKey key) {
+	record Definition(String purpose, String defaultName, String scriptPrefix, String rights, String property,
+			UniqueKey key) {
 
 		String script(SqlDialect dialect) {
 			return "io/github/atomixspring/registry/" + this.scriptPrefix + dialect.platform() + ".sql";

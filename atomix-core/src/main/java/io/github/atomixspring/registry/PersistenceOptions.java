@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Says whether and how a cluster with a registry keeps its data in a
  * {@link ClusterArchive}.
  *
- * @param enabled true to turn persistence on, false to turn it off, or null to turn it on if the
- * replica has an archive
+ * @param enabled true to turn persistence on, false to turn it off, or null to turn it on
+ * if the replica has an archive
  * @param async the names of the primitives whose writes do not wait for the archive, in
  * which {@code *} stands for any text
  * @param acceptLoss the history whose damaged archive may be given up, or 0 for none
@@ -45,8 +45,8 @@ public record PersistenceOptions(@Nullable Boolean enabled, List<String> async, 
 	}
 
 	/**
-	 * Returns the defaults: a replica that has an archive turns persistence on, each write waits for the archive, and no loss is
-	 * accepted.
+	 * Returns the defaults: a replica that has an archive turns persistence on, each
+	 * write waits for the archive, and no loss is accepted.
 	 * @return the options
 	 */
 	public static PersistenceOptions defaults() {
@@ -62,8 +62,8 @@ public record PersistenceOptions(@Nullable Boolean enabled, List<String> async, 
 	 * cluster stops being persistent as soon as one instance with this setting becomes a
 	 * voter. Once a cluster is persistent, an instance that has no usable archive does
 	 * not start.
-	 * @param newEnabled true to turn it on, false to turn it off, or null to turn it on if the
-	 * replica has an archive
+	 * @param newEnabled true to turn it on, false to turn it off, or null to turn it on
+	 * if the replica has an archive
 	 * @return the copy
 	 */
 	public PersistenceOptions withEnabled(@Nullable Boolean newEnabled) {

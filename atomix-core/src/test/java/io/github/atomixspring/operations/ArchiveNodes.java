@@ -36,8 +36,7 @@ final class ArchiveNodes {
 	 * @param enabled whether it turns persistence on or off
 	 */
 	static void addArchive(AtomixReplica.Builder builder, DataSource database, boolean enabled) {
-		builder.archive(new JdbcClusterArchive(database),
-				PersistenceOptions.defaults().withEnabled(enabled));
+		builder.archive(new JdbcClusterArchive(database), PersistenceOptions.defaults().withEnabled(enabled));
 	}
 
 	static String state(AtomixReplica node) {

@@ -82,7 +82,8 @@ record ApplicationMeters(Map<String, Meter.Id> byName, String scrape) {
 					"management.metrics.use-global-registry=false")
 			.withBean(PrometheusMeterRegistry.class, () -> registry)
 			.withBean(ObservationRegistry.class, () -> observations)
-			.withBean(MemoryRegistry.class).withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
+			.withBean(MemoryRegistry.class)
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
 			.withBean(ConcurrentMapCacheManager.class)
 			.withBean(Shop.class)
 			.run((context) -> {

@@ -92,7 +92,8 @@ class SecuritySnippetsTests {
 	void keysOfOpenSslAreUsedWithARegistry() {
 		Assumptions.assumeTrue(hasOpenSsl(), "OpenSSL 3 is not there");
 		run(block("sh", "openssl"));
-		application(block("yaml", "pem:")).withBean(MemoryRegistry.class).withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
+		application(block("yaml", "pem:")).withBean(MemoryRegistry.class)
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
 			.withPropertyValues("atomix.registry.host=127.0.0.1")
 			.run((context) -> assertThat(context.getBean(Atomix.class).atomicLong("n").incrementAndGet()).isEqualTo(1));
 	}

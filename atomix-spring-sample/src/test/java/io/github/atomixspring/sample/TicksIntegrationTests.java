@@ -77,8 +77,8 @@ class TicksIntegrationTests {
 		Server database = Server.createTcpServer("-tcpPort", "0", "-ifNotExists", "-baseDir", this.root.toString())
 			.start();
 		try {
-			run((node) -> List.of("--atomix.cluster.name=atomix", "--atomix.cluster.registry=jdbc", "--atomix.registry.host=127.0.0.1",
-					"--atomix.registry.jdbc.initialize-schema=always",
+			run((node) -> List.of("--atomix.cluster.name=atomix", "--atomix.cluster.registry=jdbc",
+					"--atomix.registry.host=127.0.0.1", "--atomix.registry.jdbc.initialize-schema=always",
 					"--atomix.registry.jdbc.url=jdbc:h2:tcp://127.0.0.1:" + database.getPort() + "/./ticks"));
 		}
 		finally {

@@ -33,10 +33,10 @@ import org.jspecify.annotations.Nullable;
  * fence: how to read their clock and their role, and what their errors and warnings mean.
  * <p>
  * What belongs to one feature stays with it, in a switch without a default, so that the
- * compiler asks for each new constant. Such switches are in {@link StatementIsolation}, {@link UniqueKey}
- * and, in the Spring module, in {@code OutboxTable}, {@code OldSnapshots},
- * {@code SessionTarget} and {@code FenceDialect}. No other class compares a dialect with
- * a constant.
+ * compiler asks for each new constant. Such switches are in {@link StatementIsolation},
+ * {@link UniqueKey} and, in the Spring module, in {@code OutboxTable},
+ * {@code OldSnapshots}, {@code SessionTarget} and {@code FenceDialect}. No other class
+ * compares a dialect with a constant.
  * <p>
  * Three classes of the Spring module depend on the driver instead, and leave an unknown
  * one alone: {@code OwnLoginTimeout}, {@code JdbcCalls} and {@code PhysicalConnection}.

@@ -63,7 +63,8 @@ public record UniqueKey(List<String> columns) {
 		if (location != null && isTable(metadata, location) && !exists(metadata, location)) {
 			// A synonym cannot be altered.
 			boolean same = table.substring(table.lastIndexOf('.') + 1).equalsIgnoreCase(location.name());
-			throw new MissingKeyException((same) ? table : location.schemaOrCatalog() + "." + location.name(), String.join(", ", this.columns));
+			throw new MissingKeyException((same) ? table : location.schemaOrCatalog() + "." + location.name(),
+					String.join(", ", this.columns));
 		}
 	}
 
@@ -74,8 +75,10 @@ public record UniqueKey(List<String> columns) {
 			case POSTGRESQL -> {
 				// Its driver does not name the schema.
 				probe(runner, table);
-				yield runner.execute(RESOLVE, TIMEOUT_SECONDS, List.of(table),
-						(row) -> new Location(null, row.getString(1), row.getString(2))).get(0);
+				yield runner
+					.execute(RESOLVE, TIMEOUT_SECONDS, List.of(table),
+							(row) -> new Location(null, row.getString(1), row.getString(2)))
+					.get(0);
 			}
 			case ORACLE, SQLSERVER -> null;
 		};
@@ -94,7 +97,8 @@ public record UniqueKey(List<String> columns) {
 	private static boolean isTable(DatabaseMetaData metadata, Location location) throws SQLException {
 		try (ResultSet tables = metadata.getTables(location.catalog(), location.schema(), location.name(), null)) {
 			while (tables.next()) {
-				// The arguments are patterns, in which an underscore stands for any character.
+				// The arguments are patterns, in which an underscore stands for any
+				// character.
 				String schema = tables.getString("TABLE_SCHEM");
 				if (location.name().equalsIgnoreCase(tables.getString("TABLE_NAME"))
 						&& (schema == null || location.schema() == null || schema.equals(location.schema()))) {

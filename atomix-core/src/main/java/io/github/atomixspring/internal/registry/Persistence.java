@@ -108,7 +108,8 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 		this.engine.archiveGate().use(this);
 		return this.member.scheduler().orTimeout(this.archive.list(), CHECK_TIMEOUT).handle((pieces, failure) -> {
 			// Any other failure shows when the archive is needed, and is retried.
-			if (required && failure != null && AtomixException.unwrap(failure) instanceof RegistrySetupException setup) {
+			if (required && failure != null
+					&& AtomixException.unwrap(failure) instanceof RegistrySetupException setup) {
 				throw setup;
 			}
 			return null;
@@ -117,7 +118,8 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 
 	RegistrySetupException noArchive() {
 		return new RegistrySetupException(
-				"Cluster '" + this.member.cluster() + "' is to keep its data when all instances stop, but this instance has no archive",
+				"Cluster '" + this.member.cluster()
+						+ "' is to keep its data when all instances stop, but this instance has no archive",
 				"Use the JDBC registry (atomix.cluster.registry=jdbc), or provide a ClusterArchive. Only if the data may"
 						+ " be lost with the last instance, set atomix.persistence.enabled=false",
 				null);

@@ -72,7 +72,8 @@ class ClientConfiguration {
 	}
 
 	@Bean
-	SharedClusterWarnings atomixSharedClusterWarnings(Atomix atomix, AtomixConnectionDetails connectionDetails, ConfigurableListableBeanFactory beans) {
+	SharedClusterWarnings atomixSharedClusterWarnings(Atomix atomix, AtomixConnectionDetails connectionDetails,
+			ConfigurableListableBeanFactory beans) {
 		return new SharedClusterWarnings(atomix, connectionDetails.getMembers(), Launch.of(beans));
 	}
 

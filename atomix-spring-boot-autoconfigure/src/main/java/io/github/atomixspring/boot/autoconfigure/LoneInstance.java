@@ -75,9 +75,12 @@ final class LoneInstance {
 		if (launch == Launch.DEPLOYED) {
 			refuseUnlessLocal(cluster, inMemory, environment);
 		}
-		logger.info("Instance '" + replica.session().node() + "' runs alone, and shares no locks or data with others"
-				+ ((launch == Launch.TEST && !inMemory) ? ". A test only joins a cluster if it sets " + REGISTRY
-						+ " or atomix.cluster.members itself, as in @SpringBootTest(properties = ...)" : ""));
+		logger
+			.info("Instance '" + replica.session().node() + "' runs alone, and shares no locks or data with others"
+					+ ((launch == Launch.TEST && !inMemory)
+							? ". A test only joins a cluster if it sets " + REGISTRY
+									+ " or atomix.cluster.members itself, as in @SpringBootTest(properties = ...)"
+							: ""));
 	}
 
 	// The settings of a laptop say that it is alone, but must not reach a cloud platform.

@@ -54,7 +54,9 @@ import org.springframework.util.Assert;
  * entered}, however many methods use that election. It enters the elections after
  * everything else in the application has started, and resigns before anything else stops.
  * Neither step waits for a majority of the cluster. Before it resigns, it waits for the
- * running {@linkplain Leadership#beginWork() work} of the leader. By default, it enters them when the application is ready (see {@code atomix.work.start}), or when you call {@link #start()}.
+ * running {@linkplain Leadership#beginWork() work} of the leader. By default, it enters
+ * them when the application is ready (see {@code atomix.work.start}), or when you call
+ * {@link #start()}.
  * <p>
  * When the application stops, it gives up its leaderships in this order:
  * <ol>

@@ -104,8 +104,7 @@ class AtomixAutoConfigurationTests {
 		this.contextRunner
 			.withInitializer((context) -> context.getEnvironment()
 				.getPropertySources()
-				.addFirst(new MapPropertySource("spaces",
-						Map.of("atomix.locks.jobs.name", "nightly jobs "))))
+				.addFirst(new MapPropertySource("spaces", Map.of("atomix.locks.jobs.name", "nightly jobs "))))
 			.run((context) -> {
 				assertThat(context.getBean("jobs", DistributedLock.class).name()).isEqualTo("nightly jobs");
 				assertThat(output).contains("'atomix.locks.jobs.name' is 'nightly jobs '");

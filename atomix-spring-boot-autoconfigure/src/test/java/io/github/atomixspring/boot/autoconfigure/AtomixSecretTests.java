@@ -159,7 +159,8 @@ class AtomixSecretTests {
 	@ValueSource(strings = { "replica", "client" })
 	void secretIsRefusedWithARegistry(String mode) {
 		new ApplicationContextRunner().withUserConfiguration(Application.class)
-			.withBean(MemoryRegistry.class, MemoryRegistry::new).withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
+			.withBean(MemoryRegistry.class, MemoryRegistry::new)
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
 			.withPropertyValues(SECRET, "atomix.mode=" + mode)
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()

@@ -114,7 +114,8 @@ class AtomixTlsTests {
 	void registryNeedsTheNamesOfMembersInsteadOfTheirHosts() {
 		MemoryRegistry registry = new MemoryRegistry();
 		this.bundles.registerBundle("pods", TestKeyStores.bundle(clientKey, trust));
-		ApplicationContextRunner nameless = runner().withBean(MemoryRegistry.class, () -> registry).withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
+		ApplicationContextRunner nameless = runner().withBean(MemoryRegistry.class, () -> registry)
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
 			.withPropertyValues("atomix.ssl.bundle=pods", "atomix.registry.host=127.0.0.1");
 		nameless.run((context) -> assertThat(context).getFailure().hasMessageContaining("atomix.security.members"));
 		ApplicationContextRunner named = nameless.withPropertyValues("atomix.security.members=app.example");

@@ -68,7 +68,8 @@ class BackgroundStartTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
 		.withBean(ClusterRegistry.class, () -> this.registry)
-		.withPropertyValues("atomix.registry.host=127.0.0.1", "atomix.cluster.name=atomix", "atomix.persistence.enabled=false");
+		.withPropertyValues("atomix.registry.host=127.0.0.1", "atomix.cluster.name=atomix",
+				"atomix.persistence.enabled=false");
 
 	@Test
 	void onlyBeansThatAskForTheNodeWaitForIt() {
@@ -154,7 +155,9 @@ class BackgroundStartTests {
 
 	private void assertShutdownWaits(Function<GenericApplicationContext, CompletableFuture<Void>> waitingBean) {
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
-			TestPropertyValues.of("atomix.registry.host=127.0.0.1", "atomix.cluster.name=atomix", "atomix.persistence.enabled=false").applyTo(context);
+			TestPropertyValues
+				.of("atomix.registry.host=127.0.0.1", "atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
+				.applyTo(context);
 			context.registerBean(ClusterRegistry.class, () -> this.registry);
 			AtomicReference<CompletableFuture<Void>> shutdown = new AtomicReference<>();
 			AtomicReference<Atomix> node = new AtomicReference<>();

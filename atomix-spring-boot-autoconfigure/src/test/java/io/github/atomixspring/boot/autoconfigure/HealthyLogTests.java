@@ -88,8 +88,9 @@ class HealthyLogTests {
 	void rollingUpdateWithARegistry() throws Exception {
 		try (DatabaseServer database = new DatabaseServer()) {
 			String[] properties = { "spring.datasource.url=" + database.h2(), "spring.datasource.username=",
-					"atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc", "atomix.registry.jdbc.initialize-schema=always",
-					"atomix.registry.host=127.0.0.1", "atomix.node.bind-host=0.0.0.0" };
+					"atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc",
+					"atomix.registry.jdbc.initialize-schema=always", "atomix.registry.host=127.0.0.1",
+					"atomix.node.bind-host=0.0.0.0" };
 			List<ConfigurableApplicationContext> running = new ArrayList<>();
 			for (int i = 0; i < 4; i++) {
 				running.add(this.instances.start(properties));

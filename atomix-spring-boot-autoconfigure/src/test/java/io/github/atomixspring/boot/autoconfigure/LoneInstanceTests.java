@@ -83,9 +83,9 @@ class LoneInstanceTests {
 		for (String paragraph : output.getAll().split("Action:")[1].split("\\R\\R")) {
 			if (paragraph.startsWith("    ")) {
 				Resource yaml = new ByteArrayResource(paragraph.stripIndent().getBytes(StandardCharsets.UTF_8));
-				choices
-					.add(new Binder(ConfigurationPropertySources.from(new YamlPropertySourceLoader().load("choice", yaml)))
-						.bindOrCreate("atomix.cluster", AtomixProperties.Cluster.class));
+				choices.add(new Binder(
+						ConfigurationPropertySources.from(new YamlPropertySourceLoader().load("choice", yaml)))
+					.bindOrCreate("atomix.cluster", AtomixProperties.Cluster.class));
 			}
 		}
 		assertThat(choices)
@@ -99,8 +99,7 @@ class LoneInstanceTests {
 	void settingsOfALaptopAreRefusedOnACloudPlatform() {
 		assertRefused(alone(Launch.DEPLOYED).withPropertyValues(KUBERNETES, "atomix.cluster.registry=none"),
 				"'atomix.cluster.registry' is 'none'", "KUBERNETES");
-		assertRefused(inMemory().withPropertyValues(KUBERNETES, "atomix.cluster.name=shop"), "in memory",
-				"KUBERNETES");
+		assertRefused(inMemory().withPropertyValues(KUBERNETES, "atomix.cluster.name=shop"), "in memory", "KUBERNETES");
 	}
 
 	@ParameterizedTest

@@ -222,10 +222,10 @@ class PersistenceTests {
 	private SpringApplicationBuilder application() {
 		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.registerShutdownHook(false)
-			.properties("spring.datasource.url=" + this.database.getUrl(), "atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc",
-					"atomix.registry.host=127.0.0.1", "atomix.registry.lease=3s", "atomix.registry.startup-timeout=1m",
-					"atomix.session.timeout=2s", "atomix.jobs.shutdown-timeout=100ms",
-					"management.endpoints.web.exposure.include=health,atomix");
+			.properties("spring.datasource.url=" + this.database.getUrl(), "atomix.cluster.name=atomix",
+					"atomix.cluster.registry=jdbc", "atomix.registry.host=127.0.0.1", "atomix.registry.lease=3s",
+					"atomix.registry.startup-timeout=1m", "atomix.session.timeout=2s",
+					"atomix.jobs.shutdown-timeout=100ms", "management.endpoints.web.exposure.include=health,atomix");
 	}
 
 	private ConfigurableApplicationContext start(String... arguments) {

@@ -62,7 +62,8 @@ class RegistrySettingsTests {
 		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
 		.withPropertyValues("atomix.registry.host=127.0.0.1", "atomix.raft.election-timeout=200ms");
 
-	private final ApplicationContextRunner withBean = this.plain.withBean(ClusterRegistry.class, () -> this.registry).withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false");
+	private final ApplicationContextRunner withBean = this.plain.withBean(ClusterRegistry.class, () -> this.registry)
+		.withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false");
 
 	@TempDir
 	private Path directory;

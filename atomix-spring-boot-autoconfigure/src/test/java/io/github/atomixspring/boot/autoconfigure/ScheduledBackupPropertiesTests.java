@@ -117,7 +117,9 @@ class ScheduledBackupPropertiesTests {
 	}
 
 	private ApplicationContextRunner withRegistry() {
-		return this.runner.withBean(MemoryRegistry.class).withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false").withPropertyValues("atomix.registry.host=127.0.0.1");
+		return this.runner.withBean(MemoryRegistry.class)
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
+			.withPropertyValues("atomix.registry.host=127.0.0.1");
 	}
 
 	private static MeterRegistry meters(AtomixReplica replica) {

@@ -146,7 +146,8 @@ class StartupTimeoutTests {
 	@Test
 	void replicaWithARegistryIsToldOfItsOwnProperty(CapturedOutput output) {
 		new ApplicationContextRunner().withUserConfiguration(Application.class)
-			.withBean(MemoryRegistry.class, MemoryRegistry::new).withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
+			.withBean(MemoryRegistry.class, MemoryRegistry::new)
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
 			.withPropertyValues(PROPERTY + "=1ms", "atomix.registry.host=127.0.0.1")
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).containsSubsequence(PROPERTY, "atomix.registry.startup-timeout");

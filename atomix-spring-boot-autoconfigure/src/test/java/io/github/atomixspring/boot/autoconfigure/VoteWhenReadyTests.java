@@ -175,7 +175,9 @@ class VoteWhenReadyTests {
 			this.timeouts.add(call.getArgument(1));
 			return mock(Registration.class);
 		});
-		TestPropertyValues.of("atomix.registry.host=127.0.0.1", "atomix.cluster.name=atomix", "atomix.persistence.enabled=false").applyTo(starting);
+		TestPropertyValues
+			.of("atomix.registry.host=127.0.0.1", "atomix.cluster.name=atomix", "atomix.persistence.enabled=false")
+			.applyTo(starting);
 		this.context = (GenericApplicationContext) starting;
 		this.context.getBeanFactory().registerSingleton("registry", registry);
 		this.context.registerBean(ApplicationReadiness.class, () -> new ApplicationReadiness(starting, this.scheduler));

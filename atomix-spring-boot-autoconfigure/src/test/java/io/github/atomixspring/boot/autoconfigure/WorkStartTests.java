@@ -198,8 +198,8 @@ class WorkStartTests {
 
 	@Test
 	void readyDoesNotStartWhatIsSwitchedOff() {
-		application(this::submitWork).run("--atomix.jobs.auto-startup=false",
-				"--atomix.listeners.auto-startup=false", "--atomix.leader.campaign=false");
+		application(this::submitWork).run("--atomix.jobs.auto-startup=false", "--atomix.listeners.auto-startup=false",
+				"--atomix.leader.campaign=false");
 		await().untilAsserted(() -> assertThat(done()).containsExactly("role"));
 		assertThat(running()).doesNotContain(ClusterJobs.class, MessageListeners.class);
 		assertThat(container("topic").isRunning()).isFalse();
@@ -289,8 +289,7 @@ class WorkStartTests {
 		SpringApplicationBuilder application = application(this::submitWork).initializers((starting) -> this.context
 			.registerBean(LeaderLifecycle.class, () -> new LeaderLifecycle(starting.getBean(LeaderElections.class),
 					"main", starting.getBean(ClusterJobs.class))));
-		assertThatException().isThrownBy(() -> application.run())
-			.withStackTraceContaining("auto-startup");
+		assertThatException().isThrownBy(() -> application.run()).withStackTraceContaining("auto-startup");
 	}
 
 	@Test

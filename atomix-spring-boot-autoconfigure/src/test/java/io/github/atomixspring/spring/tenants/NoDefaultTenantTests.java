@@ -117,7 +117,8 @@ class NoDefaultTenantTests {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class))
 			.withBean(DataSource.class, NoDefaultTenantTests::routing)
-			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc", "atomix.registry.jdbc.initialize-schema=never")
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc",
+					"atomix.registry.jdbc.initialize-schema=never")
 			.run((context) -> assertThatIllegalStateException()
 				.isThrownBy(() -> context.getBean(ClusterRegistry.class).read("shop"))
 				.withMessageNotContaining("tenant"));

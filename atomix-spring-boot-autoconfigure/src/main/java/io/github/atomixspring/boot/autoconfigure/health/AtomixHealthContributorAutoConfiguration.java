@@ -127,8 +127,7 @@ public final class AtomixHealthContributorAutoConfiguration {
 		ProblemRegister problems = ProblemRegister.of(atomix);
 		Map<String, HealthIndicator> contributors = new LinkedHashMap<>();
 		if (atomix instanceof AtomixReplica replica) {
-			contributors.put("cluster",
-					new AtomixClusterHealthIndicator(replica::status));
+			contributors.put("cluster", new AtomixClusterHealthIndicator(replica::status));
 		}
 		if (atomix.registryStatus().isPresent()) {
 			contributors.put("registry",

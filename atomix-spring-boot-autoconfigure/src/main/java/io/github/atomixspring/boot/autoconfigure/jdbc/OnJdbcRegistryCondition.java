@@ -29,7 +29,8 @@ import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Matches if {@code atomix.cluster.registry} is {@code jdbc}, except in a test that gets a cluster of its own.
+ * Matches if {@code atomix.cluster.registry} is {@code jdbc}, except in a test that gets
+ * a cluster of its own.
  */
 class OnJdbcRegistryCondition extends SpringBootCondition implements ConfigurationCondition {
 

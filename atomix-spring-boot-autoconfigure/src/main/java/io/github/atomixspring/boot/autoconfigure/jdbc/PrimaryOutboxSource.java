@@ -140,7 +140,8 @@ final class PrimaryOutboxSource implements OutboxSource {
 		}
 		if (this.required) {
 			throw new RegistrySetupException(
-					"Cannot read the outbox in the table " + this.table + ": " + NestedExceptionUtils.getMostSpecificCause(failure).getMessage(),
+					"Cannot read the outbox in the table " + this.table + ": "
+							+ NestedExceptionUtils.getMostSpecificCause(failure).getMessage(),
 					"Add this to your migrations, and let the user of the application select, insert and delete: \""
 							+ schema(dataSource()).createStatement() + "\". "
 							+ SqlFailures.otherSchemaAdvice("atomix.outbox.table-name")

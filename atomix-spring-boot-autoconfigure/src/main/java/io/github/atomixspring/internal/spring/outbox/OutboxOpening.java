@@ -112,7 +112,8 @@ final class OutboxOpening {
 	}
 
 	/**
-	 * Lets the source refuse the start if the database has answered, and has no usable table.
+	 * Lets the source refuse the start if the database has answered, and has no usable
+	 * table.
 	 */
 	void checkTable() {
 		State known = this.state;

@@ -63,8 +63,8 @@ class FailedWorkTests {
 			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class,
 					AtomixTasksAutoConfiguration.class, AtomixEndpointAutoConfiguration.class,
 					AtomixHealthContributorAutoConfiguration.class))
-			.withPropertyValues("atomix.cluster.name=shop", "atomix.persistence.enabled=false", "atomix.registry.host=127.0.0.1",
-					"management.endpoints.web.exposure.include=atomix")
+			.withPropertyValues("atomix.cluster.name=shop", "atomix.persistence.enabled=false",
+					"atomix.registry.host=127.0.0.1", "management.endpoints.web.exposure.include=atomix")
 			.withBean(MemoryRegistry.class)
 			.withBean(Shop.class, () -> this.shop)
 			.run((context) -> {

@@ -137,7 +137,8 @@ class RegistryActuatorTests {
 		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.registerShutdownHook(false)
 			.initializers((context) -> context.getBeanFactory().registerSingleton("registry", this.registry))
-			.properties("atomix.cluster.name=atomix", "atomix.persistence.enabled=false", "atomix.registry.host=127.0.0.1", "atomix.registry.lease=" + LEASE,
+			.properties("atomix.cluster.name=atomix", "atomix.persistence.enabled=false",
+					"atomix.registry.host=127.0.0.1", "atomix.registry.lease=" + LEASE,
 					"management.endpoints.web.exposure.include=health,atomix")
 			.run(arguments);
 	}

@@ -159,7 +159,8 @@ class AtomixFencingAutoConfigurationTests {
 		willReturn(Optional.of(mock(RegistryStatus.class))).given(node).registryStatus();
 		ApplicationContextRunner application = SharedNode.contextRunner(node)
 			.withConfiguration(AutoConfigurations.of(AtomixFencingAutoConfiguration.class))
-			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc", "atomix.fencing.initialize-schema=never");
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc",
+					"atomix.fencing.initialize-schema=never");
 		application.withBean(JdbcTransactionManager.class, this.database)
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContainingAll("CREATE TABLE IF NOT EXISTS ATOMIX_FENCE", "atomix.fencing.enabled: false"));

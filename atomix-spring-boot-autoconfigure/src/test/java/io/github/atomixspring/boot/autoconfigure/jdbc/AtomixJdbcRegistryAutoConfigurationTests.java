@@ -83,8 +83,8 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class,
 				DataSourceAutoConfiguration.class, DataSourceInitializationAutoConfiguration.class))
-		.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc", "atomix.registry.host=127.0.0.1",
-				"spring.datasource.url=" + this.url);
+		.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc",
+				"atomix.registry.host=127.0.0.1", "spring.datasource.url=" + this.url);
 
 	private final ApplicationContextRunner withNode = this.runner
 		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
@@ -159,7 +159,8 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	void applicationWithR2dbcIsToldToDefineADataSource() {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class))
-			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc", "spring.r2dbc.url=r2dbc:postgresql:shop")
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc",
+					"spring.r2dbc.url=r2dbc:postgresql:shop")
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("creates none beside R2DBC"));
 	}
 
@@ -200,7 +201,8 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 
 	@Test
 	void stepsBackForARegistryOfTheApplication() {
-		this.runner.withBean(MemoryRegistry.class).withPropertyValues("atomix.persistence.enabled=false")
+		this.runner.withBean(MemoryRegistry.class)
+			.withPropertyValues("atomix.persistence.enabled=false")
 			.run((context) -> assertThat(context).doesNotHaveBean(RegistryDatabase.class));
 	}
 
@@ -283,8 +285,9 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 		operator().execute("CREATE USER ATOMIX PASSWORD 'secret' ADMIN");
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class))
-			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc", "atomix.registry.jdbc.url=" + this.url,
-					"atomix.registry.jdbc.user=atomix", "atomix.registry.jdbc.password=secret")
+			.withPropertyValues("atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc",
+					"atomix.registry.jdbc.url=" + this.url, "atomix.registry.jdbc.user=atomix",
+					"atomix.registry.jdbc.password=secret")
 			.run(this::assertUsesOwnUser);
 	}
 

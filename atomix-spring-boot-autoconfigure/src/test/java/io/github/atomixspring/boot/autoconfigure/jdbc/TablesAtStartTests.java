@@ -61,10 +61,10 @@ class TablesAtStartTests {
 	private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;USER=sa";
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class,
-				AtomixJdbcRegistryAutoConfiguration.class, AtomixOutboxAutoConfiguration.class,
-				AtomixFencingAutoConfiguration.class, DataSourceAutoConfiguration.class,
-				DataSourceTransactionManagerAutoConfiguration.class))
+		.withConfiguration(
+				AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJdbcRegistryAutoConfiguration.class,
+						AtomixOutboxAutoConfiguration.class, AtomixFencingAutoConfiguration.class,
+						DataSourceAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class))
 		.withPropertyValues("atomix.cluster.name=shop", "atomix.cluster.registry=jdbc",
 				"atomix.registry.host=127.0.0.1", "atomix.raft.election-timeout=100ms",
 				"atomix.registry.jdbc.initialize-schema=never", "atomix.fencing.initialize-schema=never",

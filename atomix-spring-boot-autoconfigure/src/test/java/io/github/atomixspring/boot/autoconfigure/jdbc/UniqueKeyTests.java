@@ -95,8 +95,8 @@ class UniqueKeyTests {
 
 	private void checkAllForms(String url) throws SQLException {
 		this.connection = DriverManager.getConnection(url);
-		execute("CREATE TABLE A_B (" + COLUMNS + ", PRIMARY KEY (NAME, PIECE))", "CREATE VIEW SEEN AS SELECT * FROM A_B",
-				"CREATE TABLE INDEXED (" + COLUMNS + ", PRIMARY KEY (ID))",
+		execute("CREATE TABLE A_B (" + COLUMNS + ", PRIMARY KEY (NAME, PIECE))",
+				"CREATE VIEW SEEN AS SELECT * FROM A_B", "CREATE TABLE INDEXED (" + COLUMNS + ", PRIMARY KEY (ID))",
 				"CREATE UNIQUE INDEX BY_NAME ON INDEXED (PIECE, NAME)", "CREATE SCHEMA OTHER",
 				"CREATE TABLE OTHER.A_B (" + COLUMNS + ")", "CREATE TABLE AXB (" + COLUMNS + ")",
 				"CREATE INDEX NOT_UNIQUE ON AXB (NAME, PIECE)",

@@ -52,7 +52,8 @@ class SharedClusterDetectorTests {
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
 		.withBean(ClusterRegistry.class, () -> this.registry)
-		.withPropertyValues("atomix.cluster.name=bank", "atomix.persistence.enabled=false", "atomix.registry.host=127.0.0.1");
+		.withPropertyValues("atomix.cluster.name=bank", "atomix.persistence.enabled=false",
+				"atomix.registry.host=127.0.0.1");
 
 	@Test
 	void anotherApplicationIsReportedWhileItRunsUnlessItIsExpected(CapturedOutput output) {

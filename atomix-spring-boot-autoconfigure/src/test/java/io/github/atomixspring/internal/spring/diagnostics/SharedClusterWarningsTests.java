@@ -65,8 +65,7 @@ class SharedClusterWarningsTests {
 	@Test
 	void deployedInstanceIsNotWarned(CapturedOutput output) {
 		voters(LOCAL, REMOTE);
-		new SharedClusterWarnings(this.node.atomix(), List.of(), Launch.DEPLOYED)
-			.afterSingletonsInstantiated();
+		new SharedClusterWarnings(this.node.atomix(), List.of(), Launch.DEPLOYED).afterSingletonsInstantiated();
 		assertThat(output).doesNotContain("other hosts");
 	}
 
