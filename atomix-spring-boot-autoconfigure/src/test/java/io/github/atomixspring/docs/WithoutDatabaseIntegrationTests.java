@@ -35,6 +35,7 @@ import java.util.stream.IntStream;
 import com.example.counter.CounterApplication;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.spring.node.Launch;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
@@ -93,6 +94,8 @@ class WithoutDatabaseIntegrationTests {
 											"spring.autoconfigure.exclude="
 													+ DataSourceAutoConfiguration.class.getName(),
 											"atomix.discovery.enabled=false")
+									.initializers((context) -> context.getBeanFactory()
+										.registerSingleton(Launch.BEAN_NAME, Launch.DEPLOYED))
 									.run(command.group(1).split(" ")),
 								(task) -> new Thread(task).start()));
 			await().atMost(Duration.ofMinutes(2))

@@ -147,7 +147,7 @@ class SingleMemberIntegrationTests {
 	void plainServerServesOthersAndEndsAsTheJvmDoes() {
 		int port = FreePorts.find();
 		SampleProcess server = start("server", "--spring.profiles.active=server", "--server.port=0", SESSION,
-				"--atomix.node.address=127.0.0.1:" + port);
+				"--atomix.cluster.single=true", "--atomix.node.address=127.0.0.1:" + port);
 		server.awaitHealthy(Limits.TIMEOUT);
 		server.awaitOk("/actuator/health/readiness");
 		assertThat(server.get("/map/from").status()).isEqualTo(404);

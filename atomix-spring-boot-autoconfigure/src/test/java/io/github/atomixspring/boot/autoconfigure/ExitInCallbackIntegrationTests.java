@@ -74,7 +74,7 @@ class ExitInCallbackIntegrationTests {
 						ExitingApplication.class.getName(), "--exit=" + where, "--spring.main.banner-mode=off",
 						// Four processes that start at once are slow on a busy machine.
 						"--atomix.session.operation-timeout=1m", "--atomix.node.address=127.0.0.1:" + FreePorts.find(),
-						"--atomix.storage.directory=" + this.directory.resolve(where)));
+						"--atomix.cluster.single=true", "--atomix.storage.directory=" + this.directory.resolve(where)));
 		File output = output(where).toFile();
 		return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output).start();
 	}
