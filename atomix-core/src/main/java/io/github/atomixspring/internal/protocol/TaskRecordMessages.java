@@ -36,8 +36,14 @@ public final class TaskRecordMessages {
 	 */
 	public static final String RETENTION = "record-retention";
 
+	/**
+	 * The records of one queue, unless it has another setting.
+	 */
 	public static final int DEFAULT_MAX_RECORDS = 10_000;
 
+	/**
+	 * The milliseconds for which a record is kept, unless its queue has another setting.
+	 */
 	public static final long DEFAULT_RETENTION = 7 * 24 * 60 * 60 * 1_000L;
 
 	private TaskRecordMessages() {
@@ -87,12 +93,24 @@ public final class TaskRecordMessages {
 	public record Finished(long id, @Nullable String key, String outcome, int deliveries, long submittedAt,
 			long startedAt, long finishedAt, String instance, long keptSince) {
 
+		/**
+		 * A consumer has completed the task.
+		 */
 		public static final String COMPLETED = "COMPLETED";
 
+		/**
+		 * The task was withdrawn by its key.
+		 */
 		public static final String CANCELED = "CANCELED";
 
+		/**
+		 * Another task has taken its key.
+		 */
 		public static final String REPLACED = "REPLACED";
 
+		/**
+		 * The task was deleted, dropped, or destroyed with its queue.
+		 */
 		public static final String DELETED = "DELETED";
 
 		public Finished {

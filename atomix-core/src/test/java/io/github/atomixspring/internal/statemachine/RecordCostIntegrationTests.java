@@ -62,7 +62,7 @@ class RecordCostIntegrationTests {
 
 	private static final int WARM_UP = 20;
 
-	private static final int PAIRS = 60;
+	private static final int PAIRS = 150;
 
 	private static final PrimitiveId QUEUE = PrimitiveId.of(PrimitiveType.TASK_QUEUE, "mails");
 
