@@ -86,18 +86,13 @@ class WithoutDatabaseIntegrationTests {
 		List<CompletableFuture<ConfigurableApplicationContext>> starts = new ArrayList<>();
 		for (MatchResult command : ARGUMENTS.matcher(Pages.read(PAGE)).results().toList()) {
 			// The class path of this module has a database and Spring Cloud.
-			starts.add(
-					CompletableFuture
-						.supplyAsync(
-								() -> new SpringApplicationBuilder(CounterApplication.class)
-									.properties("spring.config.location=" + file.toUri(), "server.port=0",
-											"spring.autoconfigure.exclude="
-													+ DataSourceAutoConfiguration.class.getName(),
-											"atomix.discovery.enabled=false")
-									.initializers((context) -> context.getBeanFactory()
-										.registerSingleton(Launch.BEAN_NAME, Launch.DEPLOYED))
-									.run(command.group(1).split(" ")),
-								(task) -> new Thread(task).start()));
+			starts.add(CompletableFuture.supplyAsync(() -> new SpringApplicationBuilder(CounterApplication.class)
+				.properties("spring.config.location=" + file.toUri(), "server.port=0",
+						"spring.autoconfigure.exclude=" + DataSourceAutoConfiguration.class.getName(),
+						"atomix.discovery.enabled=false")
+				.initializers(
+						(context) -> context.getBeanFactory().registerSingleton(Launch.BEAN_NAME, Launch.DEPLOYED))
+				.run(command.group(1).split(" ")), (task) -> new Thread(task).start()));
 			await().atMost(Duration.ofMinutes(2))
 				.until(() -> starts.get(starts.size() - 1).isDone() || StringUtils.countOccurrencesOf(output.getOut(),
 						"(atomix.cluster.startup-timeout)") >= starts.size());

@@ -102,7 +102,8 @@ class PersistenceTests {
 		new ResourceDatabasePopulator(new ClassPathResource("io/github/atomixspring/registry/schema-h2.sql"))
 			.execute(this.database);
 		assertThat(analysis(output, NO_SCHEMA)).contains("CREATE TABLE IF NOT EXISTS ATOMIX_ARCHIVE");
-		try (ConfigurableApplicationContext context = start(NO_SCHEMA, "--atomix.persistence.enabled=false")) {
+		try (ConfigurableApplicationContext context = start(NO_SCHEMA, "--atomix.persistence.enabled=false",
+				"--atomix.outbox.submit-after-commit=false")) {
 			assertThat(health(context)).containsEntry("state", State.OFF);
 		}
 		try (ConfigurableApplicationContext context = start()) {

@@ -104,7 +104,7 @@ public final class StartBenchmark {
 		return new SampleRun(build, this.directory,
 				List.of("--spring.profiles.active=server", "--atomix.enabled=" + enabled,
 						"--management.endpoint.health.validate-group-membership=false", "--server.port=" + webPort,
-						"--atomix.node.address=" + nodeAddress));
+						"--atomix.cluster.single=true", "--atomix.node.address=" + nodeAddress));
 	}
 
 	private void measureThreeWithoutStarter(SampleBuild build) throws IOException {
