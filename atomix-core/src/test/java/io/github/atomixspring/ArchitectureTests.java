@@ -100,7 +100,8 @@ class ArchitectureTests {
 					INTERNAL + ".bridge", INTERNAL + ".digest", INTERNAL + ".jdbc", INTERNAL + ".problem",
 					INTERNAL + ".ratelimit", INTERNAL + ".reflect", INTERNAL + ".storecall", INTERNAL + ".text")
 			.layer("messages")
-			.definedBy(BASE + ".codec", INTERNAL + ".protocol", INTERNAL + ".net", INTERNAL + ".keyform")
+			.definedBy(BASE + ".codec", INTERNAL + ".protocol", INTERNAL + ".net", INTERNAL + ".keyform",
+					INTERNAL + ".formerbytes")
 			.layer("engine")
 			.definedBy(INTERNAL + ".statemachine", INTERNAL + ".net.tls", INTERNAL + ".net.session")
 			.layer("peers")

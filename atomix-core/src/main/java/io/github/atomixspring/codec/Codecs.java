@@ -56,7 +56,7 @@ public final class Codecs {
 			Map.entry(Byte.class, new NumberCodec<>(Byte.class, Byte.MIN_VALUE, Byte.MAX_VALUE, Long::byteValue)));
 
 	/**
-	 * Each message asks for its codec, which remembers what it has logged.
+	 * Each message asks for its codec, which has inspected its class.
 	 */
 	private static final ClassValue<Codec<?>> MESSAGES = new ClassValue<>() {
 
@@ -103,11 +103,10 @@ public final class Codecs {
 	}
 
 	/**
-	 * Returns a codec that writes the state of a value as JSON. Enums are written by
-	 * name, and sets and maps in a canonical order, so that equal values have equal
-	 * bytes. The JSON is always read as the given type, and cannot name a class. What a
-	 * class hides from Jackson is left out, unless it is {@link Stored}. A value that
-	 * would not be read back unchanged is refused, or written with a warning.
+	 * Returns a codec that writes the fields of a value as JSON. A value comes back with
+	 * the same classes and fields, except for those that are transient or
+	 * {@link NotStored}, or it is refused. The JSON is always read as the given type, and
+	 * cannot name a class.
 	 * @param <T> the type of the values
 	 * @return the codec
 	 */
@@ -127,9 +126,8 @@ public final class Codecs {
 	/**
 	 * Returns a codec for values that the receiver reads as a different type with the
 	 * same structure, such as messages. It works like {@link #forType(Class)}, except
-	 * that the JSON contains everything that the getters of a value return, and that a
-	 * value is accepted even if it could not be read back as its own class. A subtype of
-	 * a sealed type can be read as that sealed type.
+	 * that the JSON also contains what the getters of a value compute. A subtype of a
+	 * sealed type can be read as that sealed type.
 	 * @param <T> the type of the values
 	 * @param type the class of the values
 	 * @return the codec
@@ -154,10 +152,8 @@ public final class Codecs {
 	}
 
 	/**
-	 * Returns the variant of a codec for the values of a cache. It keeps the order of all
-	 * sets and maps, so equal values may have different bytes. It rejects a value that
-	 * would lose more than its transient and ignored fields, or a field that JPA saves,
-	 * because a cache can simply skip it.
+	 * Returns the variant of a codec for the values of a cache. It also keeps the order
+	 * of hash tables, so that a hit iterates as the first result did.
 	 * @param <T> the type of the values
 	 * @return the variant, which is the codec itself unless it writes JSON
 	 */
@@ -167,8 +163,8 @@ public final class Codecs {
 
 	/**
 	 * Checks the type of a JSON codec before any value is written. Logs a warning if a
-	 * property can only be stored while it is null or empty, or if it is hidden, as by
-	 * {@code WRITE_ONLY}. Other codecs always pass the check.
+	 * property can only be stored while it is null or empty. Other codecs always pass the
+	 * check.
 	 * @throws CodecException if no value of its type can be stored
 	 */
 	public static void checkType(Codec<?> codec) {

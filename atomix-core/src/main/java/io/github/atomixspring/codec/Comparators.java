@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
@@ -56,6 +57,9 @@ final class Comparators {
 		if (isPriorityQueue(before) && after instanceof Queue && !isPriorityQueue(after)) {
 			return true;
 		}
+		if (ignoresCase(before) && !ignoresCase(after)) {
+			return true;
+		}
 		Comparator<?> comparator = of(before);
 		if (comparator == null) {
 			return false;
@@ -66,16 +70,18 @@ final class Comparators {
 					|| (!isPriorityQueue(after) && !hasSameOrder(before, after)));
 		}
 		return after instanceof SortedMap || after instanceof SortedSet || isPriorityQueue(after)
-				|| changesLookups(before);
+				|| comparator instanceof Collator || comparator == String.CASE_INSENSITIVE_ORDER;
 	}
 
 	/**
-	 * Returns whether a container is known to find keys that are not equal to its own.
+	 * Returns whether a container finds each of its keys in upper and in lower case.
 	 */
-	static boolean changesLookups(Object container) {
-		Comparator<?> comparator = of(container);
-		return comparator != null && (comparator == String.CASE_INSENSITIVE_ORDER
-				|| comparator.equals(String.CASE_INSENSITIVE_ORDER.reversed()) || comparator instanceof Collator);
+	private static boolean ignoresCase(Object container) {
+		Collection<?> keys = (container instanceof Map<?, ?> map) ? map.keySet()
+				: (container instanceof Set<?> set) ? set : List.of();
+		return !keys.isEmpty() && keys.stream()
+			.allMatch((key) -> key instanceof String text && keys.contains(text.toUpperCase(Locale.ROOT))
+					&& keys.contains(text.toLowerCase(Locale.ROOT)));
 	}
 
 	static boolean isPriorityQueue(Object container) {

@@ -49,6 +49,11 @@ final class ContentOrder {
 	 */
 	private static final int MAX_DEPTH = 50;
 
+	/**
+	 * The attribute with the most bytes that a value may have.
+	 */
+	static final Object MAX_BYTES = new Object();
+
 	private static final Object COMPARING = new Object();
 
 	private static final Object MAPPER = new Object();
@@ -63,7 +68,10 @@ final class ContentOrder {
 
 	private final ObjectWriter writer;
 
-	private ContentOrder(JsonMapper mapper) {
+	private final int maxBytes;
+
+	private ContentOrder(JsonMapper mapper, int maxBytes) {
+		this.maxBytes = maxBytes;
 		this.writer = mapper.writer().withAttribute(ContentOrder.class, this).withAttribute(COMPARING, true);
 	}
 
@@ -81,10 +89,15 @@ final class ContentOrder {
 	static ContentOrder of(SerializationContext context) {
 		ContentOrder order = (ContentOrder) context.getAttribute(ContentOrder.class);
 		if (order == null) {
-			order = new ContentOrder((JsonMapper) ((Supplier<?>) context.getAttribute(MAPPER)).get());
+			order = new ContentOrder((JsonMapper) ((Supplier<?>) context.getAttribute(MAPPER)).get(),
+					maxBytes(context));
 			context.setAttribute(ContentOrder.class, order);
 		}
 		return order;
+	}
+
+	static int maxBytes(SerializationContext context) {
+		return (context.getAttribute(MAX_BYTES) instanceof Integer max) ? max : Integer.MAX_VALUE;
 	}
 
 	/**
@@ -114,7 +127,16 @@ final class ContentOrder {
 					"Sets and maps are nested too deeply or contain themselves");
 		}
 		try {
-			T result = sorting.apply(value, this.writer::writeValueAsBytes);
+			int[] left = { this.maxBytes };
+			T result = sorting.apply(value, (element) -> {
+				byte[] bytes = JsonWriter.write(this.writer, element, this.maxBytes);
+				// A key of a map may be written shorter than it is compared.
+				left[0] -= bytes.length / 8;
+				if (left[0] < 0) {
+					throw JsonWriter.tooLarge(this.maxBytes);
+				}
+				return bytes;
+			});
 			this.ordered.put(value, result);
 			return result;
 		}

@@ -90,9 +90,10 @@ class ExtendedIntrospector extends StateIntrospector {
 		return null;
 	}
 
+	// No reader fails on an unknown property, but ClassChanges has to hear of it.
 	@Override
 	public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated annotated) {
-		JsonIgnoreProperties.Value ignored = super.findPropertyIgnoralByName(config, annotated);
+		JsonIgnoreProperties.Value ignored = super.findPropertyIgnoralByName(config, annotated).withoutIgnoreUnknown();
 		if (ignored.getAllowGetters()) {
 			return ignored.withoutIgnored();
 		}

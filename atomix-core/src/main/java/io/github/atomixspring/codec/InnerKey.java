@@ -16,21 +16,17 @@
 
 package io.github.atomixspring.codec;
 
-import java.lang.reflect.RecordComponent;
 import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Calendar;
-import java.util.Collections;
 import java.util.Currency;
 import java.util.Date;
-import java.util.Iterator;
 import java.util.Locale;
-import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.formerbytes.FormerKeyTexts;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -38,14 +34,13 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.ClassUtil;
 import tools.jackson.databind.util.TokenBuffer;
 
 /**
  * Keys of maps within values whose type JSON knows no text for. Names in JSON are texts,
- * so such a key is written as the first of these that reads as an equal one:
+ * so such a key is written as the first of these that reads as the same one:
  * <ul>
  * <li>its {@code toString()}, if the first release read that rightly,</li>
  * <li>the text that is all its state, which that release reads too,</li>
@@ -127,7 +122,7 @@ final class InnerKey {
 		if (isSame(key, read(json))) {
 			return json;
 		}
-		return Stream.of(StateModule.Scope.EXTENDED, StateModule.Scope.EXACT)
+		return Stream.of(StateModule.Scope.EXTENDED, StateModule.Scope.EXACT, StateModule.Scope.FIELDS)
 			.map((form) -> json(key, form))
 			.filter((text) -> isSame(key, read(text)))
 			.findFirst()
@@ -138,18 +133,8 @@ final class InnerKey {
 		return this.mappers.get(form).writerFor(this.type).writeValueAsString(key);
 	}
 
-	/**
-	 * Returns whether a key is what was written: equal, or with the same state if its
-	 * class does not say what is equal.
-	 * @return whether it came back
-	 */
 	private boolean isSame(Object key, @Nullable Object read) {
-		if (read == null || key.equals(read)) {
-			return read != null;
-		}
-		JsonMapper whole = this.mappers.get(StateModule.Scope.WHOLE);
-		return !StateFields.hasEquals(key.getClass()) && key.getClass() == read.getClass()
-				&& Arrays.equals(whole.writeValueAsBytes(key), whole.writeValueAsBytes(read));
+		return read != null && new Sameness(this.mappers, true, null).compare(key, read) == null;
 	}
 
 	/**
@@ -160,7 +145,7 @@ final class InnerKey {
 	@Nullable Object read(String text) {
 		Object key = (text.startsWith("{") || text.startsWith("[")) ? readJson(text) : null;
 		if (key == null) {
-			ObjectNode components = components(this.type.getRawClass(), text);
+			ObjectNode components = FormerKeyTexts.components(this.type.getRawClass(), text);
 			key = (components != null) ? readJson(components.toString()) : null;
 		}
 		if (key == null) {
@@ -179,60 +164,7 @@ final class InnerKey {
 	}
 
 	private @Nullable Object readAsBefore(String text) {
-		JsonMapper former = this.mappers.former();
-		JavaType map = former.getTypeFactory()
-			.constructMapType(Map.class, this.type, former.constructType(Object.class));
-		try {
-			Map<?, ?> read = former.readerFor(map)
-				.readValue(former.writeValueAsBytes(Collections.singletonMap(text, 0)));
-			Iterator<?> keys = read.keySet().iterator();
-			return keys.hasNext() ? keys.next() : null;
-		}
-		catch (JacksonException ex) {
-			return null; // one of several forms
-		}
-	}
-
-	/**
-	 * Takes the {@code toString()} of a record apart, which the first release wrote for
-	 * its keys and then read as a text: once more around it each time.
-	 * @param type the record
-	 * @return the components, or null if the text is not of this form or can be read in
-	 * more than one way
-	 */
-	private static @Nullable ObjectNode components(Class<?> type, String text) {
-		String start = type.getSimpleName() + "[";
-		if (!type.isRecord() || !text.startsWith(start) || !text.endsWith("]")) {
-			return null;
-		}
-		ObjectNode components = JsonMappers.FORMER.createObjectNode();
-		RecordComponent[] declared = type.getRecordComponents();
-		String rest = ", " + text.substring(start.length(), text.length() - 1);
-		for (int i = 0; i < declared.length; i++) {
-			String name = ", " + declared[i].getName() + "=";
-			if (!rest.startsWith(name)) {
-				return null;
-			}
-			rest = rest.substring(name.length());
-			String next = (i + 1 < declared.length) ? ", " + declared[i + 1].getName() + "=" : "";
-			int end = next.isEmpty() ? rest.length() : rest.indexOf(next);
-			if (end < 0 || (!next.isEmpty() && end != rest.lastIndexOf(next))) {
-				return null;
-			}
-			String value = rest.substring(0, end);
-			rest = rest.substring(end);
-			if ("null".equals(value)) {
-				return null; // nothing, or this text
-			}
-			ObjectNode inner = components(declared[i].getType(), value);
-			ObjectNode again = (declared.length == 1 && declared[i].getType() == String.class) ? components(type, value)
-					: null;
-			if (again != null) {
-				return again;
-			}
-			components.set(declared[i].getName(), (inner != null) ? inner : components.stringNode(value));
-		}
-		return components;
+		return FormerKeyTexts.read(this.mappers.former(), this.type, text);
 	}
 
 }

@@ -51,8 +51,8 @@ final class InnerKeySerializer extends StdSerializer<Object> {
 		if (text == null) {
 			context.reportBadDefinition(key.getClass(),
 					"A key of a map that is a " + key.getClass().getName()
-							+ " would not be equal to itself when read again (it needs equals(), and a constructor or"
-							+ " a factory method that JSON can use)");
+							+ " would not come back the same (all its fields must be stored, and it needs a constructor"
+							+ " or a factory method that JSON can use)");
 		}
 		else {
 			generator.writeName(text);

@@ -36,7 +36,7 @@ final class JsonReader {
 	private final Map<StateModule.Scope, ObjectReader> readers = new ConcurrentHashMap<>();
 
 	JsonReader(JsonMappers mappers, JavaType type) {
-		this.mappers = mappers.revealing();
+		this.mappers = mappers;
 		this.type = type;
 	}
 
@@ -52,6 +52,9 @@ final class JsonReader {
 		}
 		try {
 			return read(bytes, StateModule.Scope.EXTENDED);
+		}
+		catch (ClassChanges.Misread ex) {
+			throw ex;
 		}
 		catch (RuntimeException ex) {
 			try {
@@ -84,20 +87,26 @@ final class JsonReader {
 	}
 
 	private @Nullable Object read(byte[] bytes, StateModule.Scope scope) {
+		if (!scope.isExtended()) {
+			return reader(bytes, scope).readValue(bytes);
+		}
+		ClassChanges changes = new ClassChanges(this.mappers);
+		Object value = reader(bytes, scope).withAttribute(ClassChanges.class, changes).readValue(bytes);
+		if (changes.hasUnknownProperties()) {
+			changes.examine(this.mappers.examining().get(scope).readerFor(this.type), bytes);
+		}
+		return value;
+	}
+
+	private ObjectReader reader(byte[] bytes, StateModule.Scope scope) {
 		if (scope.isExtended() && OrderMarks.hasMark(bytes)) {
 			return this.mappers.readingMarks()
 				.get(scope)
 				.readerFor(this.type)
 				.withAttribute(OrderMarks.class, bytes)
-				.withAttribute(JavaType.class, this.type)
-				.readValue(bytes);
+				.withAttribute(JavaType.class, this.type);
 		}
-		ObjectReader reader = this.readers.get(scope);
-		if (reader == null) {
-			reader = this.mappers.get(scope).readerFor(this.type);
-			this.readers.put(scope, reader);
-		}
-		return reader.readValue(bytes);
+		return this.readers.computeIfAbsent(scope, (key) -> this.mappers.revealing().get(key).readerFor(this.type));
 	}
 
 }

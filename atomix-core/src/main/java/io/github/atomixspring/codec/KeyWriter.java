@@ -20,134 +20,124 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.digest.Sha256;
+import io.github.atomixspring.codec.KeyEquality.Flaw;
+import io.github.atomixspring.codec.StateModule.Scope;
+import io.github.atomixspring.internal.keyform.KeyDrift;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.UnsetFields;
 import io.github.atomixspring.internal.keyform.WrittenKey;
+import io.github.atomixspring.internal.keyform.WrittenKey.Lossy;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.exc.InvalidFormatException;
+import tools.jackson.databind.exc.InvalidTypeIdException;
+import tools.jackson.databind.exc.ValueInstantiationException;
 
 /**
- * Writes the keys of one type. A key has the bytes that 62243e28 gives it, unless they
- * show what its class hides. Then it is written without those properties, and a digest
- * keeps it apart from keys that only differ in them.
- * <p>
- * The digest follows the JSON as whitespace, with two bits in each character. That is the
- * only addition that the readers of all releases skip, whatever the shape of the JSON is.
+ * Writes the keys of one type, so that they have the same bytes exactly if they are
+ * equal. A key must come back the same, as a value must. It is spelled in the first form
+ * that holds all of it. The order of the forms must never change, because clusters have
+ * stored keys in each of them.
  */
 final class KeyWriter {
 
-	private static final byte[] DIGITS = { ' ', '\t', '\n', '\r' };
-
-	private static final int DIGEST_BYTES = 16;
-
-	private final JsonWriter revealing;
-
-	private final JsonWriter redacting;
+	private final JsonWriter checked;
 
 	private final JsonReader reader;
 
-	private final JsonMappers mappers;
+	private final List<Form> forms;
+
+	private final UnsetFields formerFields;
+
+	private final boolean kotlin;
 
 	/**
-	 * One for each way in which a key can be written.
+	 * Creates a writer.
+	 * @param checked refuses the keys that would not come back the same
 	 */
-	private final List<UnsetFields> unsetFields = new ArrayList<>();
-
-	private final List<UnsetFields> visibleFields = new ArrayList<>();
-
-	KeyWriter(JsonMappers mappers, JavaType type, JsonReader reader) {
-		this.mappers = mappers;
+	KeyWriter(JsonMappers mappers, JavaType type, JsonReader reader, JsonWriter checked) {
+		this.checked = checked;
 		this.reader = reader;
-		this.revealing = new JsonWriter(mappers.revealing(), type, reader, JsonCodec.Use.KEYS);
-		this.redacting = new JsonWriter(mappers.redacting(), type, reader, JsonCodec.Use.KEYS);
-		for (StateModule.Scope form : JsonWriter.FORMS) {
-			this.unsetFields.add(new UnsetFields(() -> this.revealing.writer(form), reader::read));
-			this.visibleFields.add(new UnsetFields(() -> this.redacting.writer(form), reader::read));
-		}
-		this.unsetFields.add(2, new UnsetFields(() -> mappers.former().writerFor(type), reader::read));
+		this.forms = Stream.of(Scope.SHOWN, Scope.WHOLE, Scope.EXTENDED, Scope.EXACT, Scope.FIELDS, Scope.GETTERS)
+			.map((scope) -> new Form(mappers, type, scope))
+			.toList();
+		this.formerFields = new UnsetFields(() -> mappers.former().writerFor(type), reader::read);
+		this.kotlin = hasKotlin(type);
+	}
+
+	private static boolean hasKotlin(JavaType type) {
+		return KotlinSupport.isKotlin(type.getRawClass()) || (type.isArrayType() && hasKotlin(type.getContentType()))
+				|| type.getBindings().getTypeParameters().stream().anyMatch(KeyWriter::hasKotlin);
 	}
 
 	/**
 	 * Writes a key.
 	 * @param refusal creates the exception for a key that cannot be written
 	 */
-	WrittenKey write(Object key, Mode mode, Function<Loss, CodecException> refusal) {
-		JsonWriter.Written full = this.revealing.choose(key, refusal);
-		if (full.lossy() && mode == Mode.STRICT) {
-			throw refusal.apply(Difference.toLoss(full.losses()));
-		}
-		boolean shortenable = full.shortened() != null || (mode != Mode.QUIET && isShortenable(key));
-		if (mode != Mode.QUIET) {
-			if (shortenable && !full.form().isExtended()) {
-				// To the revealing writer, this would be an accident with another remedy.
-				this.revealing.log().changed(this.redacting.findHidden(key));
+	WrittenKey write(Object key, Function<Loss, CodecException> refusal) {
+		byte[] fields = this.checked.write(key, refusal);
+		List<Rejected> rejected = new ArrayList<>();
+		Loss loss = Loss.ofChange("it is written or read differently each time");
+		for (Form form : this.forms) {
+			byte[] bytes = form.write(key);
+			if (bytes == null) {
+				continue;
 			}
-			this.revealing.report(full);
+			Object copy = read(bytes, this.reader::read);
+			if (copy == null || (!Arrays.equals(bytes, fields)
+					&& new Sameness(form.mappers, true, null).compare(key, copy) != null)) {
+				rejected.add(new Rejected(form, bytes, copy, false));
+			}
+			else if (form.scope != Scope.SHOWN || Arrays.equals(bytes, fields) || isFirstChoice(key, bytes)) {
+				Flaw flaw = form.equality.findFlaw(key, bytes, copy);
+				if (flaw == null) {
+					return new WrittenKey(bytes, findLossy(key, form, bytes, rejected));
+				}
+				loss = flaw.loss();
+				if (!flaw.unwritten()) {
+					break;
+				}
+				rejected.add(new Rejected(form, bytes, copy, true));
+			}
 		}
-		byte[] visible = full.form().isExtended() ? writeVisible(key, full, refusal) : full.bytes();
-		if (Arrays.equals(visible, full.bytes())) {
-			return new WrittenKey(visible, null, full.shortened(), shortenable);
-		}
-		byte[] digested = appendDigest(visible, formOf(key, full.bytes()).shortest());
-		if (!this.mappers.isRedacting()) {
-			return new WrittenKey(full.bytes(), digested, full.shortened(), true);
-		}
-		if (mode != Mode.QUIET) {
-			this.revealing.log().hiddenInKey(findHidden(key, visible));
-		}
-		return new WrittenKey(digested, full.bytes(), full.shortened(), true);
-	}
-
-	private byte[] writeVisible(Object key, JsonWriter.Written full, Function<Loss, CodecException> refusal) {
-		try {
-			return this.redacting.writer(full.form()).writeValueAsBytes(key);
-		}
-		catch (JacksonException ex) {
-			throw refusal.apply(Loss.ofWriting(ex));
-		}
-	}
-
-	private List<Difference> findHidden(Object key, byte[] visible) {
-		try {
-			Object read = Objects.requireNonNull(this.reader.read(visible));
-			return new StateComparison(this.mappers, JsonCodec.Use.KEYS, Set.of()).compare(key, read)
-				.stream()
-				.filter(Difference::isIntended)
-				.toList();
-		}
-		catch (JacksonException ex) {
-			return this.redacting.findHidden(key); // the constructor insists on them
-		}
+		throw refusal.apply(loss);
 	}
 
 	/**
-	 * Returns whether annotations could shorten other keys to the bytes of this one.
+	 * Returns whether a key is stored without its fields that have no getter. That is not
+	 * so if Jackson alone could only read it with them.
 	 */
-	private boolean isShortenable(Object key) {
-		try {
-			return !this.revealing.isExact()
-					&& !Arrays.equals(this.revealing.writer(StateModule.Scope.WHOLE).writeValueAsBytes(key),
-							this.revealing.writer(StateModule.Scope.EXACT).writeValueAsBytes(key));
-		}
-		catch (JacksonException | StackOverflowError ex) {
-			return false; // keys of this kind have only one form that can be written
-		}
+	private boolean isFirstChoice(Object key, byte[] shown) {
+		byte[] whole = this.forms.get(1).write(key);
+		return whole == null || Arrays.equals(whole, shown) || read(shown, this.reader::readWithoutExtensions) != null
+				|| (!this.kotlin && read(whole, this.reader::readWithoutExtensions) == null);
 	}
 
-	private static byte[] appendDigest(byte[] json, byte[] full) {
-		byte[] digest = Sha256.of(full);
-		byte[] bytes = Arrays.copyOf(json, json.length + 1 + 4 * DIGEST_BYTES);
-		// A tab in this place would be one of the OrderMarks to 32aff2fa.
-		bytes[json.length] = ' ';
-		for (int i = 0; i < 4 * DIGEST_BYTES; i++) {
-			bytes[json.length + 1 + i] = DIGITS[(digest[i / 4] >> (2 * (i % 4))) & 3];
+	/**
+	 * Returns the rejected forms that an earlier release may have stored for a key.
+	 */
+	private static List<Lossy> findLossy(Object key, Form chosen, byte[] bytes, List<Rejected> rejected) {
+		List<Lossy> lossy = new ArrayList<>();
+		for (Rejected other : rejected) {
+			if (Arrays.equals(other.bytes, bytes)
+					|| lossy.stream().anyMatch((known) -> Arrays.equals(known.bytes(), other.bytes))) {
+				continue;
+			}
+			if (other.restored || chosen.scope == Scope.FIELDS || chosen.scope == Scope.GETTERS) {
+				lossy.add(new Lossy(other.bytes, false));
+			}
+			else if (chosen.scope.isExtended() && other.copy != null
+					&& Arrays.equals(other.form.write(other.copy), other.bytes)) {
+				// Later releases were warned by equals, and chose the complete form.
+				lossy.add(new Lossy(other.bytes, StateFields.hasEquals(key.getClass())));
+			}
 		}
-		return bytes;
+		return lossy;
 	}
 
 	/**
@@ -155,40 +145,98 @@ final class KeyWriter {
 	 * @param bytes what this or an earlier release writes for it
 	 */
 	KeyForm formOf(Object key, byte[] bytes) {
-		int length = bytes.length;
-		while (length > 0 && Character.isWhitespace(bytes[length - 1])) {
-			length--;
-		}
-		if (length < bytes.length) {
-			Optional<KeyForm> visible = findForm(this.visibleFields, key, Arrays.copyOf(bytes, length));
-			return new KeyForm(bytes, visible.map(KeyForm::unset).orElse(null));
-		}
-		return findForm(this.unsetFields, key, bytes).orElseGet(() -> KeyForm.exact(bytes));
-	}
-
-	private static Optional<KeyForm> findForm(List<UnsetFields> ways, Object key, byte[] bytes) {
-		return ways.stream().map((fields) -> fields.find(key, bytes)).filter(Objects::nonNull).findFirst();
+		return Stream.concat(this.forms.stream().map((form) -> form.unset), Stream.of(this.formerFields))
+			.map((fields) -> fields.find(key, bytes))
+			.filter(Objects::nonNull)
+			.findFirst()
+			.orElseGet(() -> KeyForm.exact(bytes));
 	}
 
 	/**
-	 * Why a key is written.
+	 * Says why no key has the bytes of a stored one, or returns null.
+	 * @param retyped whether it is known to be of another class
 	 */
-	enum Mode {
+	@Nullable String findDrift(byte[] stored, boolean retyped) {
+		try {
+			Object key = this.reader.read(stored);
+			return (key == null) ? null
+					: KeyDrift.describe(stored, write(key, (loss) -> new CodecException(loss.reason(), null)).bytes(),
+							(name) -> KeyEquality.findOptedOut(key).contains(StateFields.normalize(name)));
+		}
+		catch (CodecException ex) {
+			return null; // a lookup of such a key is refused
+		}
+		catch (JacksonException ex) {
+			// Another version of the class may have more constants or subtypes, or fewer
+			// checks.
+			boolean tolerated = ex instanceof ValueInstantiationException
+					|| (ex instanceof InvalidTypeIdException subtype && subtype.getTypeId() != null)
+					|| (ex instanceof InvalidFormatException format && format.getTargetType() != null
+							&& format.getTargetType().isEnum());
+			return (tolerated && !retyped) ? null
+					: "they were stored with keys of another type (" + Loss.describe(ex) + "). Declare that type again";
+		}
+	}
 
-		/**
-		 * For a primitive, whose entries of earlier releases have to be found.
-		 */
-		STORED,
+	private static @Nullable Object read(byte[] bytes, Function<byte[], @Nullable Object> reader) {
+		try {
+			return reader.apply(bytes);
+		}
+		catch (JacksonException ex) {
+			return null; // the key has another form
+		}
+	}
 
-		/**
-		 * For a cache, in which different keys must never share an entry.
-		 */
-		STRICT,
+	/**
+	 * A form that lacks a part of a key.
+	 *
+	 * @param copy what it is read as, if it can be read
+	 * @param restored whether an initializer has happened to give that part again
+	 */
+	private record Rejected(Form form, byte[] bytes, @Nullable Object copy, boolean restored) {
+	}
 
-		/**
-		 * For a comparison.
-		 */
-		QUIET
+	/**
+	 * One way to spell the keys. Its mapper is only built when a key needs it.
+	 */
+	private final class Form {
+
+		private final JsonMappers mappers;
+
+		private final JavaType type;
+
+		private final Scope scope;
+
+		private final KeyEquality equality = new KeyEquality(this::write,
+				(bytes) -> read(bytes, KeyWriter.this.reader::read));
+
+		private final UnsetFields unset = new UnsetFields(this::writer, KeyWriter.this.reader::read);
+
+		private volatile @Nullable ObjectWriter writer;
+
+		Form(JsonMappers mappers, JavaType type, Scope scope) {
+			this.mappers = mappers;
+			this.type = type;
+			this.scope = scope;
+		}
+
+		private ObjectWriter writer() {
+			ObjectWriter known = this.writer;
+			if (known == null) {
+				known = OrderedContainerSerializer.writer(this.mappers.get(this.scope), this.type, false);
+				this.writer = known;
+			}
+			return known;
+		}
+
+		byte @Nullable [] write(Object key) {
+			try {
+				return writer().writeValueAsBytes(key);
+			}
+			catch (JacksonException | StackOverflowError ex) {
+				return null; // the key has another form
+			}
+		}
 
 	}
 

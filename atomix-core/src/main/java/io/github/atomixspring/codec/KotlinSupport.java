@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JacksonModule;
-import tools.jackson.databind.JavaType;
 
 /**
  * Finds Kotlin classes, and Jackson's module for them, which is optional.
@@ -55,9 +54,11 @@ final class KotlinSupport {
 			.anyMatch((annotation) -> annotation.annotationType().getName().equals("kotlin.Metadata"));
 	}
 
-	static boolean hasKotlin(JavaType type) {
-		return isKotlin(type.getRawClass()) || (type.isArrayType() && hasKotlin(type.getContentType()))
-				|| type.getBindings().getTypeParameters().stream().anyMatch(KotlinSupport::hasKotlin);
+	/**
+	 * Returns whether an object is the delegate of a property that is {@code by lazy}.
+	 */
+	static boolean isLazy(Object object) {
+		return object.getClass().getName().startsWith("kotlin.") && object.getClass().getName().endsWith("LazyImpl");
 	}
 
 	static boolean isMissingFor(Class<?> type) {

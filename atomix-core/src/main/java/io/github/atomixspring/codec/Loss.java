@@ -29,6 +29,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.exc.ValueInstantiationException;
 import tools.jackson.databind.util.ClassUtil;
 
 /**
@@ -43,14 +44,20 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 	/**
 	 * The remedy for a property that comes back as something else.
 	 */
-	static final String CHANGED = "Declare the property with its actual type, make sure that its getter, "
-			+ "serializer and constructor preserve the content, or make it transient if it need not be stored";
+	static final String CHANGED = "Make sure that constructors and setters keep what they get. If Jackson hides or"
+			+ " masks the field, annotate it with @Stored. If no reader needs it, annotate it with @NotStored";
+
+	/**
+	 * The remedy for a field that an annotation of Jackson hides.
+	 */
+	static final String HIDDEN = "Annotate the field with @Stored if it may be stored unencrypted, or with"
+			+ " @NotStored if no reader needs it. Both are in io.github.atomixspring.codec";
 
 	/**
 	 * The remedy for content whose class neither JSON nor its declaration tells.
 	 */
-	static final String UNDECLARED = "Use a record, or declare the type of the values, as in Map<String, Long>, "
-			+ "because JSON does not keep the class of a value that is declared as Object or as a supertype";
+	static final String UNDECLARED = "JSON does not keep the class of what is declared as Object or as a supertype."
+			+ " Declare the actual type, as in Map<String, Long>, make the supertype sealed, or use a record";
 
 	private static final String CYCLE = "Mark the two sides with @JsonManagedReference and @JsonBackReference,"
 			+ " or store a record with the data that you need";
@@ -89,7 +96,7 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 			return new Loss(place + " is nested too deeply or contains itself", CYCLE, ex);
 		}
 		return new Loss(place + " could not be written (" + reason(ex) + ")",
-				"Fix the cause of this exception, or leave the property out with @JsonIgnore", ex);
+				"Fix the cause of this exception, or leave the field out with @NotStored", ex);
 	}
 
 	/**
@@ -97,6 +104,17 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 	 * @param ex what was thrown
 	 */
 	static Loss ofReading(JacksonException ex) {
+		List<String> hidden = (ex instanceof ValueInstantiationException failed && failed.getType() != null)
+				? StateFields.of(failed.getType().getRawClass())
+					.stream()
+					.filter((field) -> field.hidden() || field.optedOut())
+					.map(StateFields.StateField::name)
+					.toList()
+				: List.of();
+		if (!hidden.isEmpty()) {
+			return new Loss(at(path(ex.getPath())) + " could not be created again without '"
+					+ String.join("', '", hidden) + "'", "Make that field optional, or annotate it with @Stored", ex);
+		}
 		JavaType type = (ex instanceof InvalidDefinitionException invalid) ? invalid.getType() : null;
 		return new Loss(at(path(ex.getPath())) + " could not be read again (" + reason(ex) + ")",
 				(type != null) ? remedyFor(type.getRawClass()) : CHANGED, ex);
@@ -130,7 +148,8 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 	 * @return the reason
 	 */
 	static String describe(JacksonException ex) {
-		return ex.getPath().isEmpty() ? reason(ex) : reason(ex) + " at " + at(path(ex.getPath()));
+		return (ex.getPath().isEmpty() || ex instanceof ClassChanges.Misread) ? reason(ex)
+				: reason(ex) + " at " + at(path(ex.getPath()));
 	}
 
 	/**
@@ -142,6 +161,9 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 	}
 
 	private static String reason(JacksonException ex) {
+		if (ex instanceof ClassChanges.Misread) {
+			return ex.getOriginalMessage();
+		}
 		if (ex instanceof InvalidDefinitionException) {
 			// The message is about a type, and has content only after a colon.
 			String message = ex.getOriginalMessage();
@@ -169,16 +191,10 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 		return (steps.size() > MAX_STEPS) ? path + "..." : path.toString();
 	}
 
-	/**
-	 * Returns the text for a value that is stored in spite of this loss.
-	 */
-	String toAdvice() {
-		return this.reason + ". " + this.remedy;
-	}
-
 	@Override
 	public String toString() {
-		return toAdvice() + ". Otherwise add a Jackson module with JsonCodecs, or use a codec of your own";
+		return this.reason + ". " + this.remedy
+				+ ". Otherwise add a Jackson module with JsonCodecs, or use a codec of your own";
 	}
 
 }

@@ -19,7 +19,6 @@ package io.github.atomixspring.codec;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,7 +26,6 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.BeanProperty;
-import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 
 /**
@@ -48,19 +46,13 @@ final class OrderedMapSerializer extends OrderedContainerSerializer<Map<?, ?>> {
 	}
 
 	private OrderedMapSerializer(ValueSerializer<?> writer, boolean plainKeys, @Nullable BeanProperty property) {
-		super(writer, property, LinkedHashMap.class);
+		super(writer, property);
 		this.plainKeys = plainKeys;
 	}
 
 	@Override
 	OrderedContainerSerializer<Map<?, ?>> with(ValueSerializer<?> writer, @Nullable BeanProperty property) {
 		return new OrderedMapSerializer(writer, this.plainKeys, property);
-	}
-
-	@Override
-	@Nullable Map<?, ?> inInsertionOrder(Map<?, ?> value, SerializationContext context) {
-		return (value instanceof LinkedHashMap && context.getAttribute(VALUES) != null)
-				? inOrderOf(value.keySet(), value) : null;
 	}
 
 	@Override

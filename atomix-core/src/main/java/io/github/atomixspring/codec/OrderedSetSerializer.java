@@ -18,13 +18,11 @@ package io.github.atomixspring.codec;
 
 import java.util.Collection;
 import java.util.EnumSet;
-import java.util.LinkedHashSet;
 import java.util.SortedSet;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.BeanProperty;
-import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 
 /**
@@ -41,17 +39,12 @@ final class OrderedSetSerializer extends OrderedContainerSerializer<Collection<?
 	}
 
 	private OrderedSetSerializer(ValueSerializer<?> writer, @Nullable BeanProperty property) {
-		super(writer, property, LinkedHashSet.class);
+		super(writer, property);
 	}
 
 	@Override
 	OrderedContainerSerializer<Collection<?>> with(ValueSerializer<?> writer, @Nullable BeanProperty property) {
 		return new OrderedSetSerializer(writer, property);
-	}
-
-	@Override
-	@Nullable Collection<?> inInsertionOrder(Collection<?> value, SerializationContext context) {
-		return (value instanceof LinkedHashSet) ? value : null;
 	}
 
 	@Override

@@ -27,6 +27,7 @@
  * the rules for JSON.
  * <li>{@link io.github.atomixspring.codec.Stored} stores a field that is hidden from
  * Jackson.
+ * <li>{@link io.github.atomixspring.codec.NotStored} leaves a field out.
  * <li>{@link io.github.atomixspring.codec.Codec} is the interface for a format of your
  * own.
  * </ul>

@@ -40,9 +40,9 @@ import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.proxy.KeyLocator;
 import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.KeyedListener;
+import io.github.atomixspring.internal.proxy.LostKeys;
 import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
@@ -103,29 +103,30 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	}
 
 	/**
-	 * Locates values under a key, or under any key.
-	 * @param size as for {@link KeyLocator#locate}
+	 * Checks values under a key, or under any key.
 	 */
-	private CompletableFuture<List<EncodedKey>> locateValues(@Nullable EncodedKey key, List<EncodedKey> values,
-			ReadConsistency howFresh, @Nullable Query size) {
-		KeyLocator locator = this.operations.locator();
+	private CompletableFuture<List<EncodedKey>> checkValues(@Nullable EncodedKey key, List<EncodedKey> values,
+			ReadConsistency howFresh) {
+		LostKeys lost = this.operations.lostKeys();
 		KeyForm ofKey = (key != null) ? key.present() : null;
-		return locator.locate(values, locator.ofFlags((value) -> toContains(ofKey, value)), howFresh, size);
+		return lost.check(values, lost.ofFlags((value) -> toContains(ofKey, value)), howFresh);
 	}
 
-	private CompletableFuture<Located> locate(EncodedKey key, List<EncodedKey> values, ReadConsistency howFresh,
-			@Nullable Query size) {
-		KeyLocator locator = this.operations.locator();
-		return locator.locate(List.of(key), locator.ofFlags((form) -> toContains(form, null)), howFresh, size)
-			.thenCompose((found) -> locateValues(found.get(0), values, howFresh, size)
-				.thenApply((located) -> new Located(found.get(0), located)));
+	private <T> CompletableFuture<T> withChecked(EncodedKey key, List<EncodedKey> values, ReadConsistency howFresh,
+			Function<Checked, CompletableFuture<T>> operation) {
+		LostKeys lost = this.operations.lostKeys();
+		return this.operations.withKeys(
+				lost.check(List.of(key), lost.ofFlags((form) -> toContains(form, null)), howFresh)
+					.thenCompose((found) -> checkValues(found.get(0), values, howFresh)
+						.thenApply((checked) -> new Checked(found.get(0), checked))),
+				key.size() + EncodedKey.sizeOf(values), operation);
 	}
 
 	private <T> CompletableFuture<T> read(K key, ReadConsistency howFresh,
 			Function<EncodedKey, CompletableFuture<T>> question) {
 		Objects.requireNonNull(howFresh, "'consistency' must not be null");
-		return this.operations.expose(this.operations.withLocated(locate(encodeKey(key), List.of(), howFresh, null),
-				(located) -> question.apply(located.key())));
+		return this.operations
+			.expose(withChecked(encodeKey(key), List.of(), howFresh, (checked) -> question.apply(checked.key())));
 	}
 
 	@Override
@@ -177,10 +178,9 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	private <R extends Result> CompletableFuture<R> submit(EncodedKey key, List<EncodedKey> ofKey,
 			BiFunction<byte[], List<byte[]>, Command> command, Class<R> result) {
-		Query size = new MultimapMessages.Size(this.operations.id(), null, null);
-		return this.operations.withLocated(locate(key, ofKey, ReadConsistency.LINEARIZABLE, size),
-				(located) -> this.operations.submit(KeyedCommand.of(this.operations.id(), List.of(located.key()),
-						located.values(), (bytes, values) -> command.apply(bytes.get(0), values)), result));
+		return withChecked(key, ofKey, ReadConsistency.LINEARIZABLE,
+				(checked) -> this.operations.submit(KeyedCommand.of(this.operations.id(), List.of(checked.key()),
+						checked.values(), (bytes, values) -> command.apply(bytes.get(0), values)), result));
 	}
 
 	@Override
@@ -270,8 +270,8 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	public CompletableFuture<List<V>> get(K key, ReadConsistency consistency) {
 		return read(
 				key, consistency, (
-						located) -> find(
-								located.forms(), (form) -> get(new KeyValue(form.bytes(), NOTHING, 0),
+						checked) -> find(
+								checked.forms(), (form) -> get(new KeyValue(form.bytes(), NOTHING, 0),
 										keyForms(form, null), consistency, new ArrayList<>()),
 								(found) -> !found.isEmpty()));
 	}
@@ -322,7 +322,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<Integer> size(K key) {
-		return read(key, this.consistency, (located) -> find(located.forms(), this::count, (size) -> size > 0));
+		return read(key, this.consistency, (checked) -> find(checked.forms(), this::count, (size) -> size > 0));
 	}
 
 	private CompletableFuture<Integer> count(@Nullable KeyForm key) {
@@ -332,23 +332,23 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<Boolean> containsKey(K key) {
-		return read(key, this.consistency, (located) -> anyOf(located.forms(), (ofKey) -> contains(ofKey, null)));
+		return read(key, this.consistency, (checked) -> anyOf(checked.forms(), (ofKey) -> contains(ofKey, null)));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> containsValue(V value) {
-		return this.operations
-			.expose(this.operations.withLocated(locateValues(null, List.of(encodeValue(value)), this.consistency, null),
-					(located) -> anyOf(located.get(0).forms(), (ofValue) -> contains(null, ofValue))));
+		EncodedKey encoded = encodeValue(value);
+		return this.operations.expose(this.operations.withKeys(checkValues(null, List.of(encoded), this.consistency),
+				encoded.size(), (checked) -> anyOf(checked.get(0).forms(), (ofValue) -> contains(null, ofValue))));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> containsEntry(K key, V value) {
-		return this.operations.expose(this.operations.withLocated(
-				locate(encodeKey(key), List.of(encodeValue(value)), this.consistency, null), this::containsEntry));
+		return this.operations
+			.expose(withChecked(encodeKey(key), List.of(encodeValue(value)), this.consistency, this::containsEntry));
 	}
 
-	private CompletableFuture<Boolean> containsEntry(Located entry) {
+	private CompletableFuture<Boolean> containsEntry(Checked entry) {
 		List<Map.Entry<KeyForm, KeyForm>> forms = new ArrayList<>();
 		EncodedKey encoded = entry.values().get(0);
 		// A command migrates the key first, and only values of its own.
@@ -398,15 +398,14 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	@Override
 	public CompletableFuture<Registration> addListener(K key, MultimapListener<K, V> listener) {
 		Objects.requireNonNull(listener, "'listener' must not be null");
-		EncodedKey encoded = encodeKey(key);
 		return read(key, this.consistency,
-				(located) -> this.operations.listen(this.feed, new KeyedListener<>(listener, encoded, located)));
+				(checked) -> this.operations.listen(this.feed, new KeyedListener<>(listener, checked)));
 	}
 
 	/**
-	 * A key and some of its values, in the forms under which they are stored.
+	 * A key and some of its values, which {@link LostKeys} has accepted.
 	 */
-	private record Located(EncodedKey key, List<EncodedKey> values) {
+	private record Checked(EncodedKey key, List<EncodedKey> values) {
 
 	}
 

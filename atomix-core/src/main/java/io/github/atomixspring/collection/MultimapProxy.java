@@ -26,7 +26,6 @@ import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MultimapMessages;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
-import io.github.atomixspring.internal.proxy.ContentCheck;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.KeyedListener;
@@ -68,8 +67,8 @@ final class MultimapProxy<K, V> extends AbstractPrimitive implements Distributed
 		this.values = new Encoding<>(options.valueCodec(), "a value of the multimap '" + name + "'", session);
 		this.calls = new MultimapCalls<>(operations().blocking(), this.feed, this.keys, this.values, options);
 		this.async = new MultimapCalls<>(operations().forUsers(), this.feed, this.keys, this.values, options);
-		checkContent((after) -> new MultimapMessages.Page(id(),
-				(after != null) ? new KeyValue(after, new byte[0], 0) : null, false, ContentCheck.PAGE_ENTRIES))
+		checkContent((after, limit) -> new MultimapMessages.Page(id(),
+				(after != null) ? new KeyValue(after, new byte[0], 0) : null, false, limit))
 			.keys("key-type", this.keys, KeyValue::key)
 			.keys("value-type", this.values, KeyValue::value);
 	}

@@ -33,7 +33,6 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.ContentCheck;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
@@ -75,8 +74,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 		this.waits = new QueueWaitLists(session, id(), mailbox(), QueueCalls.settings(options));
 		this.calls = new QueueCalls<>(operations().blocking(), this.feed, this.waits, this.encoding, options);
 		this.async = new QueueCalls<>(operations().forUsers(), this.feed, this.waits, this.encoding, options);
-		checkContent((after) -> new QueueMessages.Page(id(), 0, ContentCheck.PAGE_ENTRIES)).values("type",
-				this.encoding);
+		checkContent((after, limit) -> new QueueMessages.Page(id(), 0, limit)).values("type", this.encoding);
 	}
 
 	@Override

@@ -40,8 +40,8 @@ import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.proxy.KeyLocator;
 import io.github.atomixspring.internal.proxy.KeyedCommand;
+import io.github.atomixspring.internal.proxy.LostKeys;
 import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -78,17 +78,15 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 		this.encoding = encoding;
 		this.defaultTimeToLive = Durations.optionalMillis(options.timeToLive(), "timeToLive");
 		this.consistency = options.readConsistency();
-		encoding.locateWith((element) -> locateToWrite(List.of(element)).thenApply((located) -> located.get(0)));
+		encoding.checkWith(
+				(element) -> operations.checkForTransaction(element, operations.lostKeys().ofEntries(this::toGet)));
 	}
 
-	private CompletableFuture<List<EncodedKey>> locate(List<EncodedKey> part, ReadConsistency howFresh,
-			@Nullable Query size) {
-		KeyLocator locator = this.operations.locator();
-		return locator.locate(part, locator.ofEntries(this::toGet), howFresh, size);
-	}
-
-	private CompletableFuture<List<EncodedKey>> locateToWrite(List<EncodedKey> part) {
-		return locate(part, ReadConsistency.LINEARIZABLE, new SetMessages.Size(this.operations.id()));
+	private <T> CompletableFuture<T> withChecked(List<EncodedKey> part, ReadConsistency howFresh,
+			Function<List<EncodedKey>, CompletableFuture<T>> operation) {
+		LostKeys lost = this.operations.lostKeys();
+		return this.operations.withKeys(lost.check(part, lost.ofEntries(this::toGet), howFresh),
+				EncodedKey.sizeOf(part), operation);
 	}
 
 	@Override
@@ -152,8 +150,8 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 		Set<ByteBuffer> retained = ConcurrentHashMap.newKeySet();
 		return this.operations.expose(Futures
 			.allOf(parts.stream()
-				.map((part) -> this.operations.withLocated(locate(part, ReadConsistency.LINEARIZABLE, null),
-						(located) -> collectStored(forms(located), retained))))
+				.map((part) -> withChecked(part, ReadConsistency.LINEARIZABLE,
+						(checked) -> collectStored(forms(checked), retained))))
 			.thenCompose(this.operations.asCaller((collected) -> retain(retained, null, false))));
 	}
 
@@ -224,11 +222,10 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	private CompletableFuture<Boolean> containsPart(List<EncodedKey> part, ReadConsistency howFresh) {
 		Objects.requireNonNull(howFresh, "'consistency' must not be null");
-		return this.operations.withLocated(locate(part, howFresh, null),
-				(located) -> containsLocated(located, howFresh));
+		return withChecked(part, howFresh, (checked) -> containsChecked(checked, howFresh));
 	}
 
-	private CompletableFuture<Boolean> containsLocated(List<EncodedKey> part, ReadConsistency howFresh) {
+	private CompletableFuture<Boolean> containsChecked(List<EncodedKey> part, ReadConsistency howFresh) {
 		List<KeyForm> forms = forms(part);
 		if (forms.size() == part.size()) {
 			return this.operations.flag(
@@ -291,8 +288,8 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Boolean> flag(List<EncodedKey> part, Function<List<byte[]>, Command> command) {
-		return this.operations.withLocated(locateToWrite(part),
-				(located) -> this.operations.flag(KeyedCommand.of(this.operations.id(), located, command)));
+		return withChecked(part, ReadConsistency.LINEARIZABLE,
+				(checked) -> this.operations.flag(KeyedCommand.of(this.operations.id(), checked, command)));
 	}
 
 	private CompletableFuture<Boolean> inParts(List<List<EncodedKey>> parts,

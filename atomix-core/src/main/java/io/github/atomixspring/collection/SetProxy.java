@@ -29,7 +29,6 @@ import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.SetMessages;
-import io.github.atomixspring.internal.proxy.ContentCheck;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
@@ -65,8 +64,8 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 		this.encoding = new Encoding<>(options.codec(), "an element of the set '" + name + "'", session);
 		this.calls = new SetCalls<>(operations().blocking(), this.feed, this.encoding, options);
 		this.async = new SetCalls<>(operations().forUsers(), this.feed, this.encoding, options);
-		checkContent((after) -> new SetMessages.Page(id(), after, ContentCheck.PAGE_ENTRIES)).keys("type",
-				this.encoding, KeyValue::key);
+		checkContent((after, limit) -> new SetMessages.Page(id(), after, limit)).keys("type", this.encoding,
+				KeyValue::key);
 	}
 
 	/**

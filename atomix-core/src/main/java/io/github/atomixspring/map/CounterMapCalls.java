@@ -121,7 +121,8 @@ final class CounterMapCalls<K> implements AsyncDistributedCounterMap<K> {
 	private <R> CompletableFuture<R> count(K key, Function<byte[], Command> command,
 			Function<LongMessages.Updated, R> result) {
 		return this.operations
-			.expose(this.map.submit(this.map.encodeKey(key), command, LongMessages.Updated.class).thenApply(result));
+			.expose(this.map.submit(this.map.encodeKey(key), Long.BYTES, command, LongMessages.Updated.class)
+				.thenApply(result));
 	}
 
 	@Override

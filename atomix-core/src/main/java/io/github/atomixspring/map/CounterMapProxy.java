@@ -25,7 +25,6 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
-import io.github.atomixspring.internal.proxy.ContentCheck;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.KeyedListener;
@@ -64,8 +63,8 @@ final class CounterMapProxy<K> extends AbstractPrimitive implements DistributedC
 				MapOptions.of(options.keyCodec(), CountCodec.INSTANCE).withReadConsistency(options.readConsistency()));
 		this.calls = new CounterMapCalls<>(this.map, operations().blocking());
 		this.async = new CounterMapCalls<>(this.map, operations().forUsers());
-		checkContent((after) -> new MapMessages.Page(id(), after, ContentCheck.PAGE_ENTRIES)).keys("key-type",
-				this.map.keys(), KeyValue::key);
+		checkContent((after, limit) -> new MapMessages.Page(id(), after, limit)).keys("key-type", this.map.keys(),
+				KeyValue::key);
 	}
 
 	@Override

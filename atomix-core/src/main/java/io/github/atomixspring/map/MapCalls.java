@@ -50,9 +50,9 @@ import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.ExpectedValue;
-import io.github.atomixspring.internal.proxy.KeyLocator;
 import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.KeyedListener;
+import io.github.atomixspring.internal.proxy.LostKeys;
 import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.proxy.StoredValue;
 import io.github.atomixspring.internal.proxy.UpdateQueues;
@@ -116,7 +116,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		this.loader = loader;
 		this.defaultTimeToLive = Durations.optionalMillis(options.timeToLive(), "timeToLive");
 		this.consistency = options.readConsistency();
-		keys.locateWith((key) -> locateToWrite(List.of(key)).thenApply((located) -> located.get(0)));
+		keys.checkWith((key) -> operations.checkForTransaction(key, operations.lostKeys().ofEntries(this::toGet)));
 	}
 
 	/**
@@ -161,27 +161,27 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		return this.keys.encodeKey(key);
 	}
 
-	private CompletableFuture<List<EncodedKey>> locate(List<EncodedKey> keys, ReadConsistency howFresh,
-			@Nullable Query size) {
-		KeyLocator locator = this.operations.locator();
-		return locator.locate(keys, locator.ofEntries(this::toGet), howFresh, size);
-	}
-
-	private CompletableFuture<List<EncodedKey>> locateToWrite(List<EncodedKey> keys) {
-		return locate(keys, ReadConsistency.LINEARIZABLE, new MapMessages.Size(this.operations.id()));
+	/**
+	 * Starts an operation once its keys are checked.
+	 * @param valueBytes the size of what it holds beside them
+	 */
+	private <T> CompletableFuture<T> withKeys(List<EncodedKey> keys, int valueBytes, ReadConsistency howFresh,
+			Function<List<EncodedKey>, CompletableFuture<T>> operation) {
+		LostKeys lost = this.operations.lostKeys();
+		return keys.stream().allMatch(lost::isClear) ? operation.apply(keys)
+				: this.operations.withKeys(lost.check(keys, lost.ofEntries(this::toGet), howFresh),
+						EncodedKey.sizeOf(keys) + valueBytes, operation);
 	}
 
 	/**
-	 * Submits a command for one key. If an earlier release may have stored the key in
-	 * another encoding, the entry is located first.
+	 * Submits a command for one key.
+	 * @param valueBytes the size of its value
 	 * @param command makes the command from the bytes of the key
 	 */
-	final <R extends Result> CompletableFuture<R> submit(EncodedKey key, Function<byte[], Command> command,
-			Class<R> result) {
-		Function<EncodedKey, CompletableFuture<R>> submit = (located) -> this.operations
-			.submit(KeyedCommand.of(this.operations.id(), located, command), result);
-		return (key.earlier() == null) ? submit.apply(key)
-				: this.operations.withLocated(locateToWrite(List.of(key)), (located) -> submit.apply(located.get(0)));
+	final <R extends Result> CompletableFuture<R> submit(EncodedKey key, int valueBytes,
+			Function<byte[], Command> command, Class<R> result) {
+		return withKeys(List.of(key), valueBytes, ReadConsistency.LINEARIZABLE, (checked) -> this.operations
+			.submit(KeyedCommand.of(this.operations.id(), checked.get(0), command), result));
 	}
 
 	private byte[] encodeValue(V value) {
@@ -223,15 +223,12 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	private CompletableFuture<Optional<KeyValue>> findInCluster(K key, EncodedKey encoded, ReadConsistency howFresh) {
-		return (encoded.earlier() == null) ? ask(key, encoded, howFresh, true)
-				: this.operations.withLocated(locate(List.of(encoded), howFresh, null),
-						(located) -> ask(key, located.get(0), howFresh, located.get(0) == encoded));
+		return withKeys(List.of(encoded), 0, howFresh, (checked) -> ask(key, checked.get(0), howFresh));
 	}
 
-	private CompletableFuture<Optional<KeyValue>> ask(K key, EncodedKey encoded, ReadConsistency howFresh,
-			boolean cacheable) {
+	private CompletableFuture<Optional<KeyValue>> ask(K key, EncodedKey encoded, ReadConsistency howFresh) {
 		NearCache<K> near = (this.loader != null) ? this.loader.cache() : null;
-		NearCache.Ticket ticket = (cacheable && near != null && howFresh == ReadConsistency.SEQUENTIAL)
+		NearCache.Ticket ticket = (near != null && howFresh == ReadConsistency.SEQUENTIAL)
 				? near.expect(near.identify(key)) : null;
 		CompletableFuture<Result.Entries> answer = fetch(encoded.forms(), howFresh);
 		if (near != null && ticket != null) {
@@ -298,8 +295,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 				encoded.add(bytes);
 			}
 		}
-		return this.operations.expose(this.operations.withLocated(locate(encoded, consistency, null),
-				(located) -> new KeyedRead(consistency, wanted, located).next(0)));
+		return this.operations.expose(
+				withKeys(encoded, 0, consistency, (checked) -> new KeyedRead(consistency, wanted, checked).next(0)));
 	}
 
 	@Override
@@ -479,8 +476,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	private CompletableFuture<Updated> update(EncodedKey key, byte @Nullable [] value, long timeToLive,
 			Condition condition) {
-		return submit(key, (bytes) -> new MapMessages.Update(this.operations.id(), bytes, value, timeToLive, condition,
-				condition.kind() <= Condition.PRESENT), Updated.class);
+		return submit(key, (value != null) ? value.length : 0, (bytes) -> new MapMessages.Update(this.operations.id(),
+				bytes, value, timeToLive, condition, condition.kind() <= Condition.PRESENT), Updated.class);
 	}
 
 	final Command unconditional(byte[] key, byte @Nullable [] value, long timeToLive) {
@@ -516,8 +513,9 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 					.mapToObj((i) -> new KeyValue(keyBytes.get(i), part.get(i).value(), 0))
 					.toList(),
 				timeToLive);
-		return this.operations.withLocated(locateToWrite(part.stream().map(EncodedEntry::key).toList()),
-				(located) -> this.operations.submit(KeyedCommand.of(this.operations.id(), located, command),
+		return withKeys(part.stream().map(EncodedEntry::key).toList(),
+				part.stream().mapToInt((entry) -> entry.value().length).sum(), ReadConsistency.LINEARIZABLE,
+				(checked) -> this.operations.submit(KeyedCommand.of(this.operations.id(), checked, command),
 						Result.Done.class));
 	}
 
@@ -601,9 +599,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	public CompletableFuture<Registration> addListener(K key, MapListener<K, V> listener) {
 		Objects.requireNonNull(listener, "'listener' must not be null");
 		EncodedKey encoded = encodeKey(key);
-		return this.operations.expose(this.operations.withLocated(locate(List.of(encoded), this.consistency, null),
-				(located) -> this.operations.listen(this.feed,
-						new KeyedListener<>(listener, encoded, located.get(0)))));
+		return this.operations.expose(withKeys(List.of(encoded), 0, this.consistency,
+				(checked) -> this.operations.listen(this.feed, new KeyedListener<>(listener, checked.get(0)))));
 	}
 
 	/**
@@ -653,10 +650,10 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 		private final Map<ByteBuffer, KeyValue> found = new HashMap<>();
 
-		KeyedRead(ReadConsistency howFresh, List<K> wanted, List<EncodedKey> located) {
+		KeyedRead(ReadConsistency howFresh, List<K> wanted, List<EncodedKey> checked) {
 			this.howFresh = howFresh;
 			for (int i = 0; i < wanted.size(); i++) {
-				EncodedKey key = located.get(i);
+				EncodedKey key = checked.get(i);
 				this.keys.put(wanted.get(i), key);
 				key.forms().forEach(this::ask);
 			}

@@ -16,10 +16,8 @@
 
 package io.github.atomixspring.messaging;
 
-import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.Encoding;
-import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**
@@ -27,29 +25,18 @@ import io.github.atomixspring.session.PrimitiveSession;
  *
  * @param <T> the type of the tasks
  */
-final class DeliveredTask<T> extends AbstractDeliveredTask<T> implements KeptProperties.Movable {
+final class DeliveredTask<T> extends AbstractDeliveredTask<T> {
 
 	private final T value;
 
-	private final Encoding<T> encoding;
-
 	DeliveredTask(PrimitiveSession session, PrimitiveId queue, Delivery delivery, Encoding<T> encoding) {
 		super(session, queue, delivery);
-		this.encoding = encoding;
 		this.value = encoding.decode(delivery.content());
 	}
 
 	@Override
 	public T value() {
 		return this.value;
-	}
-
-	@Override
-	public void prepareMoveTo(DistributedPrimitive target) {
-		TaskQueueProxy<?> proxy = TaskQueueProxy.behind(target);
-		if (proxy != null) {
-			proxy.encoding().keepPropertiesOf(this.encoding);
-		}
 	}
 
 }

@@ -61,9 +61,9 @@ final class CellBuffer<K, V> {
 	private final Map<ByteBuffer, Optional<byte[]>> written = new HashMap<>();
 
 	/**
-	 * Where the keys are that earlier releases write differently, by their present bytes.
+	 * The keys that were checked, by their bytes.
 	 */
-	private final Map<ByteBuffer, EncodedKey> located = new HashMap<>();
+	private final Map<ByteBuffer, EncodedKey> checked = new HashMap<>();
 
 	/**
 	 * Creates a buffer without contents.
@@ -108,8 +108,8 @@ final class CellBuffer<K, V> {
 	private EncodedKey encode(K key) {
 		Objects.requireNonNull(key, "'key' must not be null");
 		EncodedKey encoded = this.cells.keys().encodeKey(key);
-		return (encoded.earlier() == null) ? encoded : this.located.computeIfAbsent(ByteBuffer.wrap(encoded.bytes()),
-				(bytes) -> this.cells.keys().locate(encoded));
+		return this.checked.computeIfAbsent(ByteBuffer.wrap(encoded.bytes()),
+				(bytes) -> this.cells.keys().check(encoded));
 	}
 
 	private byte @Nullable [] content(EncodedKey key) {

@@ -64,7 +64,7 @@ final class ValueProxy<V> extends AbstractPrimitive implements DistributedValue<
 		this.encoding = new Encoding<>(options.codec(), "the value '" + name + "'", session);
 		this.calls = new ValueCalls<>(operations().blocking(), this.feed, this.encoding, options);
 		this.async = new ValueCalls<>(operations().forUsers(), this.feed, this.encoding, options);
-		checkContent((after) -> new ValueMessages.Get(id())).values("type", this.encoding);
+		checkContent((after, limit) -> new ValueMessages.Get(id())).values("type", this.encoding);
 	}
 
 	/**

@@ -17,14 +17,11 @@
 package io.github.atomixspring.codec;
 
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.Currency;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import jakarta.persistence.Entity;
 import jakarta.persistence.MappedSuperclass;
 import org.jspecify.annotations.Nullable;
@@ -82,16 +79,6 @@ public final class EverydayClasses {
 
 	}
 
-	public static class Rounded extends Identified {
-
-		long cents;
-
-		public long getCents() {
-			return this.cents / 100 * 100;
-		}
-
-	}
-
 	@Entity
 	public static class User extends Identified {
 
@@ -118,21 +105,6 @@ public final class EverydayClasses {
 
 	}
 
-	public static class Audited {
-
-		private final Token audit = new Token();
-
-		public int number;
-
-	}
-
-	public static class Stamped {
-
-		@JsonUnwrapped(prefix = "token_")
-		public Token token = new Token();
-
-	}
-
 	public static class Content {
 
 		int contentHash;
@@ -149,51 +121,6 @@ public final class EverydayClasses {
 
 	}
 
-	public static class Person {
-
-		@JsonUnwrapped(prefix = "home_")
-		public Address home = new Address();
-
-	}
-
-	public static class Address {
-
-		public Optional<String> zip = Optional.empty();
-
-	}
-
-	public static class Resident {
-
-		@JsonUnwrapped(prefix = "home_")
-		public final Flat home = new Flat();
-
-	}
-
-	public static final class Flat {
-
-		private final Logger logger = LoggerFactory.getLogger(Flat.class);
-
-		final Content content = new Content();
-
-		int doorHash;
-
-	}
-
-	public static class Box<T> {
-
-		public @Nullable T content;
-
-	}
-
-	public static class Owner<T> extends Identified {
-
-		public List<T> contents = new ArrayList<>();
-
-	}
-
-	record Pair<T>(T content, int number) {
-	}
-
 	record Item(String name, int count) {
 	}
 
@@ -201,24 +128,6 @@ public final class EverydayClasses {
 
 		public BigDecimal getAmount() {
 			return BigDecimal.valueOf(this.amount, 2);
-		}
-
-	}
-
-	public record Page(long id, int number) {
-
-		public int getNumber() {
-			return this.number - 1;
-		}
-
-		@Override
-		public boolean equals(Object other) {
-			return other instanceof Page page && this.id == page.id;
-		}
-
-		@Override
-		public int hashCode() {
-			return 1;
 		}
 
 	}

@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.codec;
 
-import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -32,133 +31,91 @@ import com.fasterxml.jackson.annotation.JsonIgnoreType;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonProperty.Access;
-import io.github.atomixspring.internal.runtime.CapturedLog;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.annotation.JsonNaming;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.module.SimpleModule;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests that what Jackson annotations ignore is neither stored nor lost silently.
  */
 class IgnoredPropertiesTests {
 
-	@RegisterExtension
-	private final CapturedLog log = new CapturedLog(JsonWriter.class);
-
 	@Test
-	void recordHasItsReleasedBytesAndOneWarningNamesEachLostProperty() {
-		record Address(String city, String code) {
+	void eachWayToHideAFilledFieldIsRefused() {
+		record Address(String city, @Nullable String code) {
 		}
 		@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 		@JsonIgnoreProperties("api_key")
-		record Login(String name, @JsonIgnore String password, String apiKey, @JsonIgnore int unset,
+		record Login(@JsonIgnore @Nullable String password, @Nullable String apiKey, @JsonIgnore int unset,
 				@JsonIgnoreProperties("code") List<Address> addresses) {
 		}
-		Login login = new Login("ann", "secret", "secret", 0, List.of(new Address("Paris", "secret")));
+		assertRefused(new Login("secret", null, 0, List.of()), "'password'");
+		assertRefused(new Login(null, "secret", 0, List.of()), "'apiKey'");
+		assertRefused(new Login(null, null, 0, List.of(new Address("Paris", "secret"))), "'addresses[0].code'");
+		Login empty = new Login(null, null, 0, List.of(new Address("Paris", null)));
+		assertThat(StoredValues.readBack(empty)).isEqualTo(empty);
+	}
+
+	@Test
+	void fieldThatIsNotStoredIsLeftOutWhateverJacksonDoesWithIt() {
+		record Login(String name, @NotStored @JsonIgnore String token, @NotStored @JsonProperty("pw") String password,
+				@NotStored @JsonProperty(access = Access.WRITE_ONLY) String pin) {
+		}
+		Login login = new Login("ann", "secret", "secret", "secret");
 		for (Codec<Login> codec : List.of(Codecs.json(Login.class), Codecs.forMessages(Login.class))) {
-			assertThat(codec.encode(login)).isEqualTo(JsonMappers.FORMER.writeValueAsBytes(login))
-				.asString()
-				.doesNotContain("secret");
+			assertThat(codec.encode(login)).asString().isEqualTo("{\"name\":\"ann\"}");
 		}
-		assertThat(this.log.messages()).singleElement()
-			.asString()
-			.contains("'password'", "'apiKey'", "'addresses[0].code'", Stored.class.getName())
-			.doesNotContain("secret", "unset");
 	}
 
 	@Test
-	void warningForTwoKindsOfHiddenPropertiesGivesItsAdviceOnce() {
-		record Login(String name, @JsonIgnore String token, @JsonProperty(access = Access.WRITE_ONLY) String password) {
-		}
-		Codecs.json(Login.class).encode(new Login("ann", "secret", "secret"));
-		assertThat(this.log.messages()).singleElement()
-			.asString()
-			.contains("'token'", "'password'")
-			.containsOnlyOnce(Stored.class.getName());
-	}
-
-	@Test
-	void classWithoutEqualsIsLoggedOnlyIfItLosesAValue() {
+	void hiddenFieldIsOnlyRefusedIfItLosesAValue() {
 		Member member = new Member();
 		member.session = "secret";
-		StoredValues.readBack(member);
-		assertThat(this.log.messages()).isEmpty();
-		member.blocked = true;
-		member.sponsor = member;
-		member.roles.set(0, "secret");
-		member.logins.set(1);
-		member.audit = new Audit("secret");
 		assertThat(StoredValues.json(Member.class, member)).isEqualTo("{\"name\":\"ann\"}");
-		StoredValues.readBack(member);
-		assertThat(this.log.messages()).singleElement()
-			.asString()
-			.contains("'blocked'", "'sponsor'", "'roles'", "'logins'", "'audit'")
-			.doesNotContain("session", "'lock'");
+		member.audit = new Audit("secret");
+		assertRefused(member, "'audit'");
+		member.logins.set(1);
+		assertRefused(member, "'logins'");
+		member.roles.set(0, "secret");
+		assertRefused(member, "'roles'");
+		member.sponsor = member;
+		assertRefused(member, "'sponsor'");
 	}
 
 	@Test
-	void ignoredPropertyStaysOutOfTheFormThatAnotherPropertyNeeds() {
-		record Visit(LostStateTests.Booking booking, @JsonIgnore String password) {
-		}
-		Visit visit = new Visit(new LostStateTests.Booking(LocalDateTime.parse("2027-01-01T10:00:59")), "secret");
-		for (Codec<Visit> codec : List.of(Codecs.json(Visit.class), Codecs.forMessages(Visit.class))) {
-			assertThat(codec.encode(visit)).asString().contains("10:00:59").doesNotContain("secret");
-		}
-		assertThat(this.log.messages()).singleElement().asString().contains("'password'");
+	void fieldWhoseGetterIsIgnoredIsHiddenWhateverItsSetterSays() {
+		SignUp signUp = new SignUp();
+		assertThat(StoredValues.json(SignUp.class, signUp)).isEqualTo("{}");
+		signUp.setPassword("secret");
+		assertRefused(signUp, "'password'");
 	}
 
 	@Test
-	void ignoredPropertyThatMayBeReadIsNotWritten() {
+	void ignoredPropertyThatMayBeReadIsRefused() {
 		@JsonIgnoreProperties(value = "password", allowSetters = true)
 		record Signup(String name, String password) {
 		}
-		for (Codec<Signup> codec : List.of(Codecs.json(Signup.class), Codecs.forMessages(Signup.class))) {
-			assertThat(codec.encode(new Signup("ann", "secret"))).asString().isEqualTo("{\"name\":\"ann\"}");
-		}
-		assertThat(this.log.messages()).singleElement().asString().contains("'password'");
+		assertRefused(new Signup("ann", "secret"), "'password'");
 	}
 
 	@Test
-	void genericMessageIsLoggedAlthoughItCannotBeReadBack() {
-		record Login(String name, @JsonIgnore String password, @JsonIgnore int unset) {
+	void genericMessageIsCheckedByTheClassesOfItsContent() {
+		record Login(String name, @JsonIgnore @Nullable String password) {
 		}
 		record Envelope<T>(List<T> content) {
 		}
-		assertThat(Codecs.forMessages(Envelope.class).encode(new Envelope<>(List.of(new Login("ann", "secret", 0)))))
+		assertThatExceptionOfType(CodecException.class).isThrownBy(
+				() -> Codecs.forMessages(Envelope.class).encode(new Envelope<>(List.of(new Login("ann", "secret")))))
+			.withMessageContaining("'content[0].password'");
+		assertThat(Codecs.forMessages(Envelope.class).encode(new Envelope<>(List.of(new Login("ann", null), 5L))))
 			.asString()
-			.doesNotContain("secret");
-		assertThat(this.log.messages()).singleElement()
-			.asString()
-			.contains("'content[0].password'")
-			.doesNotContain("unset");
-	}
-
-	@Test
-	void equalsSilencesTheWarningExceptForACache() {
-		record Account(long id, @JsonIgnore @Nullable String password) {
-			@Override
-			public boolean equals(@Nullable Object other) {
-				return other instanceof Account account && account.id == this.id;
-			}
-
-			@Override
-			public int hashCode() {
-				return Long.hashCode(this.id);
-			}
-		}
-		assertThat(StoredValues.readBack(new Account(1, "secret")).password()).isNull();
-		assertThat(this.log.messages()).isEmpty();
-		Codec<Account> cached = Codecs.forCaches(Codecs.json(Account.class));
-		for (int call = 0; call < 2; call++) {
-			assertThat(cached.encode(new Account(1, "secret"))).asString().isEqualTo("{\"id\":1}");
-		}
-		assertThat(this.log.messages()).singleElement().asString().contains("'password'");
+			.isEqualTo("{\"content\":[{\"name\":\"ann\"},5]}");
 	}
 
 	@Test
@@ -176,54 +133,38 @@ class IgnoredPropertiesTests {
 		record Listed(int id, @Stored String passWord, @Nullable String other) {
 		}
 		record Masked(@Stored @JsonSerialize(using = LostStateTests.Masking.class) String passWord,
-				@JsonSerialize(using = LostStateTests.Masking.class) String other) {
+				@JsonSerialize(using = LostStateTests.Masking.class) @Nullable String other) {
 		}
-		Inner inner = new Inner(1, "digest", "secret");
-		assertOnlyDigestIsKept(new WriteOnly("digest", "secret"));
+		Inner inner = new Inner(1, "digest", null);
+		assertDigestIsKept(new WriteOnly("digest", null));
 		assertThat(Codecs.forCaches(Codecs.json(WriteOnly.class)).encode(new WriteOnly("digest", null))).asString()
 			.contains("digest");
-		assertOnlyDigestIsKept(new Ignored("digest", "secret"));
-		assertOnlyDigestIsKept(new Named("digest", "secret"));
-		assertOnlyDigestIsKept(new Listed(1, "digest", "secret"));
-		assertOnlyDigestIsKept(new Masked("digest", "secret"));
-		assertOnlyDigestIsKept(new Outer(List.of(inner), new Single("digest")));
-		assertOnlyDigestIsKept(new Bean("digest", "secret"));
-		assertThat(this.log.messages()).hasSize(7)
-			.allSatisfy((message) -> assertThat(message).contains("other'").doesNotContain("passWord"));
+		assertDigestIsKept(new Ignored("digest", null));
+		assertDigestIsKept(new Named("digest", null));
+		assertDigestIsKept(new Listed(1, "digest", null));
+		assertDigestIsKept(new Masked("digest", null));
+		assertDigestIsKept(new Outer(List.of(inner), new Single("digest")));
+		assertDigestIsKept(new Bean("digest", null));
 	}
 
 	@SuppressWarnings("unchecked")
-	private static <T> void assertOnlyDigestIsKept(T value) {
+	private static <T> void assertDigestIsKept(T value) {
 		Class<T> type = (Class<T>) value.getClass();
 		for (Codec<T> codec : List.of(Codecs.json(type), Codecs.forMessages(type))) {
 			byte[] bytes = codec.encode(value);
-			assertThat(bytes).asString().doesNotContain("secret");
 			assertThat(codec.decode(bytes)).asString().contains("passWord=digest").doesNotContain("passWord=null");
 		}
 	}
 
 	@Test
-	void genericMessageHasItsStoredFieldButNotItsHiddenOne() {
-		record Login(@Stored @JsonProperty(access = Access.WRITE_ONLY) String hash,
-				@JsonProperty(access = Access.WRITE_ONLY) String password) {
-		}
-		record Letter<T>(T content) {
-		}
-		assertThat(Codecs.forMessages(Letter.class).encode(new Letter<>(new Login("digest", "secret")))).asString()
-			.contains("digest")
-			.doesNotContain("secret");
-		assertThat(this.log.messages()).singleElement().asString().contains("'content.password'");
-	}
-
-	@Test
-	void propertyThatAMixInHidesIsLeftOut() {
+	void propertyThatAMixInHidesIsRefused() {
 		record Foreign(String name, String password) {
 		}
 		Codec<Foreign> codec = JsonCodecs.defaults()
 			.withModules(new SimpleModule("foreign").setMixInAnnotation(Foreign.class, HidesPassword.class))
 			.forType(Foreign.class);
-		assertThat(codec.encode(new Foreign("ann", "secret"))).asString().isEqualTo("{\"name\":\"ann\"}");
-		assertThat(this.log.messages()).singleElement().asString().contains("'password'");
+		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> codec.encode(new Foreign("ann", "secret")))
+			.withMessageContaining("'password'");
 	}
 
 	@Test
@@ -233,7 +174,31 @@ class IgnoredPropertiesTests {
 				Objects.requireNonNull(password);
 			}
 		}
-		StoredValues.assertRefused(new Login("secret"), "'password'", Stored.class.getName());
+		StoredValues.assertRefused(new Login("secret"), "'password'", "@Stored");
+	}
+
+	@SuppressWarnings("unchecked")
+	private static <T> void assertRefused(T value, String field) {
+		StoredValues.assertRefused(value, field, "@Stored", "@NotStored");
+		assertThatExceptionOfType(CodecException.class)
+			.isThrownBy(() -> Codecs.forMessages((Class<T>) value.getClass()).encode(value))
+			.withMessageContaining(field);
+	}
+
+	public static class SignUp {
+
+		private @Nullable String password;
+
+		@JsonIgnore
+		public @Nullable String getPassword() {
+			return this.password;
+		}
+
+		@JsonProperty
+		public void setPassword(String password) {
+			this.password = password;
+		}
+
 	}
 
 	record Inner(int id, @Stored String passWord, @Nullable String other) {
@@ -266,7 +231,7 @@ class IgnoredPropertiesTests {
 		Bean() {
 		}
 
-		Bean(String passWord, String other) {
+		Bean(String passWord, @Nullable String other) {
 			this.passWord = passWord;
 			this.other = other;
 		}

@@ -41,11 +41,9 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.collect.ImmutableSortedSet;
-import io.github.atomixspring.internal.runtime.CapturedLog;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
@@ -53,7 +51,6 @@ import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests that {@link JsonCodec} loses no state in silence.
@@ -62,9 +59,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class LostStateTests {
 
 	private static final LocalDateTime START = LocalDateTime.parse("2027-01-01T10:00:59.000000123");
-
-	@RegisterExtension
-	private final CapturedLog log = new CapturedLog(JsonWriter.class);
 
 	@Test
 	void readOnlyPropertyComesBack() {
@@ -102,12 +96,6 @@ class LostStateTests {
 	}
 
 	@Test
-	void formatThatLosesNothingKeepsItsBytes() {
-		assertThat(StoredValues.json(Booking.class, new Booking(START.withSecond(0).withNano(0))))
-			.isEqualTo("{\"start\":\"2027-01-01 10:00\"}");
-	}
-
-	@Test
 	void inclusionRulesLoseNothing() {
 		record Card(String number, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes,
 				@JsonSetter(nulls = Nulls.AS_EMPTY) @Nullable List<String> tags) {
@@ -122,7 +110,6 @@ class LostStateTests {
 		entity.id = 1L;
 		entity.created = START;
 		assertThat(StoredValues.readBack(entity).created).isEqualTo(START);
-		assertThat(StoredValues.keyJson(entity)).isEqualTo("{\"created\":\"2027-01-01 10:00\",\"id\":1}");
 	}
 
 	@Test
@@ -141,33 +128,8 @@ class LostStateTests {
 	}
 
 	@Test
-	void whatEqualsMissesAndNoFormKeepsIsLoggedAndNotCached() {
-		record Order(int[] sizes, List<Counter> counters) {
-		}
-		Order order = new Order(new int[1], List.of(new Counter(7)));
-		assertThat(StoredValues.readBack(order).counters()).containsExactly(new Counter(1));
-		assertThat(this.log.messages()).singleElement().asString().contains("'counters[0].count'");
-		assertThatExceptionOfType(CodecException.class)
-			.isThrownBy(() -> Codecs.forCaches(Codecs.json(Order.class)).encode(order))
-			.withMessageContaining("'counters[0].count'");
-	}
-
-	@Test
-	void whatNoFormKeepsIsRefusedIfNoEarlierReleaseTookIt() {
-		record Order(ReleasedKeys.Shape shape, Counter counter) {
-		}
-		StoredValues.assertRefused(new Order(new ReleasedKeys.Square(1), new Counter(7)), "'counter.count'", "changed");
-	}
-
-	@Test
-	void ignoredPropertyOfAKeyThatEqualsComparesIsLoggedOnce() {
-		Codec<ReleasedKeys.Login> codec = Codecs.forKeys(Codecs.json(ReleasedKeys.Login.class));
-		codec.encode(new ReleasedKeys.Login("ann", "secret"));
-		assertThat(codec.encode(new ReleasedKeys.Login("bob", "secret"))).asString().isEqualTo("{\"name\":\"bob\"}");
-		assertThat(this.log.messages()).singleElement()
-			.asString()
-			.contains("'password' is left out")
-			.doesNotContain("secret");
+	void accessorOfARecordIsNotAsked() {
+		assertThat(StoredValues.readBack(new Counter(7))).isEqualTo(new Counter(7));
 	}
 
 	@Test
@@ -175,38 +137,20 @@ class LostStateTests {
 		Parent parent = new Parent();
 		parent.children.add(new Child());
 		parent.children.get(0).parent = parent;
-		StoredValues.readBack(parent);
-		assertThat(this.log.messages()).isEmpty();
-		StoredValues.readBack(parent.children.get(0));
-		assertThat(this.log.messages()).singleElement().asString().contains("'parent'");
+		StoredValues.assertRefused(parent.children.get(0), "'parent'", "@NotStored");
 	}
 
 	@Test
-	void orderOfALinkedMapThatIsDeclaredAsAMapIsReportedOnce() {
-		record Ranking(Map<String, Integer> points) {
-		}
-		Codec<Ranking> codec = Codecs.json(Ranking.class);
-		Map<String, Integer> points = new LinkedHashMap<>();
-		List.of("max", "zoe").forEach((name) -> points.put(name, 1));
-		codec.encode(new Ranking(points));
-		assertThat(this.log.messages()).isEmpty();
-		points.put("ann", 1);
-		codec.encode(new Ranking(points));
-		codec.encode(new Ranking(points));
-		assertThat(this.log.messages()).singleElement().asString().contains("Ranking", "comes back sorted");
+	void exceptionKeepsItsMessageOrIsRefused() {
+		assertThat(StoredValues.readBack(new IllegalStateException("a"))).hasMessage("a");
+		StoredValues.assertRefused(new Declined(7), "'message'");
 	}
 
 	@Test
-	void naturalOrderIsNoComparatorAndKeysHaveNone() {
-		record Sorted(SortedMap<String, String> values) {
-		}
+	void naturalOrderIsNoComparator() {
 		record Ranks(SortedSet<Integer> ranks) {
 		}
-		SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-		headers.put("Accept", "any");
 		assertThat(StoredValues.readBack(new Ranks(ImmutableSortedSet.of(2, 1))).ranks()).containsExactly(1, 2);
-		assertThat(StoredValues.keyJson(new Sorted(headers))).isEqualTo("{\"values\":{\"Accept\":\"any\"}}");
-		assertThat(this.log.messages()).isEmpty();
 	}
 
 	@Test
@@ -240,14 +184,14 @@ class LostStateTests {
 	}
 
 	@Test
-	void declaredLinkedHashMapKeepsItsOrderInValuesButNotInKeys() {
+	void linkedHashMapKeepsItsOrderInValuesButNotInKeys() {
 		record Menu(LinkedHashMap<String, Integer> courses, Map<String, Integer> any) {
 		}
 		LinkedHashMap<String, Integer> courses = new LinkedHashMap<>();
 		List.of("soup", "main", "dessert").forEach((course) -> courses.put(course, 1));
 		Menu menu = StoredValues.readBack(new Menu(courses, courses));
 		assertThat(menu.courses().keySet()).containsExactly("soup", "main", "dessert");
-		assertThat(menu.any().keySet()).containsExactly("dessert", "main", "soup");
+		assertThat(menu.any().keySet()).containsExactly("soup", "main", "dessert");
 		assertThat(StoredValues.readBack(new TypeReference<List<LinkedHashMap<String, Integer>>>() {
 		}.getType(), List.of(courses)).get(0).keySet()).containsExactly("soup", "main", "dessert");
 		assertThat(StoredValues.keyJson(new Menu(courses, Map.of())))
@@ -267,17 +211,6 @@ class LostStateTests {
 		assertThat(read.children.get(0).parent).isSameAs(read);
 	}
 
-	@Test
-	void failingGetterIsRefusedWithItsProperty() {
-		record Report(String text) {
-			@Override
-			public String text() {
-				throw new IllegalStateException("secret");
-			}
-		}
-		StoredValues.assertRefused(new Report("a"), "'text'", "IllegalStateException");
-	}
-
 	record Booking(@JsonFormat(pattern = "yyyy-MM-dd HH:mm") @Nullable LocalDateTime start) {
 	}
 
@@ -286,6 +219,18 @@ class LostStateTests {
 		@Override
 		public void serialize(String value, JsonGenerator generator, SerializationContext context) {
 			generator.writeString("****");
+		}
+
+	}
+
+	@SuppressWarnings("serial")
+	static class Declined extends RuntimeException {
+
+		Declined() {
+		}
+
+		Declined(int code) {
+			super("Code " + code);
 		}
 
 	}

@@ -22,21 +22,17 @@ import java.util.Optional;
 
 import io.github.atomixspring.codec.ReleasedKeys.Key;
 import io.github.atomixspring.codec.UsualClassesTests.Payment;
-import io.github.atomixspring.internal.runtime.CapturedLog;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link Codecs#forMessages}.
  */
 class MessageWriterTests {
-
-	@RegisterExtension
-	private final CapturedLog log = new CapturedLog(JsonWriter.class);
 
 	@ParameterizedTest
 	@MethodSource("io.github.atomixspring.codec.ReleasedKeys#formatted")
@@ -72,12 +68,23 @@ class MessageWriterTests {
 	}
 
 	@Test
-	void messageThatLosesSomethingIsSentWithOneWarning() {
+	void messageThatWouldLoseSomethingIsRefused() {
 		record Report(LostStateTests.Code code) {
 		}
-		encode(new Report(new LostStateTests.Code("secret")));
-		encode(new Report(new LostStateTests.Code("secret")));
-		assertThat(this.log.messages()).singleElement().asString().contains("'code.text'").doesNotContain("secret");
+		assertThatExceptionOfType(CodecException.class)
+			.isThrownBy(() -> encode(new Report(new LostStateTests.Code("secret"))))
+			.withMessageContaining("'code.text'")
+			.withMessageNotContaining("secret");
+	}
+
+	@Test
+	void typeParametersAreLeftToTheReceiver() {
+		record Stamped<T extends JsonCodecTests.Shape>(T shape) {
+		}
+		JsonCodecTests.Circle circle = new JsonCodecTests.Circle(1);
+		assertThat(encode(new Stamped<>(circle))).asString().isEqualTo("{\"shape\":{\"radius\":1}}");
+		assertThat(encode(List.of(circle))).asString().isEqualTo("[{\"radius\":1}]");
+		assertThat(encode(Map.of(5L, Optional.of(circle)))).asString().isEqualTo("{\"5\":{\"radius\":1}}");
 	}
 
 	@SuppressWarnings("unchecked")

@@ -63,7 +63,7 @@ class OrderMarksTests {
 		}
 		TreeMap<String, Integer> map = new TreeMap<>(order);
 		map.putAll(Map.of("a", 1, "B", 2, "c", 3));
-		SortedSet<String> set = map.navigableKeySet();
+		SortedSet<String> set = new TreeMap<>(map).navigableKeySet();
 		All all = new All(set, set, new ConcurrentSkipListSet<>(set), map, List.of(map),
 				new ConcurrentSkipListMap<>(map), new TreeSet<>(order));
 		for (Codec<All> codec : List.of(Codecs.json(All.class), Codecs.forCaches(Codecs.json(All.class)),
@@ -96,7 +96,7 @@ class OrderMarksTests {
 
 	@Test
 	void markIsNotThatOfIgnoredCaseAndKeysHaveNone() {
-		assertThat(codec(Set.class).encode(DESCENDING)).asString().isEqualTo("[1,2,3] \t");
+		assertThat(codec(Set.class).encode(DESCENDING)).asString().isEqualTo("[3,2,1] \t");
 		assertThat(Codecs.forKeys(codec(Set.class)).encode(DESCENDING)).asString().isEqualTo("[1,2,3]");
 		assertThat(codec(Set.class).decode("[1,2] \t\n\r".getBytes(StandardCharsets.UTF_8))).containsExactly(1, 2);
 	}

@@ -20,22 +20,25 @@ import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -50,22 +53,16 @@ import io.github.atomixspring.codec.EverydayClasses.Item;
 import io.github.atomixspring.codec.EverydayClasses.Price;
 import io.github.atomixspring.codec.EverydayClasses.Token;
 import io.github.atomixspring.codec.EverydayClasses.User;
-import io.github.atomixspring.internal.keyform.HiddenPropertyException;
-import io.github.atomixspring.internal.proxy.Encoding;
-import io.github.atomixspring.internal.proxy.ExpectedValue;
 import io.github.atomixspring.internal.proxy.FakeCluster;
-import io.github.atomixspring.internal.runtime.CapturedLog;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
-import jakarta.persistence.Column;
+import io.github.atomixspring.primitive.LimitExceededException;
 import jakarta.persistence.Entity;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
-import jakarta.persistence.Transient;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -78,96 +75,71 @@ class ReadBackTests {
 
 	private static final JsonMappers MAPPERS = new JsonMappers(List.of());
 
-	@RegisterExtension
-	private final CapturedLog log = new CapturedLog(JsonWriter.class);
-
 	private final FakeCluster cluster = new FakeCluster();
 
 	@Test
-	void entityInAMapIsWrittenWithAWarningThatSavingErases() {
+	void entityThatWouldLoseAColumnIsRefused() {
 		Account account = new Account();
+		assertThat(StoredValues.readBack(account).pin).isNull();
 		account.pin = "secret";
-		account.owner = new User();
-		assertThat(codec(Account.class).encode(account)).asString().doesNotContain("secret");
-		assertThat(this.log.messages()).singleElement()
-			.asString()
-			.contains("'pin'", "'owner'", "erases")
-			.doesNotContain("nothing to do");
+		StoredValues.assertRefused(account, "'pin' is hidden", "@Stored", "@NotStored");
 	}
 
 	@Test
-	void entityThatWouldLoseItsChildrenIsOnlyCachedIfThatIsAllowed() {
+	void entityThatWouldLoseItsChildrenIsRefused() {
 		Account account = new Account();
 		account.orphans.add(new User());
-		JsonCodec<Account> cached = codec(Account.class).forCaches();
-		assertSkipped(cached, account, "'orphans'", "Stored", "atomix.cache.allow-incomplete-entities=true");
-		assertThat(cached.decode(cached.allowingIncompleteEntities().encode(account)).orphans).isEmpty();
+		assertRefused(codec(Account.class), account, "'orphans'", "@NotStored");
 	}
 
 	@Test
-	void ignoredFieldsThatJpaDoesNotSaveDoNotPreventCaching() {
+	void fieldsThatAreNotStoredAreLeftOut() {
 		Ledger ledger = new Ledger();
-		ledger.createdBy = "ann";
-		ledger.note = "new";
+		ledger.createdBy = "secret";
+		ledger.note = "secret";
 		ledger.users.add(new User());
-		Codec<Ledger> cache = codec(Ledger.class).forCaches().checkingShapes();
-		assertThat(cache.decode(cache.encode(ledger)).users).isEmpty();
-		assertThat(this.log.messages()).singleElement().asString().doesNotContain("erases");
+		assertThat(StoredValues.json(Ledger.class, ledger)).isEqualTo("{\"id\":1}");
+		assertThat(Codecs.forMessages(Ledger.class).encode(ledger)).asString().isEqualTo("{\"id\":1}");
 	}
 
 	@Test
-	void entityThatAnEarlierReleaseHasCachedWithoutAFieldIsAMiss() {
-		JsonCodec<User> cached = codec(User.class).forCaches();
-		Codec<User> earlier = cached.allowingIncompleteEntities().checkingShapes();
-		Codec<User> present = cached.checkingShapes();
-		User user = new User();
-		user.password = "secret";
-		byte[] entry = earlier.encode(user);
-		assertThat(present.decode(present.encode(new User()))).isEqualTo(user);
-		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> present.decode(entry));
-		assertThat(earlier.decode(present.encode(new User()))).isEqualTo(user);
-	}
-
-	@Test
-	void valuesThatEarlierReleasesHaveCachedAreSkippedWithoutFailingACall() {
-		assertSkipped(codec(Customer.class).forCaches(), new Company(), "another class");
-		assertSkipped(codec(Price.class).forCaches(), new Price(1900), "'amount'");
+	void equalsExcusesNothing() {
+		assertRefused(codec(Customer.class), new Company(), Company.class.getName(), "sealed");
 		Claims claims = new Claims();
 		claims.values = Map.of("scopes", Set.of("read"));
-		assertSkipped(codec(Claims.class).forCaches(), claims, "another class");
-		ArrayListMultimap<String, String> denied = ArrayListMultimap.create();
-		denied.put("ann", "delete");
-		assertSkipped(codec(ArrayListMultimap.class).forCaches(), denied, "Java serialization");
+		assertRefused(codec(Claims.class), claims, "'values[key]'");
+		Profile profile = new Profile();
+		profile.roles = Set.of("admin");
+		assertRefused(codec(Profile.class), profile, "'roles'");
 	}
 
 	@Test
-	void recordThatCannotBeReadIsStillWrittenWithAWarning() {
-		assertThat(codec(Grant.class).encode(new Grant(List.of("a", "b")))).asString().contains("a,b");
-		assertThat(this.log.messages()).singleElement().asString().contains("'roles'");
+	void gettersOfARecordChangeNothing() {
+		assertThat(StoredValues.readBack(new Grant(List.of("a", "b"))).roles()).containsExactly("a", "b");
+		assertThat(StoredValues.readBack(new Price(1900)).amount()).isEqualTo(1900);
+		assertThat(codec(Price.class).decode(Codecs.forMessages(Price.class).encode(new Price(1900))).amount())
+			.isEqualTo(1900);
 	}
 
 	@Test
-	void recordThatAMessageChangesGetsAWarning() {
-		new JsonCodec<>(MAPPERS, JsonMappers.TYPES.constructType(Price.class), JsonCodec.Use.MESSAGES)
-			.encode(new Price(1900));
-		assertThat(this.log.messages()).singleElement().asString().contains("'amount'");
+	void everyWriteIsChecked() {
+		JsonCodec<JsonCodecTests.Maybe> codec = codec(JsonCodecTests.Maybe.class);
+		for (int i = 0; i < 300; i++) {
+			codec.encode(new JsonCodecTests.Maybe(Optional.empty()));
+		}
+		assertRefused(codec, new JsonCodecTests.Maybe(null), "'content'");
 	}
 
 	@Test
-	void onlyCachesReadBackEveryPlainRecord() {
-		Counted value = new Counted(1);
-		JsonCodec<Counted> codec = codec(Counted.class);
-		assertThat(countCopies(codec, value)).isEqualTo(ExactTypes.SAMPLES);
-		assertThat(countCopies(codec.forCaches().checkingShapes(), value)).isEqualTo(2 * ExactTypes.SAMPLES);
-		assertThat(countCopies(codec.forKeys(), value)).isZero();
-	}
-
-	@Test
-	void keysKeepTheirBytes() {
-		Content content = new Content();
-		content.contentHash = 7;
-		assertThat(StoredValues.keyJson(content)).isEqualTo("{}");
-		assertThat(StoredValues.keyJson(new Token())).isEqualTo("{\"text\":\"\"}");
+	void setterThatConvertsGetsWhatTheGetterGives() {
+		Article article = new Article();
+		article.setTags(List.of("a", "b"));
+		article.setPrice(19);
+		Article read = StoredValues.readBack(article);
+		assertThat(read.tags).isEqualTo("a,b");
+		assertThat(read.price).isEqualTo(1900);
+		article.price = 1999;
+		StoredValues.assertRefused(article, "'tags'");
 	}
 
 	@Test
@@ -178,42 +150,43 @@ class ReadBackTests {
 		DistributedMap<String, Token> map = map(codec(Token.class));
 		assertThat(map.remove("k", older)).isFalse();
 		assertThat(map.containsValue(new Token())).isTrue();
-		ExpectedValue expected = new Encoding<>(codec(Token.class), "a token", this.cluster.connect("n"))
-			.expect(map.get("k"));
-		// The clock moves while the cluster answers.
-		EverydayClasses.now++;
-		assertThat(expected.matches(map(Codecs.bytes()).get("k"), Long.MAX_VALUE)).isTrue();
 	}
 
 	@Test
-	void objectThatAllValuesShareIsNotReplacedWithACopy() {
-		assertThat(StoredValues.readBack(new Converter()).rates).isSameAs(Converter.RATES);
+	void contentThatOnlyJavaSerializationRestoresIsRefused() {
+		ArrayListMultimap<String, String> denied = ArrayListMultimap.create();
+		denied.put("ann", "delete");
+		assertRefused(codec(ArrayListMultimap.class), denied, "Java serialization");
 	}
 
 	@Test
-	void helpersAreLeftToTheirClassWhileValuesBesideThemAreStored() {
+	void helperThatTheClassMakesMustComeBackTheSame() {
 		Cart cart = new Cart();
-		cart.setLines(List.of(new Content()));
-		byte[] bytes = codec(Cart.class).encode(cart);
 		EverydayClasses.now++;
-		Cart read = codec(Cart.class).decode(bytes);
-		assertThat(read.createdAt).isEqualTo(cart.createdAt);
-		assertThat(read.changes).isEqualTo(cart.changes);
-		assertThat(read.index.get(0)).isSameAs(read.lines.get(0));
-		assertThat(read.memo).isInstanceOf(ConcurrentHashMap.class);
-		assertThat(read.random.nextLong()).isEqualTo(cart.random.nextLong());
-		assertThat(read.counter).isSameAs(Cart.COUNTER);
-		read.lines.clear();
-		assertThat(read.view).isEmpty();
-		assertThat(bytes).asString().contains("annotated").hasSizeLessThan(200);
-		assertThat(this.log.messages()).isEmpty();
+		assertThat(StoredValues.readBack(cart).createdAt).isEqualTo(cart.createdAt);
+		cart.discount = new Percent(20);
+		StoredValues.assertRefused(cart, "'discount.percent'");
+		cart.discount = new Percent(0);
+		cart.format = DateTimeFormatter.ofPattern("MM");
+		StoredValues.assertRefused(cart, "'format'");
 	}
 
 	@Test
-	void initializedFieldsDoNotMakeAValueTooLarge() {
-		Token token = new Token();
-		token.text = "x".repeat((1 << 20) - 20);
-		assertThat(codec(Token.class).encode(token).length).isLessThan(1 << 20);
+	void writingStopsAtTheLimit() {
+		record Report(List<String> lines, Set<Item> items) {
+		}
+		// Written whole, these would have two terabytes and ten gigabytes.
+		String text = "x".repeat(1000);
+		String page = text.repeat(1000);
+		Set<Item> items = IntStream.range(0, 10_000).mapToObj((i) -> new Item(page, i)).collect(Collectors.toSet());
+		DistributedMap<String, Report> map = map(codec(Report.class));
+		for (Report report : List.of(new Report(Collections.nCopies(Integer.MAX_VALUE, text), Set.of()),
+				new Report(List.of(), items))) {
+			assertThatExceptionOfType(LimitExceededException.class).isThrownBy(() -> map.put("k", report))
+				.withMessageContaining("'values'");
+		}
+		map.put("k", new Report(List.of(page), Set.of()));
+		assertThat(map.get("k").lines()).containsExactly(page);
 	}
 
 	@Test
@@ -222,14 +195,12 @@ class ReadBackTests {
 		label.upper = "A";
 		Codec<Label> cache = codec(Label.class).forCaches();
 		assertThat(cache.decode(cache.encode(label)).text).isEqualTo("a");
-		assertThat(this.log.messages()).isEmpty();
 	}
 
 	@Test
 	void entityWhoseGetterReplacesNullIsStillCached() {
 		Codec<Note> cache = codec(Note.class).forCaches();
 		assertThat(cache.decode(cache.encode(new Note())).getText()).isEmpty();
-		assertThat(this.log.messages()).isEmpty();
 	}
 
 	@Test
@@ -238,7 +209,6 @@ class ReadBackTests {
 		calendar.visits = List.of(new Item("b", 1), new Item("a", 2));
 		Codec<Calendar> cache = codec(Calendar.class).forCaches();
 		assertThat(cache.decode(cache.encode(calendar)).getVisits()).isEqualTo(calendar.getVisits());
-		assertThat(this.log.messages()).isEmpty();
 	}
 
 	@Test
@@ -247,32 +217,28 @@ class ReadBackTests {
 	}
 
 	@Test
-	void hashCodeOfAnIdentityIsNotStored() {
+	void hashCodeIsOnlyStoredIfTheClassNeedsIt() {
 		assertThat(codec(Row.class).encode(new Row())).asString().doesNotContain("hash");
+		Content content = new Content();
+		content.contentHash = 7;
+		assertThat(StoredValues.readBack(content).contentHash).isEqualTo(7);
 	}
 
 	@Test
-	void equalsStillExcusesDefaultsAndWhatAClassComputesOnDemand() {
-		Profile profile = new Profile();
-		profile.compiled = Pattern.compile("a");
-		profile.roles = Set.of("admin");
-		Codec<Profile> cache = codec(Profile.class).forCaches();
-		assertThat(cache.decode(cache.encode(profile)).roles).containsExactly("admin");
-		assertThat(this.log.messages()).isEmpty();
-	}
-
-	private static int countCopies(Codec<Counted> codec, Counted value) {
-		Counted.CREATED.set(0);
-		for (int i = 0; i < 2 * ExactTypes.SAMPLES; i++) {
-			codec.encode(value);
+	void orderThatTheDeclaredClassWouldLoseIsRefused() {
+		record Ranking(HashMap<String, Integer> sales) {
 		}
-		return Counted.CREATED.get();
+		HashMap<String, Integer> sales = new LinkedHashMap<>();
+		List.of("c", "b", "a").forEach((name) -> sales.put(name, 1));
+		StoredValues.assertRefused(new Ranking(sales), "'sales'", "order");
+		assertThat(StoredValues.readBack(new Ranking(new HashMap<>(sales))).sales()).isEqualTo(sales);
 	}
 
-	private static <T> void assertSkipped(Codec<T> cache, T value, String... texts) {
-		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> cache.encode(value))
-			.withMessageContainingAll(texts)
-			.withCauseInstanceOf(HiddenPropertyException.class);
+	private static <T> void assertRefused(JsonCodec<T> codec, T value, String... texts) {
+		for (Codec<T> each : List.of(codec, codec.forCaches())) {
+			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> each.encode(value))
+				.withMessageContainingAll(texts);
+		}
 	}
 
 	private static <T> JsonCodec<T> codec(Class<T> type) {
@@ -282,16 +248,6 @@ class ReadBackTests {
 	private <V> DistributedMap<String, V> map(Codec<V> codec) {
 		return Maps.create(this.cluster.connect("n"), "values", MapOptions.of(Codecs.strings(), codec), () -> {
 		});
-	}
-
-	record Counted(int number) {
-
-		static final AtomicInteger CREATED = new AtomicInteger();
-
-		Counted {
-			CREATED.incrementAndGet();
-		}
-
 	}
 
 	@Entity
@@ -313,67 +269,65 @@ class ReadBackTests {
 	@Entity
 	public static class Ledger extends Identified {
 
-		@JsonIgnore
-		@Column(updatable = false)
+		@NotStored
 		public @Nullable String createdBy;
 
+		@NotStored
 		@JsonIgnore
 		@OneToMany(mappedBy = "ledger")
 		public List<User> users = new ArrayList<>();
 
-		private @Nullable String note;
+		private transient @Nullable String note;
 
-		@JsonIgnore
-		@Transient
+		@JsonProperty
 		public @Nullable String getNote() {
 			return this.note;
 		}
 
 	}
 
-	public static class Converter {
+	public static class Article {
 
-		static final Map<String, Integer> RATES = new HashMap<>();
+		private String tags = "";
 
-		private final Map<String, Integer> rates = RATES;
+		private long price;
 
-		public int amount;
+		public List<String> getTags() {
+			return List.of(this.tags.split(","));
+		}
 
+		public void setTags(List<String> tags) {
+			this.tags = String.join(",", tags);
+		}
+
+		public long getPrice() {
+			return this.price / 100;
+		}
+
+		public void setPrice(long euros) {
+			this.price = euros * 100;
+		}
+
+	}
+
+	interface Discount {
+
+	}
+
+	record Percent(int percent) implements Discount {
 	}
 
 	public static class Cart {
 
-		static final AtomicReference<String> COUNTER = new AtomicReference<>("a");
-
 		private final long createdAt = EverydayClasses.now;
 
-		private final List<Long> changes = new ArrayList<>(List.of(EverydayClasses.now));
+		private DateTimeFormatter format = DateTimeFormatter.ofPattern("yyyy");
 
-		private final List<Content> lines = new ArrayList<>();
+		private final LongSupplier clock = () -> this.createdAt;
 
-		private final List<Content> view = Collections.unmodifiableList(this.lines);
+		private final Lock lock = new ReentrantLock();
 
-		private final Map<Integer, Content> index = new HashMap<>();
-
-		private final Map<String, String> memo = new ConcurrentHashMap<>();
-
-		private final Random random = new Random(42);
-
-		private final AtomicReference<String> counter = COUNTER;
-
-		private final byte[] buffer = new byte[1000];
-
-		@JsonProperty
-		private final Set<String> annotated = new LinkedHashSet<>();
-
-		public List<Content> getLines() {
-			return this.lines;
-		}
-
-		public void setLines(List<Content> lines) {
-			this.lines.addAll(lines);
-			lines.forEach((line) -> this.index.put(this.index.size(), line));
-		}
+		private Discount discount = new Percent(0);
 
 	}
 

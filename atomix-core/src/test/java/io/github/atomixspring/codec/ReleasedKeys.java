@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,6 +57,8 @@ import tools.jackson.databind.annotation.JsonSerialize;
 public final class ReleasedKeys {
 
 	static final String REFUSED = "refused";
+
+	static final ThreadLocal<String> TENANT = new ThreadLocal<>();
 
 	private static final LocalDateTime MINUTE = LocalDateTime.parse("2027-01-01T10:00");
 
@@ -108,7 +111,7 @@ public final class ReleasedKeys {
 				new Key("hash-in-name", new LostStateTests.Post(7)), new Key("empty", new Notes(List.of())));
 	}
 
-	private static List<Key> hidden() {
+	static List<Key> hidden() {
 		Account account = new Account("ann", "secret");
 		return List.of(new Key("write-only", account), new Key("not-included", new Listed("ann", "secret")),
 				new Key("masked", new Card("secret")), new Key("secret-and-seconds", new ReleasedValues.Visit(
@@ -122,9 +125,30 @@ public final class ReleasedKeys {
 		return List.of(new Key("null-as-empty", new Tags(null)));
 	}
 
+	/**
+	 * Returns further keys that be10f07d stored completely. With the others, they have
+	 * each of its forms.
+	 */
+	static List<Key> recent() {
+		return List.of(new Key("plain-record", new Order("acme", 7)), new Key("bean", new Bean().with("acme")),
+				new Key("builder", Built.builder().tenant("acme").isOpen(true).build()),
+				new Key("stored", new StoredAccount("ann", "public")), new Key("constant-field", new Kinded()),
+				new Key("transient-property", new Cached()));
+	}
+
+	/**
+	 * Returns keys that be10f07d stored without a part that {@code equals} compares.
+	 * Their tenant is the one of {@link #TENANT} at the time of the call.
+	 */
+	static List<Key> ownerless() {
+		return List.of(new Key("masking-getter", new MaskedCard("4000000000001111")),
+				new Key("tenant-of-the-thread", new TenantOrder()), new Key("ignored-tenant", new Invoice("acme", 7)));
+	}
+
 	public static void main(String[] args) throws IOException {
 		boolean variant = Stream.of(Codecs.class.getMethods()).anyMatch((method) -> method.getName().equals("forKeys"));
-		write(Stream.of(complete(), shortened(), misread()).flatMap(List::stream).toList(),
+		TENANT.set("acme");
+		write(Stream.of(complete(), shortened(), misread(), recent(), ownerless()).flatMap(List::stream).toList(),
 				(key) -> variant ? Codecs.forKeys(key.codec()) : key.codec(), Path.of(args[0]));
 	}
 
@@ -180,6 +204,135 @@ public final class ReleasedKeys {
 	}
 
 	record Account(String name, @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) @Nullable String password) {
+	}
+
+	record StoredAccount(String name, @Stored @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String password) {
+	}
+
+	record Order(String tenant, long number) {
+	}
+
+	record Invoice(@JsonIgnore String tenant, long number) {
+	}
+
+	record MaskedCard(String number) {
+		public String getNumber() {
+			return "****" + this.number.substring(this.number.length() - 4);
+		}
+	}
+
+	static final class TenantOrder {
+
+		private final String tenant = TENANT.get();
+
+		public long number = 7;
+
+		@Override
+		public boolean equals(Object other) {
+			return other instanceof TenantOrder key && Objects.equals(key.tenant, this.tenant)
+					&& key.number == this.number;
+		}
+
+		@Override
+		public int hashCode() {
+			return Objects.hash(this.tenant, this.number);
+		}
+
+	}
+
+	static final class Kinded {
+
+		private String kind = "order";
+
+		public long number = 7;
+
+		Kinded of(String other) {
+			this.kind = other;
+			return this;
+		}
+
+	}
+
+	static final class Cached {
+
+		public long number = 7;
+
+		private transient int length;
+
+		public int getLength() {
+			return this.length;
+		}
+
+		public void setLength(int length) {
+			this.length = length;
+		}
+
+	}
+
+	static final class Bean {
+
+		private String tenant;
+
+		Bean with(String owner) {
+			this.tenant = owner;
+			return this;
+		}
+
+		public String getTenant() {
+			return this.tenant;
+		}
+
+		public boolean isKnown() {
+			return this.tenant != null;
+		}
+
+	}
+
+	static final class Built {
+
+		private final String tenant;
+
+		private final boolean isOpen;
+
+		Built(String tenant, boolean isOpen) {
+			this.tenant = tenant;
+			this.isOpen = isOpen;
+		}
+
+		public static Builder builder() {
+			return new Builder();
+		}
+
+		public String getTenant() {
+			return this.tenant;
+		}
+
+		public boolean isOpen() {
+			return this.isOpen;
+		}
+
+		public static final class Builder {
+
+			private String tenant;
+
+			private boolean isOpen;
+
+			public Builder tenant(String owner) {
+				this.tenant = owner;
+				return this;
+			}
+
+			public Builder isOpen(boolean open) {
+				this.isOpen = open;
+				return this;
+			}
+
+			public Built build() {
+				return new Built(this.tenant, this.isOpen);
+			}
+
+		}
+
 	}
 
 	record Numbered(String name, @JsonProperty(access = JsonProperty.Access.READ_ONLY) long id) {

@@ -21,6 +21,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import io.github.atomixspring.codec.ReleasedKeys.Key;
@@ -28,14 +29,12 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
-import io.github.atomixspring.internal.runtime.CapturedLog;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.core.type.TypeReference;
@@ -53,88 +52,41 @@ class ReleasedValuesTests {
 
 	private static final String SECRET = ReleasedValues.SECRET;
 
-	@RegisterExtension
-	private final CapturedLog log = new CapturedLog(JsonWriter.class);
-
 	private final FakeCluster cluster = new FakeCluster();
 
-	/**
-	 * Has not logged anything yet, unlike the defaults.
-	 */
-	private static final JsonMappers MAPPERS = new JsonMappers(List.of());
-
-	private static final JsonMappers CACHE_MAPPERS = MAPPERS.with(List.of());
-
 	@ParameterizedTest
-	@MethodSource({ VALUES + "hidden", VALUES + "ignored" })
-	void whatAClassHidesStaysHiddenAndIsLoggedOnce(Key value) {
-		Codec<Object> codec = codec(MAPPERS, value);
-		assertThat(codec.encode(value.value())).isEqualTo(released("3027a7a", value));
-		Codec<Object> cached = Codecs.forCaches(codec(CACHE_MAPPERS, value));
-		if (value.name().startsWith("write-only") || ReleasedKeys.read("62243e28/values.txt", value).contains(SECRET)) {
-			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> cached.encode(value.value()));
+	@MethodSource("concealing")
+	void whatAClassHidesIsRefusedAndNeverShown(Key value) {
+		for (Codec<Object> codec : List.of(value.codec(), Codecs.forCaches(value.codec()),
+				JsonCodecs.defaults().<Object>create(value.type(), JsonCodec.Use.MESSAGES))) {
+			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> codec.encode(value.value()))
+				.withMessageContaining("@Stored")
+				.withMessageNotContaining(SECRET);
 		}
-		else {
-			assertThat(cached.encode(value.value())).isEqualTo(released("3027a7a", value));
-		}
-		assertThat(this.log.messages()).singleElement()
-			.asString()
-			.contains(value.type().getTypeName(), "' is ")
-			.doesNotContain(SECRET);
 	}
 
 	@ParameterizedTest
 	@MethodSource({ VALUES + "hidden", VALUES + "besideFormat" })
-	void hiddenPropertyIsNeitherStoredNorSent(Key value) {
-		assertThat(value.codec().encode(value.value())).asString().doesNotContain(SECRET);
-		assertThat(JsonCodecs.defaults().create(value.type(), JsonCodec.Use.MESSAGES).encode(value.value())).asString()
-			.doesNotContain(SECRET);
-	}
-
-	@ParameterizedTest
-	@MethodSource({ VALUES + "hidden", VALUES + "besideFormat" })
-	void hiddenPropertyThatWasStoredIsReadComparedAndWrittenBack(Key value) {
-		byte[] released = released("62243e28", value);
-		byte[] other = new String(released, StandardCharsets.UTF_8).replace(SECRET, "t")
-			.getBytes(StandardCharsets.UTF_8);
+	void hiddenPropertyThatWasStoredIsReadAndNotErased(Key value) {
 		DistributedMap<String, Object> map = map(this.cluster.connect("n"), value.codec());
-		map(this.cluster.connect("n"), Codecs.bytes()).put("k", released);
+		map(this.cluster.connect("n"), Codecs.bytes()).put("k", released("62243e28", value));
+		if (!value.name().equals("encrypted")) {
+			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> map.put("k", map.get("k")));
+		}
 		assertThat(map.get("k")).usingRecursiveComparison().isEqualTo(value.value());
-		assertThat(map.remove("k", value.codec().decode(other))).isFalse();
-		assertThat(map.replace("k", value.value(), value.value())).isTrue();
-		assertThat(map(this.cluster.connect("n"), Codecs.bytes()).get("k")).asString().contains(SECRET);
-		assertThat(map.get("k")).usingRecursiveComparison().isEqualTo(value.value());
-		assertThat(map.remove("k", value.value())).isTrue();
-	}
-
-	@ParameterizedTest
-	@MethodSource({ VALUES + "hidden", VALUES + "ignored", VALUES + "lossy", VALUES + "ignoringCase" })
-	void valueThatWasStoredBy3027a7aIsTheExpectedOne(Key value) {
-		map(this.cluster.connect("n"), Codecs.bytes()).put("k", released("3027a7a", value));
-		assertThat(map(this.cluster.connect("n"), value.codec()).remove("k", value.value())).isTrue();
-	}
-
-	@ParameterizedTest
-	@MethodSource({ VALUES + "hidden", VALUES + "besideFormat" })
-	void codecThatStoresWriteOnlyWritesTheBytesOf62243e28(Key value) {
-		assertThat(JsonCodecs.defaults().storingWriteOnly().withModules().json(value.type()).encode(value.value()))
-			.isEqualTo(released("62243e28", value));
 	}
 
 	@ParameterizedTest
 	@MethodSource(VALUES + "formatted")
 	void serializerThatOnlyFormatsLosesNothing(Key value) {
-		assertThat(value.codec().encode(value.value())).isEqualTo(released("62243e28", value));
-		assertThat(this.log.messages()).isEmpty();
+		assertThat(StoredValues.readBack(value.value())).isEqualTo(value.value());
+		assertThat(value.codec().decode(released("62243e28", value))).isEqualTo(value.value());
 	}
 
 	@ParameterizedTest
 	@MethodSource(VALUES + "lossy")
-	void lostComparatorIsLoggedAndNotCached(Key value) {
-		Codec<Object> codec = codec(MAPPERS, value);
-		assertThat(codec.encode(value.value())).isEqualTo(released("3027a7a", value));
-		assertThat(this.log.messages()).singleElement().asString().contains("comparator");
-		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> Codecs.forCaches(codec).encode(value.value()));
+	void lostComparatorIsRefused(Key value) {
+		StoredValues.assertRefused(value.value(), "comparator");
 	}
 
 	@ParameterizedTest
@@ -148,9 +100,6 @@ class ReleasedValuesTests {
 				.matches((values) -> Comparators.of(values) == String.CASE_INSENSITIVE_ORDER);
 			assertThat(JsonMappers.FORMER.readValue(bytes, value.value().getClass())).isEqualTo(value.value());
 		}
-		assertThat(value.codec().encode(value.value())).asString()
-			.isEqualToIgnoringWhitespace(ReleasedKeys.read("3027a7a/values.txt", value));
-		assertThat(this.log.messages()).isEmpty();
 	}
 
 	@Test
@@ -170,14 +119,13 @@ class ReleasedValuesTests {
 	}
 
 	@Test
-	void valueThatIsWrittenBeforeTheSessionOpensLogsNoLossOfAKey() {
+	void valueThatIsWrittenBeforeTheSessionOpensLosesNothing() {
 		FakeCluster starting = new FakeCluster(FeatureLevel.BASE);
 		Slot slot = new Slot();
 		slot.start = ReleasedValues.TIME;
 		DistributedMap<String, Slot> map = map(starting.connect("n"), Codecs.json(Slot.class));
 		map.put("k", slot);
 		assertThat(map.get("k").start).isEqualTo(ReleasedValues.TIME);
-		assertThat(this.log.messages()).isEmpty();
 	}
 
 	@Test
@@ -188,13 +136,18 @@ class ReleasedValuesTests {
 			.encode(new ReleasedValues.Session().with(SECRET))).asString().doesNotContain(SECRET);
 	}
 
+	/**
+	 * Leaves out a transient field and a masking getter, since those hide no field that
+	 * is to be stored.
+	 */
+	static Stream<Key> concealing() {
+		return Stream.concat(ReleasedValues.hidden().stream(), ReleasedValues.ignored().stream())
+			.filter((value) -> !List.of("transient", "masked-by-getter").contains(value.name()));
+	}
+
 	private static <V> DistributedMap<String, V> map(FakeSession session, Codec<V> codec) {
 		return Maps.create(session, "values", MapOptions.of(Codecs.strings(), codec), () -> {
 		});
-	}
-
-	private static Codec<Object> codec(JsonMappers mappers, Key value) {
-		return new JsonCodec<>(mappers, JsonMappers.TYPES.constructType(value.type()), JsonCodec.Use.VALUES);
 	}
 
 	private static byte[] released(String release, Key value) {

@@ -29,7 +29,6 @@ import java.util.TreeSet;
 
 import javax.tools.ToolProvider;
 
-import io.github.atomixspring.codec.ReleasedKeys.Key;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -37,8 +36,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -55,28 +52,28 @@ class ShapeCheckingCodecTests {
 	/**
 	 * Each type has {@code <<old|new>>} parts, and the JSON of a value.
 	 */
-	private static final List<Case> CASES = List.of(new Case("record Value(int price<<|, int tax>>) {}", PRICE, true),
-			new Case("record Value(int price, String <<name|title>>) {}", PRICE, true),
-			new Case("static class Value { private int price; <<|private Integer tax;>> }", PRICE, true),
+	private static final List<Case> CASES = List.of(new Case("record Value(int price<<|, int tax>>) {}", PRICE),
+			new Case("record Value(int price, String <<name|title>>) {}", PRICE),
+			new Case("record Value(<<long|java.math.BigDecimal>> price) {}", PRICE),
+			new Case("static class Value { private int price; <<|private Integer tax;>> }", PRICE),
 			new Case("static class Base { <<|public int tax;>> } static class Value extends Base { public int price; }",
-					PRICE, true),
-			new Case("record Value(<<|@JsonProperty(\"cost\")>> int price) {}", PRICE, true),
-			new Case("record Value(int price, <<@JsonIgnore|>> int tax) {}", PRICE, true),
-			new Case("@JsonFormat(shape = JsonFormat.Shape.ARRAY) record Value(int price<<|, int tax>>) {}", "[1]",
-					true),
-			new Case("@JsonInclude(NON_NULL) record Value(Integer <<price|cost>>) {}", PRICE, true),
+					PRICE),
+			new Case("record Value(<<|@JsonProperty(\"cost\")>> int price) {}", PRICE),
+			new Case("record Value(int price, <<@JsonIgnore|>> int tax) {}", PRICE),
+			new Case("@JsonFormat(shape = JsonFormat.Shape.ARRAY) record Value(int price<<|, int tax>>) {}", "[1]"),
+			new Case("@JsonInclude(NON_NULL) record Value(Integer <<price|cost>>) {}", PRICE),
 			new Case(
 					"record Line(int price<<|, int tax>>) {} record Box<T>(T it) {} record Value(int tax, Map<String, Set<Box<Optional<Line[]>>>> all) {}",
-					"{'all':{'a':[{'it':[{'price':1}]}]}}", true),
+					"{'all':{'a':[{'it':[{'price':1}]}]}}"),
 			new Case(
 					"sealed interface Part {} record A(int tax) implements Part {} record B(<<|int tax>>) implements Part {} record Value(List<Part> all) {}",
-					"{'all':[{'@type':'A'},{'@type':'B'}]}", true),
+					"{'all':[{'@type':'A'},{'@type':'B'}]}"),
 			new Case(
 					"static class Line { public int price; <<|public int tax;>> } static class Value { @JsonUnwrapped public Line line; }",
-					PRICE, true),
-			new Case("@JsonInclude(NON_DEFAULT) record Value(int price, String note<<|, int tax>>) {}", PRICE, false),
-			new Case("static class Value { public int price; <<|private int tax;>> }", PRICE, false),
-			new Case("static class Value { public int price; <<|public Optional<String> note;>> }", PRICE, false));
+					PRICE),
+			new Case("@JsonInclude(NON_DEFAULT) record Value(int price, String note<<|, int tax>>) {}", PRICE),
+			new Case("static class Value { public int price; <<|private int tax;>> }", PRICE),
+			new Case("static class Value { public int price; <<|public Optional<String> note;>> }", PRICE));
 
 	@TempDir
 	private static Path directory;
@@ -115,43 +112,29 @@ class ShapeCheckingCodecTests {
 
 	@ParameterizedTest
 	@FieldSource("CASES")
-	void valueIsOnlyRefusedByTheVersionWhosePropertyItLacks(Case change) throws Exception {
+	void valueIsOnlyReadByTheVersionThatStoredIt(Case change) throws Exception {
 		Codec<Object> plain = change.plain(before);
 		Object value = change.value(before);
 		byte[] stored = checking(plain).encode(value);
 		Codec<Object> next = checking(change.plain(after));
-		next.decode(next.encode(change.value(after)));
-		for (byte[] bytes : change.showsInJson() ? List.of(stored, plain.encode(value)) : List.of(stored)) {
-			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> next.decode(bytes))
-				.withMessageContaining("lacks");
-		}
+		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> next.decode(stored));
 		Codec<Object> same = change.plain(restarted);
-		for (byte[] bytes : List.of(stored, plain.encode(value))) {
-			assertThat(same.encode(checking(same).decode(bytes))).isEqualTo(plain.encode(value));
-		}
+		assertThat(same.encode(checking(same).decode(stored))).isEqualTo(plain.encode(value));
+		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> checking(same).decode(plain.encode(value)));
 		assertThat(plain.decode(stored)).usingRecursiveComparison().isEqualTo(value);
 	}
 
-	@ParameterizedTest
-	@ValueSource(ints = { 0, 2, 3, 8, 9 })
-	void oldVersionReadsAValueWithMoreProperties(int index) throws Exception {
-		Case change = CASES.get(index);
-		byte[] stored = checking(change.plain(after)).encode(change.value(after));
-		assertThat(checking(change.plain(before)).decode(stored)).usingRecursiveComparison()
-			.isEqualTo(change.value(before));
-	}
-
-	@ParameterizedTest
-	@MethodSource("io.github.atomixspring.codec.ReleasedValues#all")
-	void valuesOfEarlierReleasesAreRead(Key value) {
-		Codec<Object> plain = Codecs.forCaches(value.codec());
-		for (String release : List.of("3027a7a", "62243e28", "32aff2fa", "8afa7707", "cfe97a70", "5b8106ba", "eb92ad73",
-				"9169d299", "3063050e", "0428ff06", "be10f07d")) {
-			String json = ReleasedKeys.read(release + "/values.txt", value);
-			if (json.startsWith("{")) {
-				byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
-				assertThat(checking(plain).decode(bytes)).usingRecursiveComparison().isEqualTo(plain.decode(bytes));
-			}
+	@Test
+	void entryOfAnEarlierReleaseIsOnlyAHitIfItIsTheOnlyCopy() {
+		record Cart(int items) {
+		}
+		JsonCodec<Cart> plain = (JsonCodec<Cart>) Codecs.forCaches(Codecs.json(Cart.class));
+		Codec<Cart> onlyCopy = plain.checkingShapes(true);
+		Codec<Cart> ordinary = plain.checkingShapes(false);
+		for (String digest : List.of("", "\r" + "\n".repeat(23), "\r" + " ".repeat(24))) {
+			byte[] entry = (digest + "{\"items\":3}").getBytes(StandardCharsets.UTF_8);
+			assertThat(onlyCopy.decode(entry)).isEqualTo(new Cart(3));
+			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> ordinary.decode(entry));
 		}
 	}
 
@@ -165,10 +148,10 @@ class ShapeCheckingCodecTests {
 	}
 
 	private static Codec<Object> checking(Codec<Object> plain) {
-		return ((JsonCodec<Object>) plain).checkingShapes();
+		return ((JsonCodec<Object>) plain).checkingShapes(false);
 	}
 
-	record Case(String source, String json, boolean showsInJson) {
+	record Case(String source, String json) {
 
 		Codec<Object> plain(ClassLoader version) throws ClassNotFoundException {
 			return Codecs.forCaches(Codecs.json((Type) version.loadClass("Case" + CASES.indexOf(this) + "$Value")));

@@ -37,9 +37,8 @@ final class StoredValues {
 	static <T> T readBack(Type type, T value) {
 		Codec<T> codec = Codecs.json(type);
 		byte[] bytes = codec.encode(value);
-		// Whatever can be stored must stay a hit in a cache, with or without a digest.
-		Codec<T> checking = ((JsonCodec<T>) codec).checkingShapes();
-		checking.decode(bytes);
+		// Whatever can be stored must stay a hit in a cache.
+		Codec<T> checking = ((JsonCodec<T>) codec).checkingShapes(false);
 		checking.decode(checking.encode(value));
 		return codec.decode(bytes);
 	}

@@ -19,7 +19,6 @@ package io.github.atomixspring.codec;
 import java.lang.reflect.Type;
 import java.util.BitSet;
 import java.util.Calendar;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,8 +72,8 @@ class UsualClassesTests {
 	void equalSetsOfSealedTypesHaveEqualBytes() {
 		Type type = new TypeReference<Set<Payment>>() {
 		}.getType();
-		assertThat(StoredValues.json(type, new LinkedHashSet<>(List.of(new Cash(3), new Debit(3)))))
-			.isEqualTo(StoredValues.json(type, new LinkedHashSet<>(List.of(new Debit(3), new Cash(3)))));
+		assertThat(StoredValues.json(type, Set.of(new Cash(3), new Debit(3))))
+			.isEqualTo(StoredValues.json(type, Set.of(new Debit(3), new Cash(3))));
 	}
 
 	@Test

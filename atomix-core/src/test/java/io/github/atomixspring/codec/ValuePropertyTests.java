@@ -113,7 +113,9 @@ class ValuePropertyTests {
 			Object read = codec.decode(bytes);
 			assertThat(read).as("%s", shape.type()).isEqualTo(value);
 			assertThat(codec.encode(read)).as("%s of %s", value, shape.type()).isEqualTo(bytes);
-			assertThat(codec.encode(shape.copy().apply(value))).as("%s of %s", value, shape.type()).isEqualTo(bytes);
+			assertThat(((JsonCodec<Object>) codec).isSame(shape.copy().apply(value), read))
+				.as("%s of %s", value, shape.type())
+				.isTrue();
 		}
 		assertThat(taken).isGreaterThan(20 * refused);
 	}

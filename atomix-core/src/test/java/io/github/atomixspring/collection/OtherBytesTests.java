@@ -123,8 +123,10 @@ class OtherBytesTests {
 			.isInstanceOfSatisfying(UnreadableResultException.class,
 					(ex) -> assertThat(ex.contents()).extracting(String::new).containsExactly("nor is this", "3"));
 		assertThat(texts).isEmpty();
+		DistributedMultimap<String, Integer> ofNumbers = multimap(this.session, Codecs.strings(), Codecs.ints());
+		assertThat(ofNumbers.isEmpty()).isTrue();
 		multimap(this.newerSession, Codecs.strings(), Codecs.strings()).putAll("a", List.of("1", "no number"));
-		assertLeft(() -> multimap(this.session, Codecs.strings(), Codecs.ints()).remove("a"), "1", "no number");
+		assertLeft(() -> ofNumbers.remove("a"), "1", "no number");
 	}
 
 	private static void assertLeft(ThrowingCallable operation, String... contents) {

@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.KeyTypeMessages;
 import io.github.atomixspring.internal.protocol.SetMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
@@ -125,9 +126,10 @@ class SetProxyTests {
 		this.set.retainAll(List.of("b"));
 		this.set.containsAll(List.of("b", "c"));
 		assertThat(this.session.submitted()).extracting((command) -> (Object) command.getClass())
-			.containsExactly(Command.Create.class, SetMessages.Add.class, SetMessages.Remove.class,
-					SetMessages.Retain.class);
-		assertThat(this.session.queried()).singleElement().isInstanceOf(SetMessages.Contains.class);
+			.containsExactly(Command.Create.class, KeyTypeMessages.Note.class, SetMessages.Add.class,
+					SetMessages.Remove.class, SetMessages.Retain.class);
+		assertThat(this.session.queried()).hasExactlyElementsOfTypes(KeyTypeMessages.Get.class,
+				SetMessages.Contains.class);
 	}
 
 	@Test
@@ -224,8 +226,9 @@ class SetProxyTests {
 		sequential.size();
 		sequential.iterator();
 		sequential.contains("a", ReadConsistency.LINEARIZABLE);
+		// The first query checks the type of the elements.
 		assertThat(this.session.consistencies()).containsExactly(ReadConsistency.SEQUENTIAL, ReadConsistency.SEQUENTIAL,
-				ReadConsistency.SEQUENTIAL, ReadConsistency.LINEARIZABLE);
+				ReadConsistency.SEQUENTIAL, ReadConsistency.SEQUENTIAL, ReadConsistency.LINEARIZABLE);
 	}
 
 	@Test

@@ -77,16 +77,15 @@ class FormerKeysTests {
 	}
 
 	@Test
-	void valuesAreWrittenAsAllMembersReadThem() {
+	void valuesInTheirFormerBytesAreRecognized() {
 		DistributedMap<String, Place> places = Maps.create(this.session, "v",
 				MapOptions.of(Codecs.strings(), Place.CODEC), () -> {
 				});
 		DistributedMap<String, String> stored = Maps.create(this.otherSession, "v",
 				MapOptions.of(Codecs.strings(), Codecs.strings()), () -> {
 				});
-		places.put("x", A);
-		places.put("y", A);
-		assertThat(stored).containsOnly(Map.entry("x", "a!"), Map.entry("y", "a!"));
+		stored.put("x", "a!");
+		stored.put("y", "a!");
 		Place berlin = new Place("7", "Berlin");
 		places.put("z", berlin);
 		assertThat(places.remove("z")).as("what its former bytes lack").isEqualTo(berlin);

@@ -305,6 +305,7 @@ class MapProxyTests {
 
 	@Test
 	void operationsWaitForTheConfigurationInOrder() {
+		assertThat(this.map).isEmpty();
 		this.session.unlink();
 		CompletableFuture<Integer> first = this.map.async().put("a", 1);
 		CompletableFuture<Integer> second = this.map.async().put("a", 2);
@@ -359,6 +360,7 @@ class MapProxyTests {
 			blobs.put("key" + i, new byte[300_000 + i]);
 			wanted.addAll(List.of("none" + i, "key" + i, "key" + i));
 		}
+		this.session.queried().clear();
 		Map<String, byte[]> found = blobs.getAll(wanted);
 		assertThat(found).hasSize(30);
 		found.forEach((key, value) -> assertThat(key).isEqualTo("key" + (value.length - 300_000)));
@@ -553,8 +555,9 @@ class MapProxyTests {
 		this.map.put("a", 1);
 		assertThat(sequential.get("a")).isEqualTo(1);
 		assertThat(sequential.get("a", ReadConsistency.LINEARIZABLE)).isEqualTo(1);
+		// The first query checks the type of the keys.
 		assertThat(this.otherSession.consistencies()).containsExactly(ReadConsistency.SEQUENTIAL,
-				ReadConsistency.LINEARIZABLE);
+				ReadConsistency.SEQUENTIAL, ReadConsistency.LINEARIZABLE);
 	}
 
 	@Test

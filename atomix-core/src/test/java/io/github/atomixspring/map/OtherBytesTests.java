@@ -140,6 +140,7 @@ class OtherBytesTests {
 	@Test
 	void comparisonThatHoldsIsOneRoundTrip() {
 		this.values.put("a", TEA);
+		this.session.queried().clear();
 		int before = this.session.submitted(MapMessages.Update.class).size();
 		assertThat(this.values.replace("a", TEA, new Article("x"))).isTrue();
 		assertThat(this.values.replace("a", TEA, new Article("y"))).isFalse();

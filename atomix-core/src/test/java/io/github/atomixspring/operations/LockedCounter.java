@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.operations;
 
+import java.util.List;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
@@ -30,6 +31,8 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
 final class LockedCounter {
 
 	private static final String NAME = "visits";
+
+	private static final Page PAGE = new Page("shop", 7, null);
 
 	private final Atomix node;
 
@@ -57,13 +60,13 @@ final class LockedCounter {
 	}
 
 	long read() {
-		Long count = counts().get(NAME);
-		return (count != null) ? count : 0;
+		Visits visits = counts().get(PAGE);
+		return (visits != null) ? visits.count() : 0;
 	}
 
 	private void write(long count) {
 		try {
-			counts().put(NAME, count);
+			counts().put(PAGE, new Visits(count, List.of("last", NAME)));
 			this.out.accept("visited " + count);
 		}
 		catch (UnknownOutcomeException ex) {
@@ -72,8 +75,17 @@ final class LockedCounter {
 		}
 	}
 
-	private DistributedMap<String, Long> counts() {
-		return this.node.map("counts", String.class, Long.class);
+	private DistributedMap<Page, Visits> counts() {
+		return this.node.map("counts", Page.class, Visits.class);
+	}
+
+	/**
+	 * The key is a record, so an increment is lost if two releases write it differently.
+	 */
+	record Page(String site, long number, String anchor) {
+	}
+
+	record Visits(long count, List<String> tags) {
 	}
 
 }

@@ -17,6 +17,7 @@
 package io.github.atomixspring.docs;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
@@ -27,6 +28,7 @@ import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.codec.JsonCodecs;
+import io.github.atomixspring.codec.NotStored;
 import io.github.atomixspring.codec.Stored;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
@@ -46,6 +48,11 @@ import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 
 import org.springframework.context.annotation.Bean;
+import org.springframework.security.core.GrantedAuthority;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.authority.SimpleGrantedAuthority;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.core.userdetails.UserDetails;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -104,7 +111,7 @@ class SerializationSnippetsTests {
 	}
 
 	@Test
-	void ignoredAssociationIsNotLoadedForAMapOrACache() {
+	void associationThatIsNotStoredIsNotLoadedForAMapOrACache() {
 		Codec<Shop> shops = Codecs.forType(Shop.class);
 		database.runInTransaction((entities) -> {
 			Shop shop = entities.find(Shop.class, 1L);
@@ -112,6 +119,21 @@ class SerializationSnippetsTests {
 			assertThat(Codecs.forCaches(shops).encode(shop)).isEqualTo(shops.encode(shop));
 			assertThat(Hibernate.isInitialized(shop.items)).isFalse();
 		});
+	}
+
+	@Test
+	void usersAndAuthoritiesOfSpringSecurityComeBack() {
+		record Login(UserDetails user, List<GrantedAuthority> granted, SimpleGrantedAuthority role) {
+		}
+		Login login = new Login(User.withUsername("ann").password("hash").roles("A", "B").accountLocked(true).build(),
+				AuthorityUtils.createAuthorityList("read"), new SimpleGrantedAuthority("ROLE_A"));
+		Codec<Login> codec = Codecs.forType(Login.class);
+		for (Codec<Login> writer : List.of(codec, Codecs.forMessages(Login.class))) {
+			Login read = codec.decode(writer.encode(login));
+			assertThat(read).isEqualTo(login);
+			assertThat(read.user()).hasToString(login.user().toString());
+			assertThat(read.user().getPassword()).isEqualTo("hash");
+		}
 	}
 
 	@Test
@@ -176,9 +198,13 @@ class SerializationSnippetsTests {
 
 		private String name;
 
+		// tag::notStored[]
+		@NotStored
 		@JsonIgnore
 		@OneToMany(mappedBy = "shop")
 		private Set<Item> items = new HashSet<>();
+
+		// end::notStored[]
 
 		public String getName() {
 			return this.name;

@@ -19,12 +19,13 @@ package io.github.atomixspring.docs
 import com.fasterxml.jackson.annotation.JsonInclude
 import com.fasterxml.jackson.annotation.JsonProperty
 import io.github.atomixspring.codec.Codecs
+import io.github.atomixspring.codec.NotStored
 import io.github.atomixspring.codec.Stored
-import io.github.atomixspring.internal.keyform.KeptProperties
 import java.util.SortedSet
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.seconds
 import org.assertj.core.api.Assertions.assertThat
+import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 
@@ -81,24 +82,20 @@ class KotlinValuesTests {
 	}
 
 	@Test
-	fun writeOnlyPropertyIsLeftOutUnlessItIsStored() {
+	fun writeOnlyPropertyIsRefusedUnlessItIsStored() {
 		val codec = Codecs.forType(Login::class.java)
-		val bytes = codec.encode(Login("ann", "digest", "secret", "secret"))
-		assertThat(String(bytes)).doesNotContain("secret")
-		assertThat(codec.decode(bytes)).isEqualTo(Login("ann", "digest", null))
+		assertComesBack(Login("ann", "digest", null))
+		assertThatThrownBy { codec.encode(Login("ann", "digest", "secret")) }.hasMessageContaining("'password'")
+		assertThatThrownBy { codec.encode(Login("ann", "digest", null, "secret")) }.hasMessageContaining("'pin'")
 	}
 
 	@Test
-	fun writeOnlyPropertyThatWasReadIsWrittenBackFromACopy() {
-		val codec = Codecs.forType(Login::class.java)
-		val kept = KeptProperties()
-		fun update(json: String): Login {
-			val login = read<Login>(json)
-			kept.noteRead("logins", codec, json.toByteArray(), login)
-			return codec.decode(kept.writerFor("logins", codec).encode(login.copy(pin = "new")))
-		}
-		assertThat(update("""{"name":"a","hash":"h","password":"p"}""")).isEqualTo(Login("a", "h", "p"))
-		assertThat(update("""{"name":"a","hash":"h","pin":"old"}""")).isEqualTo(Login("a", "h", null, "new"))
+	fun lazyPropertyIsComputedAgainAndOneThatIsNotStoredGetsItsDefault() {
+		val codec = Codecs.forType(Letter::class.java)
+		val letter = Letter("hi", "secret")
+		assertThat(letter.upper).isEqualTo("HI")
+		assertThat(String(codec.encode(letter))).doesNotContain("secret")
+		assertThat(codec.decode(codec.encode(letter))).isEqualTo(Letter("hi"))
 	}
 
 	@Test
@@ -141,6 +138,10 @@ class KotlinValuesTests {
 		@param:JsonProperty(access = JsonProperty.Access.WRITE_ONLY) val password: String?,
 		@get:JsonProperty(access = JsonProperty.Access.WRITE_ONLY) val pin: String = "",
 	)
+
+	data class Letter(val text: String, @NotStored val draft: String = "") {
+		val upper by lazy { text.uppercase() }
+	}
 
 	data class Ranks(val values: SortedSet<Int>)
 

@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.protocol.CounterMapMessages;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.IdMessages;
+import io.github.atomixspring.internal.protocol.KeyTypeMessages;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.OutboxMessages;
@@ -65,7 +66,8 @@ record HeapDemand(Purpose purpose, long bytes) {
 	 * The commands that change a primitive without adding to it.
 	 */
 	private static final Set<Class<?>> NEUTRAL = Set.of(Command.Limit.class, SemaphoreMessages.Resize.class,
-			ElectionMessages.Anoint.class, ElectionMessages.Promote.class, ReceiptMessages.Check.class);
+			ElectionMessages.Anoint.class, ElectionMessages.Promote.class, ReceiptMessages.Check.class,
+			KeyTypeMessages.Note.class);
 
 	/**
 	 * The writes to the primitives that store only one number.

@@ -20,8 +20,6 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
@@ -90,43 +88,6 @@ public record KeyForm(byte[] bytes, @Nullable List<Integer> unset) {
 	 */
 	public @Nullable KeyForm shortenTo(byte[] shorter) {
 		return findShorter((prefix) -> shorter);
-	}
-
-	/**
-	 * Counts the fields as unset that other bytes lack, and a digest after the JSON.
-	 * @return the form that finds both, or null if the others differ in more than that
-	 */
-	public @Nullable KeyForm alsoMatching(byte[] shorter) {
-		Set<Integer> offsets = new TreeSet<>(offsets());
-		byte[] rest = this.bytes;
-		// Fields are removed from left to right, so what follows them moves by this much.
-		for (int moved = 0; !Arrays.equals(rest, shorter); moved = this.bytes.length - rest.length) {
-			int start = findExtraField(rest, shorter);
-			if (start < 0) {
-				return null;
-			}
-			offsets.add(start + moved);
-			rest = new KeyForm(rest, List.of(start)).shortest();
-		}
-		KeyForm form = new KeyForm(this.bytes, List.copyOf(offsets));
-		return (offsets.size() <= MAX_UNSET && form.shortenTo(shorter) != null) ? form : null;
-	}
-
-	/**
-	 * Returns the offset of the field in whose name two texts begin to differ, or -1.
-	 */
-	private static int findExtraField(byte[] json, byte[] shorter) {
-		int start = Arrays.mismatch(json, shorter);
-		if (start == json.length || start == shorter.length) {
-			return (start < json.length) ? start : -1;
-		}
-		if (json[start] == ',') {
-			return start + 1;
-		}
-		while (start > 0 && !(json[start] == '"' && (json[start - 1] == '{' || json[start - 1] == ','))) {
-			start--;
-		}
-		return (start > 0) ? start : -1;
 	}
 
 	/**

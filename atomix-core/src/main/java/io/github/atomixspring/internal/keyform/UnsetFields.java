@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -43,7 +44,9 @@ import tools.jackson.databind.ObjectWriter;
  */
 public final class UnsetFields {
 
-	private static final Set<String> ZEROS = Set.of("null", "0", "0.0", "false");
+	static final Set<String> ZEROS = Set.of("null", "0", "0.0", "false");
+
+	private static final int PATIENCE_MILLIS = 3000;
 
 	private final Supplier<ObjectWriter> writer;
 
@@ -102,7 +105,10 @@ public final class UnsetFields {
 	}
 
 	private Set<String> tryWithout(Written written, Field field) {
-		Written read = readWithout(written.bytes(), List.of(field.start()));
+		Supplier<@Nullable Written> reading = () -> readWithout(written.bytes(), List.of(field.start()));
+		Written here = reading.get();
+		Written read = (here == null || here.of(field.property()).map(here::value).allMatch(ZEROS::contains)) ? here
+				: withoutContext(reading, here);
 		if (read == null) {
 			// The constructor may do without it in other keys.
 			return ZEROS;
@@ -115,6 +121,34 @@ public final class UnsetFields {
 			.filter((other) -> other.start() < field.start() || other.start() > end)
 			.forEach((other) -> values.remove(written.value(other)));
 		return Set.copyOf(values);
+	}
+
+	/**
+	 * Reads on a new thread. An initializer that takes the tenant of the current thread
+	 * gives no default, or that tenant would get the entries of all others.
+	 * @param otherwise the answer if that thread blocks, as it does while the caller
+	 * initializes a class that it needs
+	 */
+	private static @Nullable Written withoutContext(Supplier<@Nullable Written> reading, Written otherwise) {
+		AtomicReference<@Nullable Written> read = new AtomicReference<>(otherwise);
+		Thread thread = new Thread(null, () -> read.set(reading.get()), "atomix-key-defaults", 0, false);
+		thread.setDaemon(true);
+		thread.start();
+		// Like the operation for which it is made, this wait outlasts an interrupt.
+		boolean interrupted = false;
+		while (true) {
+			try {
+				thread.join(PATIENCE_MILLIS);
+				break;
+			}
+			catch (InterruptedException ex) {
+				interrupted = true;
+			}
+		}
+		if (interrupted) {
+			Thread.currentThread().interrupt();
+		}
+		return read.get();
 	}
 
 	private boolean readsTheSame(byte[] bytes, List<Integer> without) {

@@ -16,19 +16,22 @@
 
 package io.github.atomixspring.internal.keyform;
 
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /**
- * The bytes of a key, and those that earlier releases write for it instead.
+ * The bytes of a key.
  *
- * @param bytes what this release writes
- * @param revealed what 62243e28 writes, if it has a property in clear that the class
- * hides. These bytes must only be sent in a command if they are stored already. If the
- * codec stores hidden properties itself, this is the form with a digest instead
- * @param shortened what 3027a7a writes, if it lacks a part of the key. These bytes are
- * also those of the key that has no such part
- * @param shortenable whether keys of this kind can have shortened bytes
+ * @param lossy what earlier releases may have stored for it instead
  */
-public record WrittenKey(byte[] bytes, byte @Nullable [] revealed, byte @Nullable [] shortened, boolean shortenable) {
+public record WrittenKey(byte[] bytes, List<Lossy> lossy) {
+
+	/**
+	 * Bytes that lack a part of a key, so that nobody can tell for which key an entry
+	 * under them was written.
+	 *
+	 * @param shortened whether only the releases up to 3027a7a have written them
+	 */
+	public record Lossy(byte[] bytes, boolean shortened) {
+	}
 
 }

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A query. Its answer is a {@link Result}.
  */
-public sealed interface Query extends Operation permits Query.Inspect, Query.ListPrimitives, Query.ListSessions, Query.Room,
+public sealed interface Query extends Operation
+		permits Query.Inspect, Query.ListPrimitives, Query.ListSessions, Query.Room, KeyTypeMessages.Get,
 		LockMessages.Info, ElectionMessages.Info, MapMessages.Get, MapMessages.Size, MapMessages.ContainsValue,
 		MapMessages.Page, ValueMessages.Get, LongMessages.Get, SemaphoreMessages.Info, LongMessages.GetVersioned,
 		DeliveryMessages.Content, TaskMessages.Count, LatchMessages.Get, BarrierMessages.Info, SetMessages.Get,

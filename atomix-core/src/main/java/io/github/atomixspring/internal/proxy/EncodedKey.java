@@ -18,9 +18,9 @@ package io.github.atomixspring.internal.proxy;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.WrittenKey.Lossy;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migration;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +31,15 @@ import org.jspecify.annotations.Nullable;
  * @param present what is written from
  * {@link io.github.atomixspring.internal.protocol.FeatureLevel#KEY_MIGRATION} on
  * @param migration both forms, or null if they are the same
- * @param earlier what the {@link KeyLocator} looks for, or null if it is not needed
+ * @param lossy what {@link LostKeys} looks for
  */
-public record EncodedKey(KeyForm present, @Nullable Migration migration, @Nullable Earlier earlier) {
+public record EncodedKey(KeyForm present, @Nullable Migration migration, List<Lossy> lossy) {
 
 	/**
 	 * Returns a key that has always been written in one way.
 	 */
 	public static EncodedKey of(byte[] bytes) {
-		return new EncodedKey(KeyForm.exact(bytes), null, null);
+		return new EncodedKey(KeyForm.exact(bytes), null, List.of());
 	}
 
 	/**
@@ -63,7 +63,7 @@ public record EncodedKey(KeyForm present, @Nullable Migration migration, @Nullab
 	 */
 	EncodedKey readFrom(byte[] stored) {
 		KeyForm shorter = (this.present.unset() != null) ? this.present.shortenTo(stored) : null;
-		return (shorter != null) ? new EncodedKey(shorter, null, null) : of(stored);
+		return (shorter != null) ? new EncodedKey(shorter, null, List.of()) : of(stored);
 	}
 
 	/**
@@ -78,48 +78,44 @@ public record EncodedKey(KeyForm present, @Nullable Migration migration, @Nullab
 	 * Returns an object that is equal for keys that surely find the same entry.
 	 */
 	public Object identity() {
-		if (!hasOtherBytes()) {
-			return ByteBuffer.wrap(bytes());
-		}
-		return List.of(ByteBuffer.wrap(bytes()), ByteBuffer.wrap(former()),
-				(this.earlier != null) ? this.earlier.keys().stream().map(EncodedKey::identity).toList() : List.of());
+		return (this.migration != null) ? List.of(ByteBuffer.wrap(bytes()), ByteBuffer.wrap(former()))
+				: ByteBuffer.wrap(bytes());
+	}
+
+	/**
+	 * Returns whether the former bytes are the present ones of another key.
+	 */
+	boolean sharesFormerBytes() {
+		return this.migration != null && this.migration.shared();
+	}
+
+	EncodedKey withoutMigration() {
+		return new EncodedKey(this.present, null, this.lossy);
 	}
 
 	/**
 	 * Returns whether this key may be stored under other bytes than the present ones.
 	 */
 	public boolean hasOtherBytes() {
-		return this.migration != null || (this.earlier != null && !this.earlier.keys().isEmpty());
+		return this.migration != null || !this.lossy.isEmpty();
 	}
 
 	/**
 	 * Returns about how many bytes a command needs for this key.
 	 */
 	public int size() {
-		int own = size(this.present) + ((this.migration != null) ? size(this.migration.formerForm()) : 0);
-		return (this.earlier != null) ? this.earlier.keys().stream().mapToInt(EncodedKey::size).reduce(own, Math::max)
-				: own;
+		return size(this.present) + ((this.migration != null) ? size(this.migration.formerForm()) : 0);
+	}
+
+	/**
+	 * Returns about how many bytes a command needs for keys.
+	 */
+	public static int sizeOf(List<EncodedKey> keys) {
+		return keys.stream().mapToInt(EncodedKey::size).sum();
 	}
 
 	static int size(KeyForm form) {
 		return form.bytes().length + Integer.BYTES * form.offsets().size();
-	}
-
-	/**
-	 * The forms of a {@link io.github.atomixspring.internal.keyform.WrittenKey} in
-	 * earlier releases.
-	 *
-	 * @param revealed that of 62243e28, or null if it is the present one
-	 * @param shortened that of 3027a7a, or null if it is the present one
-	 * @param copied whether its hidden properties were read from the primitive, so that a
-	 * new entry keeps them
-	 */
-	public record Earlier(@Nullable EncodedKey revealed, @Nullable EncodedKey shortened, boolean copied) {
-
-		List<EncodedKey> keys() {
-			return Stream.concat(Stream.ofNullable(this.revealed), Stream.ofNullable(this.shortened)).toList();
-		}
-
 	}
 
 }

@@ -28,16 +28,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <L> the type of the listener
  * @param key the key, or null for all keys
- * @param located the form under which the key was stored when the listener was added
  */
-public record KeyedListener<L>(L listener, @Nullable EncodedKey key, @Nullable EncodedKey located) {
+public record KeyedListener<L>(L listener, @Nullable EncodedKey key) {
 
 	public KeyedListener {
 		Objects.requireNonNull(listener, "'listener' must not be null");
 	}
 
 	public KeyedListener(L listener) {
-		this(listener, null, null);
+		this(listener, null);
 	}
 
 	/**
@@ -45,15 +44,7 @@ public record KeyedListener<L>(L listener, @Nullable EncodedKey key, @Nullable E
 	 */
 	public boolean concerns(Event.EntryChanged changed) {
 		KeyForm stored = KeyForms.at(changed.forms(), 0, changed.key());
-		// An earlier release stored the hidden properties of a key instead of their
-		// digest, and the events of such an entry carry that revealed form.
-		EncodedKey.Earlier earlier = (this.key != null) ? this.key.earlier() : null;
-		return this.key == null || matches(this.key, stored) || matches(this.located, stored)
-				|| (earlier != null && matches(earlier.revealed(), stored));
-	}
-
-	private static boolean matches(@Nullable EncodedKey key, KeyForm stored) {
-		return key != null && key.forms().stream().anyMatch((form) -> form.matches(stored));
+		return this.key == null || this.key.forms().stream().anyMatch((form) -> form.matches(stored));
 	}
 
 }

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the operations of a primitive in the order of their calls while some of them wait
- * for the {@link KeyLocator}. Its queries are limited by the session, and time out.
+ * for the {@link KeyCheck} or {@link LostKeys}. Their queries are limited by the session,
+ * and time out.
  */
 final class OperationOrder {
 
@@ -64,7 +65,14 @@ final class OperationOrder {
 	}
 
 	boolean isFree() {
-		return this.idle || this.starter == Thread.currentThread();
+		return this.idle || isStarting();
+	}
+
+	/**
+	 * Returns whether this thread is starting an operation that has waited.
+	 */
+	boolean isStarting() {
+		return this.starter == Thread.currentThread();
 	}
 
 	private void startReady() {

@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
-import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.task.CallerContext;
@@ -37,7 +36,7 @@ import io.github.atomixspring.session.SessionState;
  * What stands for the sessions of a node with several partitions: its state is the worst
  * of theirs, and its id that of the session with the first partition.
  */
-final class CombinedSession implements Session, SchedulerProvider, KeptProperties.Provider, CallerContext.Provider {
+final class CombinedSession implements Session, SchedulerProvider, CallerContext.Provider {
 
 	private final List<SessionClient> sessions;
 
@@ -104,11 +103,6 @@ final class CombinedSession implements Session, SchedulerProvider, KeptPropertie
 	@Override
 	public CallerContext callerContext() {
 		return first().callerContext();
-	}
-
-	@Override
-	public KeptProperties keptProperties() {
-		return KeptProperties.of(this.sessions.get(0));
 	}
 
 	@Override

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.CacheMessages;
@@ -34,6 +35,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
+import io.github.atomixspring.internal.protocol.KeyTypeMessages;
 import io.github.atomixspring.internal.protocol.Limits;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MapMessages;
@@ -294,6 +296,10 @@ final class PrimitiveTable {
 		if (command instanceof Command.Limit limit) {
 			return limit(service, limit.limits(), session.id());
 		}
+		if (command instanceof KeyTypeMessages.Note note) {
+			service.noteKeyTypes(note.note());
+			return new Result.Flag(!service.isDisposable());
+		}
 		if (command instanceof Command.Listen) {
 			service.addListener(session.id());
 			return new Result.Done();
@@ -401,6 +407,9 @@ final class PrimitiveTable {
 	 */
 	Result read(PrimitiveId target, Query query) {
 		Service service = find(target);
+		if (query instanceof KeyTypeMessages.Get) {
+			return new KeyTypeMessages.Noted(service.keyTypes(), service.isEmpty());
+		}
 		return service.isMissing() ? service.missing() : service.read(query, this.context);
 	}
 
@@ -536,6 +545,7 @@ final class PrimitiveTable {
 			parts.add(List.of(new SnapshotPart.Primitive(service.id(), service.isExplicit(), service.settings(),
 					service.listeners()))
 				.iterator());
+			parts.add(Stream.ofNullable(service.keyTypes()).map(SnapshotPart.NotedKeys::new).toList().iterator());
 			parts.add(service.chosenLimits().capture());
 			parts.add(service.capture());
 		}

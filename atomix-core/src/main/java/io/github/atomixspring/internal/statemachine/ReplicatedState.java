@@ -789,6 +789,9 @@ public final class ReplicatedState {
 			else if (service == null) {
 				throw new IllegalStateException("The part " + part + " belongs to no primitive");
 			}
+			else if (part instanceof SnapshotPart.NotedKeys noted) {
+				service.noteKeyTypes(noted.note());
+			}
 			else if (part instanceof ChosenLimits.Part choice) {
 				service.chosenLimits().choose(choice.session(), choice.limits());
 			}

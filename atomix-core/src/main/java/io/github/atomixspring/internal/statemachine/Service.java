@@ -27,6 +27,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages;
+import io.github.atomixspring.internal.protocol.KeyTypeMessages.KeyTypes;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
@@ -55,6 +56,8 @@ abstract class Service {
 	private List<Setting> settings = List.of();
 
 	private boolean explicit;
+
+	private @Nullable KeyTypes keyTypes;
 
 	Service(PrimitiveId id) {
 		this.id = id;
@@ -287,6 +290,14 @@ abstract class Service {
 	final void configure(List<Setting> newSettings) {
 		this.settings = newSettings;
 		this.explicit = true;
+	}
+
+	final @Nullable KeyTypes keyTypes() {
+		return this.keyTypes;
+	}
+
+	final void noteKeyTypes(KeyTypes note) {
+		this.keyTypes = note;
 	}
 
 	final ChosenLimits chosenLimits() {

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.statemachine;
 
 import java.util.List;
 
+import io.github.atomixspring.internal.protocol.KeyTypeMessages;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
@@ -28,17 +29,17 @@ import io.github.atomixspring.internal.protocol.Setting;
  * A part of a snapshot. The order of the parts is {@link State}, {@link Level},
  * {@link KeyMigration}, what was {@linkplain Restored restored}, sessions by id, what is
  * {@linkplain Restoring being restored}, the records of tasks, the durability marks, and
- * for each primitive by id a {@link Primitive} followed by its chosen limits and the
- * parts of its service.
+ * for each primitive by id a {@link Primitive} followed by the note of its keys, its
+ * chosen limits and the parts of its service.
  */
-public sealed interface SnapshotPart
-		permits SnapshotPart.State, SnapshotPart.Session, SnapshotPart.Primitive, SnapshotPart.Level,
-		SnapshotPart.KeyMigration, SnapshotPart.Restored, SnapshotPart.Restoring, ChosenLimits.Part, LockService.Part,
-		LockService.GrantTime, ElectionService.Part, Cells.Part, LongService.Part, SemaphoreService.Part,
-		IdService.Part, TopicService.Part, TaskSnapshot.Part, TaskSnapshot.Tasks, BusService.Part, BusService.Messages,
-		LatchService.Part, BarrierService.Part, QueueService.Part, GroupMembers.Part, GroupMail.QueuePart,
-		GroupMail.MessagePart, GroupRequests.Part, MultimapService.Part, DurabilityMarks.CachePart,
-		DurabilityMarks.BestEffortPart, CacheTable.Part, CacheChanges.Part, Wills.Part, FinishedTasks.Part {
+public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Session, SnapshotPart.Primitive,
+		SnapshotPart.Level, SnapshotPart.KeyMigration, SnapshotPart.Restored, SnapshotPart.Restoring, ChosenLimits.Part,
+		LockService.Part, LockService.GrantTime, ElectionService.Part, Cells.Part, LongService.Part,
+		SemaphoreService.Part, IdService.Part, TopicService.Part, TaskSnapshot.Part, TaskSnapshot.Tasks,
+		BusService.Part, BusService.Messages, LatchService.Part, BarrierService.Part, QueueService.Part,
+		GroupMembers.Part, GroupMail.QueuePart, GroupMail.MessagePart, GroupRequests.Part, MultimapService.Part,
+		DurabilityMarks.CachePart, DurabilityMarks.BestEffortPart, CacheTable.Part, CacheChanges.Part, Wills.Part,
+		FinishedTasks.Part, SnapshotPart.NotedKeys {
 
 	/**
 	 * The state as a whole.
@@ -126,6 +127,13 @@ public sealed interface SnapshotPart
 	record Primitive(PrimitiveId id, boolean explicit, List<Setting> settings,
 			List<Long> listeners) implements SnapshotPart {
 
+	}
+
+	/**
+	 * The note of the primitive before this part.
+	 */
+	@Kind(300)
+	record NotedKeys(KeyTypeMessages.KeyTypes note) implements SnapshotPart {
 	}
 
 }

@@ -133,7 +133,7 @@ class GrownKeysTests {
 	@Test
 	void initializerDecidesWhatIsUnsetAlsoInFormerBytes() {
 		DistributedMap<Bean, Integer> beans = map(this.cluster, Codecs.json(Bean.class));
-		map(this.cluster, Codecs.strings()).put("{\"short\":true,\"text\":\"a\"}", 1);
+		map(this.cluster, Codecs.bytes()).put(Codecs.strings().encode("{\"short\":true,\"text\":\"a\"}"), 1);
 		Bean unset = new Bean();
 		unset.text = "a";
 		Bean zero = new Bean();

@@ -34,7 +34,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-import io.github.atomixspring.internal.keyform.KeptProperties;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
@@ -61,9 +60,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A session on a {@link FakeCluster} whose link, answers and states a test decides.
  */
-public final class FakeSession implements PrimitiveSession, KeptProperties.Provider, CallerContext.Provider {
-
-	private final KeptProperties keptProperties = new KeptProperties();
+public final class FakeSession implements PrimitiveSession, CallerContext.Provider {
 
 	private final CallerContext callerContext = new CallerContext();
 
@@ -541,11 +538,6 @@ public final class FakeSession implements PrimitiveSession, KeptProperties.Provi
 	@Override
 	public CallerContext callerContext() {
 		return this.callerContext;
-	}
-
-	@Override
-	public KeptProperties keptProperties() {
-		return this.keptProperties;
 	}
 
 	@Override

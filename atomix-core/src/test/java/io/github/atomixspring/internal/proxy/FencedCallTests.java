@@ -223,6 +223,7 @@ class FencedCallTests {
 
 	@Test
 	void writeThatWaitsForItsTurnIsCheckedWhenItLeaves() throws Exception {
+		assertThat(this.data.map.get("a")).isNotEqualTo("x");
 		this.threads.submit(this.lock::lock).get();
 		this.session.unlink();
 		Future<?> write = this.threads.submit(() -> this.data.map.put("a", "x"));

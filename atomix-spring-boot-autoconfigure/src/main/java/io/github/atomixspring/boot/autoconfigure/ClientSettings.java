@@ -96,7 +96,6 @@ public final class ClientSettings {
 			.nodeId(settings.id())
 			.preferredMembers(properties.getClient().getPreferredMembers())
 			.allowUntestedRatis(properties.getRaft().isAllowUntestedRatis())
-			.storeWriteOnly(properties.getSerialization().isStoreWriteOnly())
 			.partitions(properties.getPartitions())
 			.sessionTimeout(properties.getSession().getTimeout())
 			.operationTimeout(properties.getSession().getOperationTimeout());

@@ -26,7 +26,6 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.codec.JsonCodecs;
 import io.github.atomixspring.codec.OrderedCodec;
 import io.github.atomixspring.codec.OrderedCodecs;
-import io.github.atomixspring.internal.keyform.KeyFormCodec;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +35,7 @@ import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 
 /**
@@ -88,8 +85,7 @@ public final class BeanCodecs {
 	public <T> Codec<T> forElements(ElementTypes types, int index) {
 		Codec<T> codec = forType(types.get(index));
 		try {
-			Codecs.checkType(
-					(storesWriteOnly() && codec instanceof KeyFormCodec<?> json) ? (Codec<?>) json.revealing() : codec);
+			Codecs.checkType(codec);
 		}
 		catch (CodecException ex) {
 			// The rest of the application works, and may never write such a value.
@@ -103,19 +99,7 @@ public final class BeanCodecs {
 	 * @return the bean of this type, or the defaults if there is none
 	 */
 	public JsonCodecs jsonCodecs() {
-		JsonCodecs codecs = this.beanFactory.getBeanProvider(JsonCodecs.class).getIfAvailable(JsonCodecs::defaults);
-		return storesWriteOnly() ? codecs.storingWriteOnly() : codecs;
-	}
-
-	/**
-	 * Returns the value of {@code atomix.serialization.store-write-only}, which
-	 * {@link #jsonCodecs()} follows.
-	 */
-	public boolean storesWriteOnly() {
-		// Declared primitives get their codecs before the properties are bound.
-		return this.beanFactory
-			.getSingleton(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME) instanceof Environment environment
-				&& environment.getProperty("atomix.serialization.store-write-only", Boolean.class, false);
+		return this.beanFactory.getBeanProvider(JsonCodecs.class).getIfAvailable(JsonCodecs::defaults);
 	}
 
 	/**

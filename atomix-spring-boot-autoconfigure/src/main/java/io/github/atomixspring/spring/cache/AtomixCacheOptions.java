@@ -186,10 +186,9 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 				this.readConsistency, this.nearCacheEntries, timeout);
 	}
 
-	SharedOptions forStore(String cache, boolean keepOnClassChange, boolean incompleteEntities) {
+	SharedOptions forStore(String cache, boolean keepOnClassChange) {
 		return new SharedOptions(mapOptions(), this.keyCodec, this.valueCodec, this.timeToLive, this.allowNullValues,
-				keepOnClassChange, incompleteEntities, this.loadTimeout,
-				() -> CacheLoads.timedOut(cache, this.loadTimeout));
+				keepOnClassChange, this.loadTimeout, () -> CacheLoads.timedOut(cache, this.loadTimeout));
 	}
 
 	/**

@@ -17,15 +17,12 @@
 package io.github.atomixspring.spring.cache;
 
 import java.lang.reflect.Type;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.JsonCodecs;
 import io.github.atomixspring.internal.spring.Libraries;
 import io.github.atomixspring.internal.spring.cache.encoding.SpringDataTypes;
-import io.github.atomixspring.internal.spring.cache.encoding.SpringSecurityTypes;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JacksonModule;
@@ -91,14 +88,7 @@ public final class CacheCodecs {
 	}
 
 	private static JacksonModule[] modules() {
-		List<JacksonModule> modules = new ArrayList<>();
-		if (Libraries.SPRING_DATA) {
-			modules.add(SpringDataTypes.module());
-		}
-		if (Libraries.SPRING_SECURITY) {
-			modules.addAll(SpringSecurityTypes.modules());
-		}
-		return modules.toArray(JacksonModule[]::new);
+		return Libraries.SPRING_DATA ? new JacksonModule[] { SpringDataTypes.module() } : new JacksonModule[0];
 	}
 
 	/**

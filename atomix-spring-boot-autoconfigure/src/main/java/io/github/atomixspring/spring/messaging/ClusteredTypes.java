@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
+import io.github.atomixspring.internal.keyform.KeyFormCodec;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import io.github.atomixspring.spring.annotation.Clustered;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
@@ -176,7 +177,7 @@ final class ClusteredTypes {
 	private record TextCodec(Codec<Object> codec, Charset charset) {
 
 		String write(Object event) {
-			return new String(this.codec.encode(event), this.charset);
+			return new String(KeyFormCodec.bounded(this.codec).encode(event), this.charset);
 		}
 
 		Object read(String event) {

@@ -19,40 +19,31 @@ package io.github.atomixspring.boot.autoconfigure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonProperty.Access;
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
-import io.github.atomixspring.map.DistributedMap;
-import io.github.atomixspring.spring.annotation.Primitive;
-import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.JobHandler;
 import io.github.atomixspring.spring.schedule.JobRun;
 import io.github.atomixspring.spring.schedule.JobSchedule;
 import io.github.atomixspring.testing.FreePorts;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.cache.annotation.Cacheable;
-import org.springframework.cache.annotation.EnableCaching;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests what an application stores of properties with {@code WRITE_ONLY}, by default and
- * with {@code atomix.serialization.store-write-only}.
+ * Tests that nothing which carries a value drops a property with {@code WRITE_ONLY}.
  */
-@ExtendWith(OutputCaptureExtension.class)
 @Tag("full-length")
 class WriteOnlyPropertiesTests {
 
@@ -62,91 +53,35 @@ class WriteOnlyPropertiesTests {
 	Path directory;
 
 	@Test
-	void whatThePropertyHasStoredIsNamedAndKeptWithoutIt(CapturedOutput output) {
-		ApplicationContextRunner runner = new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixCacheAutoConfiguration.class,
-					AtomixJobsAutoConfiguration.class))
+	void eachCarrierRefusesIt() {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class))
 			.withPropertyValues("atomix.storage.directory=" + this.directory,
-					"atomix.node.address=127.0.0.1:" + FreePorts.find(), "atomix.cache.enabled=true")
-			.withUserConfiguration(Users.class)
-			.withBean("shop", Shop.class);
-		runner.withPropertyValues("atomix.serialization.store-write-only=true").run((context) -> {
-			Atomix atomix = context.getBean(Atomix.class);
-			assertThat(atomix.map("accounts", String.class, Account.class))
-				.isSameAs(context.getBean(Shop.class).accounts);
-			atomix.taskQueue("mails", Mail.class).submit(new Mail("token"));
-			context.getBean(ClusterJobs.class).schedule("report", LATER, "shop", new Report("pin"));
-			atomix.messageBus("bus").register("echo", Mail.class, (Mail mail) -> mail);
-			assertThat(atomix.messageBus("bus").send("echo", new Mail("token"), Mail.class))
-				.isEqualTo(new Mail("token"));
-			assertThat(output).doesNotContain("WRITE_ONLY");
-		});
-		runner.withBean(Mailer.class).run((context) -> {
-			assertThat(output).contains("Card.number", "Mail.token", "Report.pin", "User.hash");
-			ClusterJobs jobs = context.getBean(ClusterJobs.class);
-			jobs.schedule("report", LATER.reruns(2), "shop", jobs.argument("report", Report.class).orElseThrow());
-			assertThat(jobs.argument("report", Report.class)).contains(new Report("pin"));
-			assertThat(context.getBean(Mailer.class).dead).succeedsWithin(Duration.ofMinutes(1))
-				.isEqualTo(new Mail("token"));
-		});
-	}
-
-	record Account(List<Payment> payments) {
-	}
-
-	sealed interface Payment {
-
-	}
-
-	record Card(@JsonProperty(access = Access.WRITE_ONLY) String number) implements Payment {
+					"atomix.node.address=127.0.0.1:" + FreePorts.find())
+			.withBean("shop", Shop.class)
+			.run((context) -> {
+				Atomix atomix = context.getBean(Atomix.class);
+				Mail mail = new Mail("secret");
+				assertThat(List.<ThrowingCallable>of(() -> atomix.map("map", String.class, Mail.class).put("a", mail),
+						() -> atomix.value("value", Mail.class).set(mail),
+						() -> atomix.queue("queue", Mail.class).add(mail),
+						() -> atomix.taskQueue("tasks", Mail.class).submit(mail),
+						() -> atomix.topic("topic", Mail.class).publish(mail),
+						() -> atomix.messageBus("bus").send("echo", mail, Mail.class),
+						() -> context.getBean(ClusterJobs.class).schedule("report", LATER, "shop", mail),
+						() -> context.getBean(ClusterJobs.class).schedule("report", LATER, "elsewhere", mail)))
+					.allSatisfy((write) -> assertThatExceptionOfType(CodecException.class).isThrownBy(write)
+						.withMessageContainingAll("'token'", "@Stored", "@NotStored"));
+			});
 	}
 
 	record Mail(@JsonProperty(access = Access.WRITE_ONLY) String token) {
 	}
 
-	record Report(@JsonProperty(access = Access.WRITE_ONLY) String pin) {
-	}
-
-	record User(@JsonProperty(access = Access.WRITE_ONLY) String hash) {
-	}
-
-	static class Shop implements JobHandler<Report> {
-
-		final DistributedMap<String, Account> accounts;
-
-		Shop(@Primitive("accounts") DistributedMap<String, Account> accounts) {
-			this.accounts = accounts;
-		}
+	static class Shop implements JobHandler<Mail> {
 
 		@Override
-		public void run(Report report, JobRun run) {
-		}
-
-	}
-
-	@EnableCaching
-	static class Users {
-
-		@Cacheable("users")
-		User find(String name) {
-			return new User(name);
-		}
-
-	}
-
-	static class Mailer {
-
-		final CompletableFuture<Mail> dead = new CompletableFuture<>();
-
-		@SuppressWarnings("deprecation")
-		@TaskListener(value = "mails", maxDeliveries = "1", deadLetters = "dead")
-		void send(Mail mail) {
-			throw new IllegalStateException("The mail server is down");
-		}
-
-		@TaskListener("dead")
-		void collect(Mail mail) {
-			this.dead.complete(mail);
+		public void run(Mail mail, JobRun run) {
 		}
 
 	}

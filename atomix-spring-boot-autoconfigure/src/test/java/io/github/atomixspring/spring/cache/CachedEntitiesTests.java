@@ -145,7 +145,7 @@ class CachedEntitiesTests {
 	}
 
 	@Test
-	void valueWithoutANewPropertyIsLoadedAgainAndThenServesBothVersions() {
+	void valueWithoutANewPropertyIsLoadedAgain() {
 		record Before(int price) {
 		}
 		record After(int price, int tax) {
@@ -154,7 +154,7 @@ class CachedEntitiesTests {
 				CachingInstance next = start(Kind.SHARED, "caches.prices.value-type=" + After.class.getName())) {
 			old.cache().put("tea", new Before(1));
 			assertThat(next.cache().get("tea", () -> new After(2, 19))).isEqualTo(new After(2, 19));
-			assertThat(old.cache().get("tea", Before.class)).isEqualTo(new Before(2));
+			assertThat(old.cache().get("tea")).isNull();
 			old.cache().evict("tea");
 			assertThat(next.cache().get("tea")).isNull();
 		}
@@ -166,7 +166,8 @@ class CachedEntitiesTests {
 		}
 		record NextCart(int items, String coupon) {
 		}
-		try (CachingInstance old = start(Kind.SHARED, "caches.prices.value-type=" + Cart.class.getName());
+		try (CachingInstance old = start(Kind.SHARED, "caches.prices.value-type=" + Cart.class.getName(),
+				"caches.prices.keep-on-class-change=true");
 				CachingInstance next = start(Kind.SHARED, "caches.prices.value-type=" + NextCart.class.getName(),
 						"caches.prices.keep-on-class-change=true")) {
 			old.cache().put("ann", new Cart(3));
@@ -180,25 +181,23 @@ class CachedEntitiesTests {
 	@ValueSource(booleans = { false, true })
 	void keepOnClassChangeAlsoDecidesForACacheWithSeveralReturnTypes(boolean keep) {
 		Codec<Object> codec = new ReturnTypesCodec(List.of(Article.class, Shelf.class), CacheCodecs.DEFAULTS::forType);
-		byte[] stored = new CacheValues(cluster.node(), "articles", codec, true, false)
+		byte[] stored = new CacheValues(cluster.node(), "articles", codec, true, true)
 			.encodeIfStorable(new Shelf(Map.of()));
-		byte[] older = new String(stored, StandardCharsets.ISO_8859_1).replace("rows", "lines")
+		byte[] older = new String(stored, StandardCharsets.ISO_8859_1).replace("\"rows\":{}", "")
 			.getBytes(StandardCharsets.ISO_8859_1);
-		assertThat(new CacheValues(cluster.node(), "articles", codec, keep, false).decode(older) != null)
+		assertThat(new CacheValues(cluster.node(), "articles", codec, keep, keep).decode(older) != null)
 			.isEqualTo(keep);
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void entityThatWouldLoseAColumnIsOnlyCachedIfThatIsAllowed(boolean allow) {
-		try (CachingInstance one = start(Kind.SHARED, "allow-incomplete-entities=" + allow)) {
+	@Test
+	void entityThatWouldLoseAColumnIsNotCached() {
+		try (CachingInstance one = start(Kind.SHARED)) {
 			Article article = new Article();
 			article.supplier = "Acme";
 			Cache cache = one.manager().getCache("articles");
 			one.context().getBean(Articles.class).one(article);
-			assertThat(cache.get(0) != null).isEqualTo(allow);
-			assertThat(catchThrowable(() -> cache.putIfAbsent(1, article)) == null).isEqualTo(allow);
-			assertThat(cache.get(1) != null).isEqualTo(allow);
+			assertThat(cache.get(0)).isNull();
+			assertThat(catchThrowable(() -> cache.putIfAbsent(1, article))).hasMessageContaining("'supplier'");
 		}
 	}
 

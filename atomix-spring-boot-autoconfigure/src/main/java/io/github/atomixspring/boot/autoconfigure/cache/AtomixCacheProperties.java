@@ -103,12 +103,6 @@ public class AtomixCacheProperties {
 	private boolean blockingFutures = true;
 
 	/**
-	 * Whether to cache JPA entities without the fields that Jackson ignores. Saving such
-	 * a hit erases those fields in the database.
-	 */
-	private boolean allowIncompleteEntities = false;
-
-	/**
 	 * Settings of individual caches, by cache name.
 	 */
 	private final Map<String, Cache> caches = new LinkedHashMap<>();
@@ -121,14 +115,6 @@ public class AtomixCacheProperties {
 
 	public void setEnabled(boolean enabled) {
 		this.enabled = enabled;
-	}
-
-	public boolean isAllowIncompleteEntities() {
-		return this.allowIncompleteEntities;
-	}
-
-	public void setAllowIncompleteEntities(boolean allowIncompleteEntities) {
-		this.allowIncompleteEntities = allowIncompleteEntities;
 	}
 
 	public String getPrefix() {
@@ -253,7 +239,8 @@ public class AtomixCacheProperties {
 		/**
 		 * Time after which an eviction that the cluster has accepted returns normally,
 		 * even if an instance has not confirmed it. An instance that is cut off can then
-		 * return the old value until its session timeout. By default it waits for all instances.
+		 * return the old value until its session timeout. By default it waits for all
+		 * instances.
 		 */
 		private @Nullable Duration maxWait;
 

@@ -46,7 +46,6 @@ record CacheSettings(AtomixCacheProperties properties, @Nullable ClassLoader cla
 		builder.prefix(this.properties.getPrefix()).failFast(this.properties.isFailFast()).defaults(defaults());
 		builder.keepOnRollback(this.properties.cachesWith(AtomixCacheProperties.Cache::isKeepOnRollback));
 		builder.keepOnClassChange(this.properties.cachesWith(AtomixCacheProperties.Cache::isKeepOnClassChange));
-		builder.allowIncompleteEntities(this.properties.isAllowIncompleteEntities());
 		DataSize maxSize = this.properties.getMaxSize();
 		if (maxSize != null) {
 			if (maxSize.toKilobytes() < 1) {

@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.boot.autoconfigure.cache;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,13 +36,12 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.actuate.AtomixEndpointAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
 import io.github.atomixspring.codec.CodecException;
+import io.github.atomixspring.codec.NotStored;
 import io.github.atomixspring.spring.actuate.AtomixEndpoint;
-import io.github.atomixspring.spring.cache.AtomixCache;
 import io.github.atomixspring.spring.limit.NameBudget;
 import io.github.atomixspring.spring.limit.Rate;
 import io.github.atomixspring.spring.limit.RateLimiter;
 import io.github.atomixspring.spring.testing.OneMember;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -111,20 +109,18 @@ class UncacheableResultsTests {
 	}
 
 	@Test
-	void resultWithIgnoredPropertiesIsCachedWithoutThem(CapturedOutput output) {
+	void resultIsCachedWithoutWhatIsNotStoredAndNotAtAllWithAnIgnoredProperty(CapturedOutput output) {
 		this.contextRunner.run((context) -> {
 			Bank bank = context.getBean(Bank.class);
 			Account account = new Account();
-			account.blocked = true;
 			account.notes.add(new Note());
 			account.notes.get(0).account = account;
-			for (int key = 0; key < 2; key++) {
-				bank.account(key, account);
-				Account hit = bank.account(key, null).orElseThrow();
-				assertThat(hit.blocked).isFalse();
-				assertThat(hit.notes).hasSize(1);
-			}
-			assertThat(output).containsOnlyOnce("'blocked', 'notes[0].account'");
+			bank.account(1, account);
+			assertThat(bank.account(1, null).orElseThrow().notes).singleElement().extracting("account").isNull();
+			account.blocked = true;
+			bank.save(1, account);
+			assertThat(bank.account(1, null)).isEmpty();
+			assertReported(context, output, "Cache 'accounts' cannot store", "'blocked'");
 		});
 	}
 
@@ -146,20 +142,6 @@ class UncacheableResultsTests {
 	}
 
 	@Test
-	void storeWriteOnlyCachesThatPropertyAndNoResultThatLosesAnother() {
-		this.contextRunner.withPropertyValues("atomix.serialization.store-write-only=true").run((context) -> {
-			Bank bank = context.getBean(Bank.class);
-			Account account = new Account();
-			account.password = "secret";
-			bank.account(1, account);
-			assertThat(bank.account(1, null).orElseThrow().password).isEqualTo("secret");
-			account.blocked = true;
-			bank.save(1, account);
-			assertThat(bank.account(1, null)).isEmpty();
-		});
-	}
-
-	@Test
 	void resultThatWouldLoseItsOrderIsNotCachedAndEvictsTheOldOne(CapturedOutput output) {
 		this.contextRunner.run((context) -> {
 			Bank bank = context.getBean(Bank.class);
@@ -171,24 +153,6 @@ class UncacheableResultsTests {
 			assertThat(bank.account(1, null)).isEmpty();
 			assertReported(context, output, "Cache 'accounts' cannot store", "'amounts'");
 		});
-	}
-
-	@Test
-	void keysWithAHiddenPartStayApartAndEvictWhatEarlierReleasesHaveCached() {
-		this.contextRunner.withPropertyValues("atomix.cache.caches.logins.key-type=" + Login.class.getName())
-			.run((context) -> {
-				AtomixCache cache = (AtomixCache) context.getBean(CacheManager.class).getCache("logins");
-				for (String earlier : List.of("{\"name\":\"ann\"}", "{\"name\":\"ann\",\"password\":\"secret\"}")) {
-					cache.getNativeCache().put(earlier.getBytes(StandardCharsets.UTF_8), new byte[1]);
-				}
-				cache.put(new Login("ann", "secret"), "granted");
-				assertThat(cache.getNativeCache().keySet()).singleElement(InstanceOfAssertFactories.BYTE_ARRAY)
-					.asString()
-					.doesNotContain("secret");
-				assertThat(cache.get(new Login("ann", "secret"), String.class)).isEqualTo("granted");
-				assertThat(cache.get(new Login("ann", "wrong"))).isNull();
-				assertThat(cache.get(new Login("ann", null))).isNull();
-			});
 	}
 
 	@Test
@@ -209,7 +173,7 @@ class UncacheableResultsTests {
 		this.contextRunner.withBean(Controller.class).run((context) -> {
 			Map<String, Object> counts = Map.of("count", 5L);
 			assertThat(context.getBean(Bank.class).counts(1, counts)).isSameAs(counts);
-			assertReported(context, output, "Cache 'counts' cannot store", "'[count]'");
+			assertReported(context, output, "Cache 'counts' cannot store", "'[key]'");
 			assertThat(output).contains("a record");
 			assertThat(output).doesNotContain("StoredSlice").contains("Controller.get", "its body");
 			assertThat(context.getBean(Controller.class).get(1).getBody()).isEqualTo("body");
@@ -269,10 +233,6 @@ class UncacheableResultsTests {
 		assertThat(health.getDetails().get("problems")).asString().contains(problem);
 	}
 
-	record Login(String name, @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String password) {
-
-	}
-
 	public static class Account {
 
 		@JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
@@ -291,6 +251,7 @@ class UncacheableResultsTests {
 
 		public String text = "call";
 
+		@NotStored
 		@JsonIgnore
 		public Account account;
 

@@ -29,15 +29,15 @@ import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
 
 /**
- * The forms in which caches store the users and authorities of Spring Security. Its own
+ * The forms in which codecs store the users and authorities of Spring Security. Its own
  * Jackson modules would let stored values name classes.
  */
-public final class SpringSecurityTypes {
+final class SpringSecurityTypes {
 
 	private SpringSecurityTypes() {
 	}
 
-	public static List<JacksonModule> modules() {
+	static List<JacksonModule> modules() {
 		return List.of(
 				new SurrogateModule<>(UserDetails.class, Set.of(UserDetails.class, User.class), StoredUser.class,
 						StoredUser::of, StoredUser::restore),

@@ -35,6 +35,7 @@ import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.deser.Deserializers;
 import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.ser.Serializers;
@@ -99,6 +100,13 @@ final class SurrogateModule<T, S> extends JacksonModule {
 		context.addDeserializers(finder);
 	}
 
+	/**
+	 * Leaves a type to the application if that has a mix-in for it.
+	 */
+	private boolean handles(JavaType type, MapperConfig<?> config) {
+		return this.types.contains(type.getRawClass()) && config.findMixInClassFor(type.getRawClass()) == null;
+	}
+
 	private JavaType surrogateOf(JavaType type, TypeFactory factory) {
 		JavaType[] parameters = type.findTypeParameters(this.base);
 		return (parameters.length > 0) ? factory.constructParametricType(this.surrogate, parameters)
@@ -110,15 +118,13 @@ final class SurrogateModule<T, S> extends JacksonModule {
 		@Override
 		public @Nullable ValueSerializer<?> findSerializer(SerializationConfig config, JavaType type,
 				BeanDescription.Supplier description, JsonFormat.Value format) {
-			return SurrogateModule.this.types.contains(type.getRawClass())
-					? new Serializer(surrogateOf(type, config.getTypeFactory())) : null;
+			return handles(type, config) ? new Serializer(surrogateOf(type, config.getTypeFactory())) : null;
 		}
 
 		@Override
 		public @Nullable ValueDeserializer<?> findBeanDeserializer(JavaType type, DeserializationConfig config,
 				BeanDescription.Supplier description) {
-			return SurrogateModule.this.types.contains(type.getRawClass())
-					? new Deserializer(surrogateOf(type, config.getTypeFactory())) : null;
+			return handles(type, config) ? new Deserializer(surrogateOf(type, config.getTypeFactory())) : null;
 		}
 
 		@Override

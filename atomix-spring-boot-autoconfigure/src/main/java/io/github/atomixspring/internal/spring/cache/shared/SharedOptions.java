@@ -30,6 +30,5 @@ import org.jspecify.annotations.Nullable;
  */
 public record SharedOptions(MapOptions<byte[], byte[]> mapOptions, @Nullable Codec<?> keyCodec,
 		@Nullable Codec<?> valueCodec, @Nullable Duration timeToLive, boolean allowNullValues,
-		boolean keepOnClassChange, boolean incompleteEntities, Duration loadTimeout,
-		Supplier<RuntimeException> timedOut) {
+		boolean keepOnClassChange, Duration loadTimeout, Supplier<RuntimeException> timedOut) {
 }
