@@ -22,12 +22,12 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 
-import io.github.atomixspring.messaging.FinishedTask;
-import io.github.atomixspring.messaging.TaskOptions;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.messaging.FinishedTask;
 import io.github.atomixspring.messaging.Task;
+import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.messaging.TaskQueueSummary;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import org.junit.jupiter.api.AutoClose;
