@@ -32,7 +32,8 @@ import io.github.atomixspring.primitive.Registration;
  * Keys and values are never null and are compared by their encoded bytes. A key without
  * values does not exist. Single operations are linearizable and take one round trip. An
  * operation that reads or writes more than about 512 KiB of values is split into parts,
- * each of which is atomic.
+ * each of which is atomic. Such a write fails as a large {@code putAll} of a
+ * {@linkplain io.github.atomixspring.map.DistributedMap map} does.
  * <p>
  * By default, values keep the order in which they were put. {@link MultimapOptions} can
  * set another {@link ValueOrder}, which must be the same on all instances.

@@ -45,7 +45,10 @@ import org.jspecify.annotations.Nullable;
  * larger ones are split. {@code drainTo} takes one round trip for each MiB. Iterators go
  * from head to tail, fetch pages, are weakly consistent, and support {@code remove()}.
  * <ul>
- * <li>If {@code addAll} is split, only the first parts may be added.
+ * <li>If {@code addAll} is split, it first checks that all elements fit. If another
+ * producer then takes the room, or a later part fails, it throws
+ * {@link io.github.atomixspring.primitive.UnknownOutcomeException}, and only the first
+ * parts are added.
  * <li>{@code removeAll}, {@code retainAll} and {@code removeIf} read the queue in pages,
  * and remove the matches of each page in one step.
  * <li>{@code remove(element)} and {@code contains(element)} look through the whole queue.
@@ -142,7 +145,7 @@ public interface DistributedQueue<E> extends BlockingQueue<E>, DistributedPrimit
 	 * Appends elements in one step, without waiting for space.
 	 * @return whether the queue changed
 	 * @throws IllegalStateException if there is not enough space for all elements. Then
-	 * none was added or, if they exceed about 512 KiB, possibly only the first parts
+	 * none was added
 	 */
 	@Override
 	boolean addAll(Collection<? extends E> elements);

@@ -36,8 +36,10 @@ import io.github.atomixspring.primitive.Registration;
  * <p>
  * {@code addAll}, {@code removeAll}, {@code retainAll} and {@code containsAll} are atomic
  * and take one round trip, up to about 512 KiB of elements. Larger ones are split into
- * parts, each of which is atomic. A larger {@code retainAll} reads the set in pages and
- * removes the elements that are not retained.
+ * parts, each of which is atomic, and fail as a large {@code putAll} of a
+ * {@linkplain io.github.atomixspring.map.DistributedMap map} does. A larger
+ * {@code retainAll} reads the set in pages and removes the elements that are not
+ * retained.
  * <p>
  * Adding an element again does not extend its time to live. If you need that, use a map.
  * <p>

@@ -27,7 +27,9 @@ import java.util.function.Predicate;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.proxy.Chunks;
 import io.github.atomixspring.internal.proxy.PageIterator;
+import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
@@ -82,10 +84,15 @@ abstract class ElementsProxy<E> extends AbstractPrimitive implements Collection<
 		Objects.requireNonNull(filter, "'filter' must not be null");
 		boolean removed = false;
 		KeyValue last = null;
-		for (List<KeyValue> page = page(last); !page.isEmpty(); page = page(last)) {
-			List<KeyValue> fitting = page.stream().filter((entry) -> filter.test(element(entry))).toList();
-			removed |= !fitting.isEmpty() && await(removeEntries(fitting));
-			last = page.get(page.size() - 1);
+		try {
+			for (List<KeyValue> page = page(last); !page.isEmpty(); page = page(last)) {
+				List<KeyValue> fitting = page.stream().filter((entry) -> filter.test(element(entry))).toList();
+				removed |= !fitting.isEmpty() && await(removeEntries(fitting));
+				last = page.get(page.size() - 1);
+			}
+		}
+		catch (AtomixException ex) {
+			throw Chunks.failureOf("removeIf", this, removed, ex);
 		}
 		return removed;
 	}

@@ -112,10 +112,10 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 		return lost.check(values, lost.ofFlags((value) -> toContains(ofKey, value)), howFresh);
 	}
 
-	private <T> CompletableFuture<T> withChecked(EncodedKey key, List<EncodedKey> values, ReadConsistency howFresh,
-			Function<Checked, CompletableFuture<T>> operation) {
-		LostKeys lost = this.operations.lostKeys();
-		return this.operations.withKeys(
+	private <T> CompletableFuture<T> withChecked(OperationChannel channel, EncodedKey key, List<EncodedKey> values,
+			ReadConsistency howFresh, Function<Checked, CompletableFuture<T>> operation) {
+		LostKeys lost = channel.lostKeys();
+		return channel.withKeys(
 				lost.check(List.of(key), lost.ofFlags((form) -> toContains(form, null)), howFresh)
 					.thenCompose((found) -> checkValues(found.get(0), values, howFresh)
 						.thenApply((checked) -> new Checked(found.get(0), checked))),
@@ -125,8 +125,8 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	private <T> CompletableFuture<T> read(K key, ReadConsistency howFresh,
 			Function<EncodedKey, CompletableFuture<T>> question) {
 		Objects.requireNonNull(howFresh, "'consistency' must not be null");
-		return this.operations
-			.expose(withChecked(encodeKey(key), List.of(), howFresh, (checked) -> question.apply(checked.key())));
+		return this.operations.expose(withChecked(this.operations, encodeKey(key), List.of(), howFresh,
+				(checked) -> question.apply(checked.key())));
 	}
 
 	@Override
@@ -140,7 +140,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	}
 
 	private CompletableFuture<Boolean> put(K key, V value, long timeToLive) {
-		return this.operations.expose(put(encodeKey(key), List.of(encodeValue(value)), timeToLive));
+		return this.operations.expose(put(this.operations, encodeKey(key), List.of(encodeValue(value)), timeToLive));
 	}
 
 	@Override
@@ -154,33 +154,38 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	}
 
 	private CompletableFuture<Boolean> putAll(K key, Collection<? extends V> added, long timeToLive) {
-		return this.operations.expose(putAll(encodeKey(key), parts(added), timeToLive));
+		EncodedKey encoded = encodeKey(key);
+		return this.operations.expose(parts(added)
+			.write(Chunks.Write.adding("putAll", true), (part) -> toCommand(encoded, part, toPut(timeToLive)),
+					(channel, part) -> put(channel, encoded, part, timeToLive))
+			.thenApply((changed) -> changed.contains(true)));
 	}
 
-	private List<List<EncodedKey>> parts(Collection<? extends V> added) {
+	private Chunks<EncodedKey> parts(Collection<? extends V> added) {
 		Objects.requireNonNull(added, "'values' must not be null");
-		return Chunks.ofKeys(added, this.values);
+		return Chunks.ofKeys(this.operations, added, this.values);
 	}
 
-	private CompletableFuture<Boolean> putAll(EncodedKey key, List<List<EncodedKey>> parts, long timeToLive) {
-		CompletableFuture<Boolean> all = CompletableFuture.completedFuture(false);
-		for (List<EncodedKey> part : parts) {
-			all = all.thenCombine(put(key, part, timeToLive), Boolean::logicalOr);
-		}
-		return all;
+	private CompletableFuture<Boolean> put(OperationChannel channel, EncodedKey key, List<EncodedKey> added,
+			long timeToLive) {
+		return submit(channel, key, added, toPut(timeToLive), Result.Flag.class).thenApply(Result.Flag::value);
 	}
 
-	private CompletableFuture<Boolean> put(EncodedKey key, List<EncodedKey> added, long timeToLive) {
-		return submit(key, added, (ofKey, ofValues) -> new MultimapMessages.Put(this.operations.id(), ofKey, ofValues,
-				timeToLive, this.natural), Result.Flag.class)
-			.thenApply(Result.Flag::value);
+	private BiFunction<byte[], List<byte[]>, Command> toPut(long timeToLive) {
+		return (ofKey, ofValues) -> new MultimapMessages.Put(this.operations.id(), ofKey, ofValues, timeToLive,
+				this.natural);
 	}
 
-	private <R extends Result> CompletableFuture<R> submit(EncodedKey key, List<EncodedKey> ofKey,
-			BiFunction<byte[], List<byte[]>, Command> command, Class<R> result) {
-		return withChecked(key, ofKey, ReadConsistency.LINEARIZABLE,
-				(checked) -> this.operations.submit(KeyedCommand.of(this.operations.id(), List.of(checked.key()),
-						checked.values(), (bytes, values) -> command.apply(bytes.get(0), values)), result));
+	private <R extends Result> CompletableFuture<R> submit(OperationChannel channel, EncodedKey key,
+			List<EncodedKey> ofKey, BiFunction<byte[], List<byte[]>, Command> command, Class<R> result) {
+		return withChecked(channel, key, ofKey, ReadConsistency.LINEARIZABLE,
+				(checked) -> channel.submit(toCommand(checked.key(), checked.values(), command), result));
+	}
+
+	private KeyedCommand toCommand(EncodedKey key, List<EncodedKey> ofKey,
+			BiFunction<byte[], List<byte[]>, Command> command) {
+		return KeyedCommand.of(this.operations.id(), List.of(key), ofKey,
+				(bytes, values) -> command.apply(bytes.get(0), values));
 	}
 
 	@Override
@@ -198,7 +203,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	}
 
 	private CompletableFuture<Boolean> remove(EncodedKey key, EncodedKey value) {
-		return submit(key, List.of(value),
+		return submit(this.operations, key, List.of(value),
 				(ofKey, ofValues) -> new MultimapMessages.Remove(this.operations.id(), ofKey, ofValues.get(0)),
 				Result.Flag.class)
 			.thenApply(Result.Flag::value);
@@ -221,29 +226,42 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	private CompletableFuture<List<V>> replace(K key, Collection<? extends V> added, long timeToLive) {
 		EncodedKey encoded = encodeKey(key);
-		List<List<EncodedKey>> parts = parts(added);
-		return this.operations.expose(
-				replace(encoded, parts.isEmpty() ? List.of() : parts.get(0), timeToLive, new ArrayList<>())
-					.thenCompose(this.operations
-						.asCaller((removed) -> (parts.size() <= 1) ? CompletableFuture.completedFuture(removed)
-								: putAll(encoded, parts.subList(1, parts.size()), timeToLive)
-									.thenApply((any) -> removed)))
-					.thenApply((removed) -> Encoding.returned(removed,
-							() -> removed.stream().map(this.values::decodeKey).collect(Collectors.toList()))));
+		Chunks<EncodedKey> parts = parts(added);
+		List<EncodedKey> whole = parts.whole();
+		List<byte[]> removed = new ArrayList<>();
+		CompletableFuture<?> replaced = (whole != null) ? replace(this.operations, encoded, whole, timeToLive, removed)
+				: parts.write(Chunks.Write.adding("replaceValues", true),
+						(part) -> toCommand(encoded, part, toPut(timeToLive)),
+						(channel, part) -> (parts.isFirst(part)) ? replace(channel, encoded, part, timeToLive, removed)
+								: put(channel, encoded, part, timeToLive));
+		return this.operations.expose(replaced.thenApply((done) -> Encoding.returned(removed,
+				() -> removed.stream().map(this.values::decodeKey).collect(Collectors.toList()))));
 	}
 
-	private CompletableFuture<List<byte[]>> replace(EncodedKey key, List<EncodedKey> added, long timeToLive,
-			List<byte[]> removed) {
-		return replacePart(key, added, timeToLive).thenCompose(this.operations.asCaller((result) -> {
+	/**
+	 * Replaces the values of a key, in several steps if the old ones need several
+	 * answers.
+	 * @param removed receives the old values
+	 */
+	private CompletableFuture<Boolean> replace(OperationChannel channel, EncodedKey key, List<EncodedKey> added,
+			long timeToLive, List<byte[]> removed) {
+		return replaceRest(channel, key, added, timeToLive, removed).exceptionallyCompose((failure) -> CompletableFuture
+			.failedFuture((removed.isEmpty()) ? failure : Chunks.halfDone("the removal of values", channel, failure)));
+	}
+
+	private CompletableFuture<Boolean> replaceRest(OperationChannel channel, EncodedKey key, List<EncodedKey> added,
+			long timeToLive, List<byte[]> removed) {
+		return replacePart(channel, key, added, timeToLive).thenCompose(channel.asCaller((result) -> {
 			removed.addAll(result.values());
-			return result.more() ? replace(key, added, timeToLive, removed)
-					: CompletableFuture.completedFuture(removed);
+			return result.more() ? replaceRest(channel, key, added, timeToLive, removed)
+					: CompletableFuture.completedFuture(true);
 		}));
 	}
 
-	private CompletableFuture<Result.Values> replacePart(EncodedKey key, List<EncodedKey> added, long timeToLive) {
-		return submit(key, added, (ofKey, ofValues) -> new MultimapMessages.Replace(this.operations.id(), ofKey,
-				ofValues, timeToLive, this.natural), Result.Values.class);
+	private CompletableFuture<Result.Values> replacePart(OperationChannel channel, EncodedKey key,
+			List<EncodedKey> added, long timeToLive) {
+		return submit(channel, key, added, (ofKey, ofValues) -> new MultimapMessages.Replace(this.operations.id(),
+				ofKey, ofValues, timeToLive, this.natural), Result.Values.class);
 	}
 
 	/**
@@ -252,7 +270,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	 * @return completes when it is removed
 	 */
 	CompletableFuture<Void> drop(byte[] key) {
-		return replacePart(this.keys.keyOf(key), List.of(), 0).thenCompose(this.operations
+		return replacePart(this.operations, this.keys.keyOf(key), List.of(), 0).thenCompose(this.operations
 			.asCaller((result) -> result.more() ? drop(key) : CompletableFuture.completedFuture(null)));
 	}
 
@@ -344,8 +362,8 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<Boolean> containsEntry(K key, V value) {
-		return this.operations
-			.expose(withChecked(encodeKey(key), List.of(encodeValue(value)), this.consistency, this::containsEntry));
+		return this.operations.expose(withChecked(this.operations, encodeKey(key), List.of(encodeValue(value)),
+				this.consistency, this::containsEntry));
 	}
 
 	private CompletableFuture<Boolean> containsEntry(Checked entry) {

@@ -189,8 +189,8 @@ final class MultimapProxy<K, V> extends AbstractPrimitive implements Distributed
 	@Override
 	protected void handle(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
-			this.feed.publish(changed, (listener) -> listener.concerns(changed), () -> toEvent(changed),
-					(listener, decoded) -> listener.listener().onEvent(decoded));
+			this.feed.publish(changed, List.of(KeyedListener.keyOf(changed)), (listener) -> listener.concerns(changed),
+					() -> toEvent(changed), (listener, decoded) -> listener.listener().onEvent(decoded));
 		}
 	}
 

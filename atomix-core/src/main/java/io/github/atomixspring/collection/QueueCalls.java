@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.protocol.Result;
@@ -34,11 +35,14 @@ import io.github.atomixspring.internal.proxy.Chunks;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.primitive.StaleWriteException;
 import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
@@ -121,11 +125,11 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	 * @return whether it was added
 	 */
 	CompletableFuture<Boolean> offer(byte[] element) {
-		return this.operations.expose(offer(List.of(element)));
+		return this.operations.expose(this.operations.flag(toOffer(List.of(element))));
 	}
 
-	private CompletableFuture<Boolean> offer(List<byte[]> elements) {
-		return this.operations.flag(new QueueMessages.Offer(this.operations.id(), elements, settings(this.options)));
+	private Command toOffer(List<byte[]> elements) {
+		return new QueueMessages.Offer(this.operations.id(), elements, settings(this.options));
 	}
 
 	@Override
@@ -165,16 +169,25 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	@Override
 	public CompletableFuture<Boolean> addAll(Collection<? extends E> elements) {
-		CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
-		List<List<byte[]>> parts = Chunks.of(elements, this.encoding);
-		if (parts.size() == 1) {
-			return this.operations.expose(offer(parts.get(0)));
+		Chunks<byte[]> parts = Chunks.of(this.operations, elements, this.encoding);
+		return this.operations.expose(parts
+			.write(new Chunks.Write("addAll", true, this::requireRoom), (part) -> new KeyedCommand(toOffer(part), null),
+					(channel, part) -> channel.flag(toOffer(part)).thenApply(QueueCalls::requireAdded))
+			.thenApply((added) -> true)
+			.exceptionallyCompose((failure) -> (AtomixException.unwrap(failure) instanceof QueueFullException)
+					? CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(failure)));
+	}
+
+	private void requireRoom(int elements, long room) {
+		// A queue that does not exist yet gets its capacity with the first elements.
+		requireAdded(elements <= ((room == Long.MAX_VALUE && isBounded()) ? capacity() : room));
+	}
+
+	private static boolean requireAdded(boolean added) {
+		if (!added) {
+			throw new QueueFullException();
 		}
-		for (List<byte[]> part : parts) {
-			all = all.thenCompose(this.operations
-				.asCaller((added) -> added ? offer(part) : CompletableFuture.completedFuture(false)));
-		}
-		return this.operations.expose(all);
+		return true;
 	}
 
 	@Override
@@ -215,18 +228,20 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 			drained.addAll(result.values());
 			return drain(result.more() ? limit - result.values().size() : 0, drained);
 		})
-			.exceptionallyCompose((failure) -> isOver(failure, drained) ? CompletableFuture.completedFuture(null)
+			.exceptionallyCompose((failure) -> isOver(failure, drained.size()) ? CompletableFuture.completedFuture(null)
 					: CompletableFuture.failedFuture(failure));
 	}
 
 	/**
 	 * Returns whether a drain should return its elements instead of failing. That is so
 	 * if the failed step had no effect, and earlier steps have removed elements.
-	 * @param drained what was removed before
+	 * @param drained how many were removed before
 	 * @return whether to return those elements
 	 */
-	private static boolean isOver(Throwable failure, List<?> drained) {
-		return AtomixException.unwrap(failure) instanceof UnavailableException && !drained.isEmpty();
+	static boolean isOver(Throwable failure, int drained) {
+		Throwable cause = AtomixException.unwrap(failure);
+		return drained > 0 && (cause instanceof UnavailableException || cause instanceof LimitExceededException
+				|| cause instanceof StaleWriteException);
 	}
 
 	/**
@@ -275,7 +290,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	@Override
 	public CompletableFuture<Boolean> contains(E element) {
-		return this.operations.expose(contains(List.of(encode(element))));
+		return this.operations.expose(contains(this.operations, List.of(encode(element))));
 	}
 
 	/**
@@ -283,16 +298,13 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	 * @return whether all of them are there
 	 */
 	CompletableFuture<Boolean> containsAll(Collection<? extends E> elements) {
-		CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
-		for (List<byte[]> part : Chunks.of(elements, this.encoding)) {
-			all = all.thenCombine(contains(part), Boolean::logicalAnd);
-		}
-		return all;
+		return Chunks.of(this.operations, elements, this.encoding)
+			.read(this::contains)
+			.thenApply((found) -> !found.contains(false));
 	}
 
-	private CompletableFuture<Boolean> contains(List<byte[]> elements) {
-		return this.operations
-			.flag(new QueueMessages.Contains(this.operations.id(), elements), this.options.readConsistency())
+	private CompletableFuture<Boolean> contains(OperationChannel channel, List<byte[]> elements) {
+		return channel.flag(new QueueMessages.Contains(this.operations.id(), elements), this.options.readConsistency())
 			.thenCompose((found) -> (found || this.encoding.isExact()) ? CompletableFuture.completedFuture(found)
 					: containsAlike(elements, null));
 	}
@@ -345,6 +357,14 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	private CompletableFuture<List<KeyValue>> page(long after, int limit) {
 		return this.operations.entries(new QueueMessages.Page(this.operations.id(), after, limit),
 				this.options.readConsistency());
+	}
+
+	private static final class QueueFullException extends IllegalStateException {
+
+		QueueFullException() {
+			super("Queue full");
+		}
+
 	}
 
 }

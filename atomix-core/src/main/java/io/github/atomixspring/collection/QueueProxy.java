@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
+import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
@@ -188,7 +189,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 		CodecException reason = null;
 		boolean more = limit > 0;
 		while (more) {
-			Result.Values removed = await(this.calls.remove(limit - count));
+			Result.Values removed = drainStep(limit, count);
 			for (byte[] element : removed.values()) {
 				try {
 					target.add(this.encoding.decode(element));
@@ -206,6 +207,18 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 			throw Encoding.unreadable(unreadable, reason);
 		}
 		return count;
+	}
+
+	private Result.Values drainStep(int limit, int drained) {
+		try {
+			return await(this.calls.remove(limit - drained));
+		}
+		catch (AtomixException ex) {
+			if (QueueCalls.isOver(ex, drained)) {
+				return new Result.Values(List.of(), false);
+			}
+			throw ex;
+		}
 	}
 
 	private void requireOther(Collection<?> collection) {

@@ -24,9 +24,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BinaryOperator;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyForms;
@@ -43,7 +44,6 @@ import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.LostKeys;
 import io.github.atomixspring.internal.proxy.OperationChannel;
-import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -82,11 +82,11 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 				(element) -> operations.checkForTransaction(element, operations.lostKeys().ofEntries(this::toGet)));
 	}
 
-	private <T> CompletableFuture<T> withChecked(List<EncodedKey> part, ReadConsistency howFresh,
-			Function<List<EncodedKey>, CompletableFuture<T>> operation) {
-		LostKeys lost = this.operations.lostKeys();
-		return this.operations.withKeys(lost.check(part, lost.ofEntries(this::toGet), howFresh),
-				EncodedKey.sizeOf(part), operation);
+	private <T> CompletableFuture<T> withChecked(OperationChannel channel, List<EncodedKey> part,
+			ReadConsistency howFresh, Function<List<EncodedKey>, CompletableFuture<T>> operation) {
+		LostKeys lost = channel.lostKeys();
+		return channel.withKeys(lost.check(part, lost.ofEntries(this::toGet), howFresh), EncodedKey.sizeOf(part),
+				operation);
 	}
 
 	@Override
@@ -110,12 +110,15 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Boolean> addAll(Collection<? extends E> elements, long timeToLive) {
-		return inParts(Chunks.ofKeys(elements, this.encoding), (part) -> addPart(part, timeToLive), false,
-				Boolean::logicalOr);
+		return write(Chunks.Write.adding("addAll", false), elements, toAdd(timeToLive));
 	}
 
 	private CompletableFuture<Boolean> addPart(List<EncodedKey> part, long timeToLive) {
-		return flag(part, (bytes) -> new SetMessages.Add(this.operations.id(), bytes, timeToLive));
+		return flag(this.operations, part, toAdd(timeToLive));
+	}
+
+	private Function<List<byte[]>, Command> toAdd(long timeToLive) {
+		return (bytes) -> new SetMessages.Add(this.operations.id(), bytes, timeToLive);
 	}
 
 	@Override
@@ -125,7 +128,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	@Override
 	public CompletableFuture<Boolean> removeAll(Collection<? extends E> elements) {
-		return inParts(Chunks.ofKeys(present(elements), this.encoding), this::removePart, false, Boolean::logicalOr);
+		return write(Chunks.Write.removing("removeAll"), present(elements), this::toRemove);
 	}
 
 	/**
@@ -138,37 +141,51 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Boolean> removePart(List<EncodedKey> part) {
-		return flag(part, (bytes) -> new SetMessages.Remove(this.operations.id(), bytes));
+		return flag(this.operations, part, this::toRemove);
+	}
+
+	private Command toRemove(List<byte[]> elements) {
+		return new SetMessages.Remove(this.operations.id(), elements);
 	}
 
 	@Override
 	public CompletableFuture<Boolean> retainAll(Collection<? extends E> elements) {
-		List<List<EncodedKey>> parts = Chunks.ofKeys(present(elements), this.encoding);
-		if (parts.size() <= 1) {
-			return this.operations.expose(retainPart(parts.isEmpty() ? List.of() : parts.get(0)));
+		Chunks<EncodedKey> parts = Chunks.ofKeys(this.operations, present(elements), this.encoding);
+		List<EncodedKey> whole = parts.whole();
+		if (whole != null) {
+			return this.operations.expose(retainPart(whole));
 		}
 		Set<ByteBuffer> retained = ConcurrentHashMap.newKeySet();
-		return this.operations.expose(Futures
-			.allOf(parts.stream()
-				.map((part) -> withChecked(part, ReadConsistency.LINEARIZABLE,
-						(checked) -> collectStored(forms(checked), retained))))
-			.thenCompose(this.operations.asCaller((collected) -> retain(retained, null, false))));
+		AtomicBoolean changed = new AtomicBoolean();
+		return this.operations.expose(parts
+			.read((channel, part) -> withChecked(channel, part, ReadConsistency.LINEARIZABLE,
+					(checked) -> findStored(channel, forms(checked)).thenApply(retained::addAll)))
+			.thenCompose(this.operations.asCaller((collected) -> retain(retained, null, changed)))
+			.exceptionallyCompose((failure) -> CompletableFuture
+				.failedFuture((changed.get()) ? Chunks.halfDone("retainAll", this.operations, failure) : failure)));
 	}
 
-	private CompletableFuture<Void> collectStored(List<KeyForm> forms, Set<ByteBuffer> stored) {
-		forms.forEach((form) -> stored.add(ByteBuffer.wrap(form.bytes())));
-		return (KeyForms.of(forms) == null) ? CompletableFuture.completedFuture(null)
-				: fetch(forms, ReadConsistency.LINEARIZABLE)
-					.thenAccept((found) -> IntStream.range(0, found.entries().size())
-						.forEach((i) -> stored.add(ByteBuffer.wrap(found.storedKey(i)))));
+	/**
+	 * Returns the bytes under which elements may be stored.
+	 */
+	private CompletableFuture<List<ByteBuffer>> findStored(OperationChannel channel, List<KeyForm> forms) {
+		List<ByteBuffer> given = forms.stream().map((form) -> ByteBuffer.wrap(form.bytes())).toList();
+		return (KeyForms.of(forms) == null) ? CompletableFuture.completedFuture(given)
+				: fetch(channel, forms, ReadConsistency.LINEARIZABLE).thenApply(
+						(found) -> Stream
+							.concat(given.stream(),
+									IntStream.range(0, found.entries().size())
+										.mapToObj((i) -> ByteBuffer.wrap(found.storedKey(i))))
+							.toList());
 	}
 
 	private static List<KeyForm> forms(List<EncodedKey> part) {
 		return part.stream().flatMap((element) -> element.forms().stream()).toList();
 	}
 
-	private CompletableFuture<Result.Entries> fetch(List<KeyForm> forms, ReadConsistency howFresh) {
-		return this.operations.query(toGet(forms), howFresh, Result.Entries.class);
+	private CompletableFuture<Result.Entries> fetch(OperationChannel channel, List<KeyForm> forms,
+			ReadConsistency howFresh) {
+		return channel.query(toGet(forms), howFresh, Result.Entries.class);
 	}
 
 	Query toGet(List<KeyForm> forms) {
@@ -176,20 +193,24 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Boolean> retainPart(List<EncodedKey> part) {
-		return flag(part, (bytes) -> new SetMessages.Retain(this.operations.id(), bytes));
+		return flag(this.operations, part, (bytes) -> new SetMessages.Retain(this.operations.id(), bytes));
 	}
 
-	private CompletableFuture<Boolean> retain(Set<ByteBuffer> retained, @Nullable KeyValue after, boolean changed) {
+	private CompletableFuture<Boolean> retain(Set<ByteBuffer> retained, @Nullable KeyValue after,
+			AtomicBoolean changed) {
 		return page(after, ReadConsistency.LINEARIZABLE).thenCompose(this.operations.asCaller((page) -> {
 			if (page.isEmpty()) {
-				return CompletableFuture.completedFuture(changed);
+				return CompletableFuture.completedFuture(changed.get());
 			}
 			List<KeyValue> others = page.stream()
 				.filter((entry) -> !retained.contains(ByteBuffer.wrap(entry.key())))
 				.toList();
 			KeyValue last = page.get(page.size() - 1);
-			return others.isEmpty() ? retain(retained, last, changed) : removeEntries(others)
-				.thenCompose(this.operations.asCaller((removed) -> retain(retained, last, changed || removed)));
+			return others.isEmpty() ? retain(retained, last, changed)
+					: removeEntries(others).thenCompose(this.operations.asCaller((removed) -> {
+						changed.compareAndSet(false, removed);
+						return retain(retained, last, changed);
+					}));
 		}));
 	}
 
@@ -211,28 +232,30 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	@Override
 	public CompletableFuture<Boolean> contains(E element, ReadConsistency consistency) {
-		return this.operations.expose(containsPart(List.of(encode(element)), consistency));
+		return this.operations.expose(containsPart(this.operations, List.of(encode(element)), consistency));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> containsAll(Collection<? extends E> elements) {
-		return inParts(Chunks.ofKeys(elements, this.encoding), (part) -> containsPart(part, this.consistency), true,
-				Boolean::logicalAnd);
+		return this.operations.expose(Chunks.ofKeys(this.operations, elements, this.encoding)
+			.read((channel, part) -> containsPart(channel, part, this.consistency))
+			.thenApply((found) -> !found.contains(false)));
 	}
 
-	private CompletableFuture<Boolean> containsPart(List<EncodedKey> part, ReadConsistency howFresh) {
+	private CompletableFuture<Boolean> containsPart(OperationChannel channel, List<EncodedKey> part,
+			ReadConsistency howFresh) {
 		Objects.requireNonNull(howFresh, "'consistency' must not be null");
-		return withChecked(part, howFresh, (checked) -> containsChecked(checked, howFresh));
+		return withChecked(channel, part, howFresh, (checked) -> containsChecked(channel, checked, howFresh));
 	}
 
-	private CompletableFuture<Boolean> containsChecked(List<EncodedKey> part, ReadConsistency howFresh) {
+	private CompletableFuture<Boolean> containsChecked(OperationChannel channel, List<EncodedKey> part,
+			ReadConsistency howFresh) {
 		List<KeyForm> forms = forms(part);
 		if (forms.size() == part.size()) {
-			return this.operations.flag(
-					new SetMessages.Contains(this.operations.id(), KeyForms.bytes(forms), KeyForms.of(forms)),
+			return channel.flag(new SetMessages.Contains(channel.id(), KeyForms.bytes(forms), KeyForms.of(forms)),
 					howFresh);
 		}
-		return fetch(forms, howFresh).thenApply(
+		return fetch(channel, forms, howFresh).thenApply(
 				(found) -> part.stream().allMatch((element) -> this.encoding.choose(element, found.entries()) != null));
 	}
 
@@ -287,19 +310,18 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 		return this.encoding.encodeKey(element);
 	}
 
-	private CompletableFuture<Boolean> flag(List<EncodedKey> part, Function<List<byte[]>, Command> command) {
-		return withChecked(part, ReadConsistency.LINEARIZABLE,
-				(checked) -> this.operations.flag(KeyedCommand.of(this.operations.id(), checked, command)));
+	private CompletableFuture<Boolean> flag(OperationChannel channel, List<EncodedKey> part,
+			Function<List<byte[]>, Command> command) {
+		return withChecked(channel, part, ReadConsistency.LINEARIZABLE,
+				(checked) -> channel.flag(KeyedCommand.of(channel.id(), checked, command)));
 	}
 
-	private CompletableFuture<Boolean> inParts(List<List<EncodedKey>> parts,
-			Function<List<EncodedKey>, CompletableFuture<Boolean>> operation, boolean ofNone,
-			BinaryOperator<Boolean> combination) {
-		CompletableFuture<Boolean> all = CompletableFuture.completedFuture(ofNone);
-		for (List<EncodedKey> part : parts) {
-			all = all.thenCombine(operation.apply(part), combination);
-		}
-		return this.operations.expose(all);
+	private CompletableFuture<Boolean> write(Chunks.Write write, Collection<? extends E> elements,
+			Function<List<byte[]>, Command> command) {
+		return this.operations.expose(Chunks.ofKeys(this.operations, elements, this.encoding)
+			.write(write, (part) -> KeyedCommand.of(this.operations.id(), part, command),
+					(channel, part) -> flag(channel, part, command))
+			.thenApply((changed) -> changed.contains(true)));
 	}
 
 }

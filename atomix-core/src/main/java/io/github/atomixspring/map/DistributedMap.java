@@ -45,7 +45,9 @@ import org.jspecify.annotations.Nullable;
  * default, the entry never expires.
  * <p>
  * {@code putAll} is one atomic command up to about 512 KiB. Larger ones are split into
- * parts, each of which is atomic. If only some parts were written, it throws
+ * parts, each of which is atomic. The size of each entry and the room in the heap are
+ * checked before the first part is sent. If a later part fails all the same, as in an
+ * outage, the call throws
  * {@link io.github.atomixspring.primitive.UnknownOutcomeException}.
  * <p>
  * {@code compute} and {@code merge} ignore the read consistency of the options, and

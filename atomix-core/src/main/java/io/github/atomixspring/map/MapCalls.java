@@ -57,13 +57,10 @@ import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.proxy.StoredValue;
 import io.github.atomixspring.internal.proxy.UpdateQueues;
 import io.github.atomixspring.internal.proxy.UpdateQueues.Outcome;
-import io.github.atomixspring.internal.runtime.Futures;
 import io.github.atomixspring.internal.settings.Arguments;
 import io.github.atomixspring.map.MapFunction.Decision;
-import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.primitive.Versioned;
 import org.jspecify.annotations.Nullable;
 
@@ -167,9 +164,14 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 */
 	private <T> CompletableFuture<T> withKeys(List<EncodedKey> keys, int valueBytes, ReadConsistency howFresh,
 			Function<List<EncodedKey>, CompletableFuture<T>> operation) {
-		LostKeys lost = this.operations.lostKeys();
+		return withKeys(this.operations, keys, valueBytes, howFresh, operation);
+	}
+
+	private <T> CompletableFuture<T> withKeys(OperationChannel channel, List<EncodedKey> keys, int valueBytes,
+			ReadConsistency howFresh, Function<List<EncodedKey>, CompletableFuture<T>> operation) {
+		LostKeys lost = channel.lostKeys();
 		return keys.stream().allMatch(lost::isClear) ? operation.apply(keys)
-				: this.operations.withKeys(lost.check(keys, lost.ofEntries(this::toGet), howFresh),
+				: channel.withKeys(lost.check(keys, lost.ofEntries(this::toGet), howFresh),
 						EncodedKey.sizeOf(keys) + valueBytes, operation);
 	}
 
@@ -501,39 +503,33 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	private CompletableFuture<Void> putAll(Map<? extends K, ? extends V> entries, long timeToLive) {
-		List<List<EncodedEntry>> parts = Chunks.split(entries.entrySet(),
+		Chunks<EncodedEntry> parts = Chunks.split(this.operations, entries.entrySet(),
 				(entry) -> new EncodedEntry(encodeKey(entry.getKey()), encodeValue(entry.getValue())),
 				EncodedEntry::size);
-		return this.operations.expose(allOf(parts.stream().map((part) -> putPart(part, timeToLive)).toList()));
+		return this.operations.expose(
+				parts
+					.write(Chunks.Write.adding("putAll", false), (part) -> toPutAll(keysOf(part), part, timeToLive),
+							(channel, part) -> putPart(channel, part, timeToLive))
+					.thenApply((results) -> null));
 	}
 
-	private CompletableFuture<Result.Done> putPart(List<EncodedEntry> part, long timeToLive) {
-		Function<List<byte[]>, Command> command = (keyBytes) -> new MapMessages.PutAll(this.operations.id(),
-				IntStream.range(0, part.size())
-					.mapToObj((i) -> new KeyValue(keyBytes.get(i), part.get(i).value(), 0))
-					.toList(),
-				timeToLive);
-		return withKeys(part.stream().map(EncodedEntry::key).toList(),
-				part.stream().mapToInt((entry) -> entry.value().length).sum(), ReadConsistency.LINEARIZABLE,
-				(checked) -> this.operations.submit(KeyedCommand.of(this.operations.id(), checked, command),
-						Result.Done.class));
+	private CompletableFuture<Result.Done> putPart(OperationChannel channel, List<EncodedEntry> part, long timeToLive) {
+		return withKeys(channel, keysOf(part), part.stream().mapToInt((entry) -> entry.value().length).sum(),
+				ReadConsistency.LINEARIZABLE,
+				(checked) -> channel.submit(toPutAll(checked, part, timeToLive), Result.Done.class));
 	}
 
-	/**
-	 * Combines the parts of a {@code putAll}. The parts are separate commands, so the
-	 * outcome is reported as unknown if only some of them fail.
-	 */
-	private CompletableFuture<Void> allOf(List<CompletableFuture<Result.Done>> parts) {
-		CompletableFuture<Void> all = Futures.allOf(parts.stream());
-		return (parts.size() <= 1) ? all : all.exceptionallyCompose((failure) -> {
-			Throwable cause = AtomixException.unwrap(failure);
-			boolean none = parts.stream().allMatch((part) -> part.isCompletedExceptionally());
-			return CompletableFuture.failedFuture(
-					(none && !(cause instanceof UnknownOutcomeException)) ? cause
-							: new UnknownOutcomeException("putAll", "Not all of the " + parts.size()
-									+ " parts of a putAll on '" + this.operations.id().name() + "' were written",
-									cause));
-		});
+	private static List<EncodedKey> keysOf(List<EncodedEntry> part) {
+		return part.stream().map(EncodedEntry::key).toList();
+	}
+
+	private KeyedCommand toPutAll(List<EncodedKey> keys, List<EncodedEntry> part, long timeToLive) {
+		return KeyedCommand.of(this.operations.id(), keys,
+				(keyBytes) -> new MapMessages.PutAll(this.operations.id(),
+						IntStream.range(0, part.size())
+							.mapToObj((i) -> new KeyValue(keyBytes.get(i), part.get(i).value(), 0))
+							.toList(),
+						timeToLive));
 	}
 
 	@Override
@@ -608,8 +604,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 */
 	final void publish(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
-			this.feed.publish(changed, (listener) -> listener.concerns(changed), () -> toEvent(changed),
-					(listener, decoded) -> listener.listener().onEvent(decoded));
+			this.feed.publish(changed, List.of(KeyedListener.keyOf(changed)), (listener) -> listener.concerns(changed),
+					() -> toEvent(changed), (listener, decoded) -> listener.listener().onEvent(decoded));
 		}
 	}
 

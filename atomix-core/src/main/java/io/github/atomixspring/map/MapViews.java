@@ -32,8 +32,10 @@ import java.util.function.Predicate;
 
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.proxy.Chunks;
 import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.PageIterator;
+import io.github.atomixspring.primitive.AtomixException;
 
 /**
  * The views of a map. They are live, iterate in pages and are weakly consistent.
@@ -116,12 +118,18 @@ final class MapViews<K, V> {
 	private boolean removeIf(BiPredicate<K, V> filter) {
 		boolean removed = false;
 		Iterator<KeyValue> entries = iterator(Function.identity());
-		while (entries.hasNext()) {
-			KeyValue entry = entries.next();
-			if (filter.test(key(entry), value(entry))) {
-				removed |= this.map.await(this.calls.removeEntry(storedKey(entry), Condition.version(entry.version())))
-					.updated();
+		try {
+			while (entries.hasNext()) {
+				KeyValue entry = entries.next();
+				if (filter.test(key(entry), value(entry))) {
+					removed |= this.map
+						.await(this.calls.removeEntry(storedKey(entry), Condition.version(entry.version())))
+						.updated();
+				}
 			}
+		}
+		catch (AtomixException ex) {
+			throw Chunks.failureOf("removeIf", this.map, removed, ex);
 		}
 		return removed;
 	}

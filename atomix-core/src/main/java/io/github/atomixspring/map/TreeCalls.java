@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.map;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.Result;
@@ -32,6 +35,7 @@ import io.github.atomixspring.internal.protocol.TreeMessages.Outcome;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.proxy.ListenerIndex;
 import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.text.Texts;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -268,7 +272,26 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 	 *
 	 * @param <V> the type of the values
 	 */
-	record PathListener<V>(String path, TreeListener<V> listener) {
+	record PathListener<V>(String path, TreeListener<V> listener) implements ListenerIndex.Keyed {
+
+		/**
+		 * Returns the keys of a node and of its ancestors below the root.
+		 */
+		static List<KeyForm> keysOf(String path) {
+			return IntStream.rangeClosed(1, path.length())
+				.filter((end) -> end == path.length() || path.charAt(end) == TreeMessages.SEPARATOR)
+				.mapToObj((end) -> keyOf(path.substring(0, end)))
+				.toList();
+		}
+
+		private static KeyForm keyOf(String path) {
+			return KeyForm.exact(path.getBytes(StandardCharsets.UTF_8));
+		}
+
+		@Override
+		public List<KeyForm> forms() {
+			return (this.path.equals(TreeMessages.ROOT)) ? List.of() : List.of(keyOf(this.path));
+		}
 
 		boolean concerns(String changed) {
 			return this.path.equals(TreeMessages.ROOT)

@@ -156,8 +156,8 @@ final class TreeProxy<V> extends AbstractPrimitive implements DistributedTree<V>
 	protected void handle(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
 			String path = TreeMessages.path(changed.key());
-			this.feed.publish(changed, (listener) -> listener.concerns(path), () -> toEvent(path, changed),
-					(concerned, decoded) -> concerned.listener().onEvent(decoded));
+			this.feed.publish(changed, TreeCalls.PathListener.keysOf(path), (listener) -> listener.concerns(path),
+					() -> toEvent(path, changed), (concerned, decoded) -> concerned.listener().onEvent(decoded));
 		}
 	}
 

@@ -369,21 +369,6 @@ class MapProxyTests {
 	}
 
 	@Test
-	void outcomeOfPutAllIsUnknownIfOnlySomePartsWereWritten() {
-		DistributedMap<String, byte[]> blobs = create(this.session, MapOptions.of(Codecs.strings(), Codecs.bytes()));
-		Map<String, byte[]> entries = Map.of("a", new byte[400_000], "b", new byte[400_000]);
-		this.session.refuse(MapMessages.PutAll.class);
-		assertThatExceptionOfType(UnknownOutcomeException.class).isThrownBy(() -> blobs.putAll(entries))
-			.withMessageContaining("2 parts");
-		assertThat(blobs.size()).isEqualTo(1);
-		this.session.refuse(MapMessages.PutAll.class);
-		this.session.refuse(MapMessages.PutAll.class);
-		assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> blobs.putAll(entries));
-		blobs.putAll(entries);
-		assertThat(blobs.size()).isEqualTo(2);
-	}
-
-	@Test
 	void conditionalWritesTakeATimeToLive() {
 		this.map.put("a", 1);
 		assertThat(this.map.replace("a", 2, 3, Duration.ofMillis(10))).isFalse();

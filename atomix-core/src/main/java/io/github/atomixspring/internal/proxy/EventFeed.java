@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.proxy;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -24,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -55,6 +57,8 @@ public final class EventFeed<L> {
 	private final Mailbox mailbox;
 
 	private final ListenerSet<L> listeners;
+
+	private final ListenerIndex<L> index = new ListenerIndex<>();
 
 	private final @Nullable Consumer<L> resync;
 
@@ -114,6 +118,7 @@ public final class EventFeed<L> {
 				entry.close();
 				return CompletableFuture.failedFuture(closed.get());
 			}
+			this.index.add(entry);
 			return Futures.registered(listen(), () -> remove(entry));
 		});
 	}
@@ -156,9 +161,23 @@ public final class EventFeed<L> {
 	 * must not hold up the mailbox
 	 */
 	public <E> void publish(Event event, Predicate<L> concerned, Supplier<E> decoder, BiConsumer<L, E> call) {
+		offer(this.listeners.entries(), event, concerned, decoder, call);
+	}
+
+	/**
+	 * Likewise, but only asks the {@linkplain ListenerIndex.Keyed listeners} for the
+	 * given keys, and those for all keys.
+	 */
+	public <E> void publish(Event event, List<KeyForm> keys, Predicate<L> concerned, Supplier<E> decoder,
+			BiConsumer<L, E> call) {
+		offer(this.index.find(keys), event, concerned, decoder, call);
+	}
+
+	private <E> void offer(Iterable<ListenerSet.Entry<L>> entries, Event event, Predicate<L> concerned,
+			Supplier<E> decoder, BiConsumer<L, E> call) {
 		announceGap();
 		Consumer<L> replacement = Objects.requireNonNull(this.resync);
-		for (ListenerSet.Entry<L> entry : this.listeners.entries()) {
+		for (ListenerSet.Entry<L> entry : entries) {
 			if (concerned.test(entry.listener())) {
 				entry.offer(event.weight(), decoder, call, replacement);
 			}
@@ -206,6 +225,7 @@ public final class EventFeed<L> {
 	private void remove(ListenerSet.Entry<L> entry) {
 		entry.close();
 		this.mailbox.execute(() -> {
+			this.index.remove(entry);
 			if (!isWanted() && this.listening != null) {
 				this.listening = null;
 				this.missed = false;

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.proxy;
 
+import java.util.List;
 import java.util.Objects;
 
 import io.github.atomixspring.internal.keyform.KeyForm;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param <L> the type of the listener
  * @param key the key, or null for all keys
  */
-public record KeyedListener<L>(L listener, @Nullable EncodedKey key) {
+public record KeyedListener<L>(L listener, @Nullable EncodedKey key) implements ListenerIndex.Keyed {
 
 	public KeyedListener {
 		Objects.requireNonNull(listener, "'listener' must not be null");
@@ -39,11 +40,20 @@ public record KeyedListener<L>(L listener, @Nullable EncodedKey key) {
 		this(listener, null);
 	}
 
+	public static KeyForm keyOf(Event.EntryChanged changed) {
+		return KeyForms.at(changed.forms(), 0, changed.key());
+	}
+
+	@Override
+	public List<KeyForm> forms() {
+		return (this.key != null) ? this.key.forms() : List.of();
+	}
+
 	/**
 	 * Returns whether an event is for the listener.
 	 */
 	public boolean concerns(Event.EntryChanged changed) {
-		KeyForm stored = KeyForms.at(changed.forms(), 0, changed.key());
+		KeyForm stored = keyOf(changed);
 		return this.key == null || this.key.forms().stream().anyMatch((form) -> form.matches(stored));
 	}
 

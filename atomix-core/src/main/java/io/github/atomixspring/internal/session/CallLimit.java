@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.SizedMessage;
 import io.github.atomixspring.internal.storage.OldGenerationProbe;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.Registration;
@@ -100,24 +101,28 @@ public final class CallLimit {
 
 	/**
 	 * Counts a call that waits in its primitive.
-	 * @param maxBytes the limit on the size of all such calls
+	 * @param maxBytes the limit on the size of all such calls that are small
 	 * @return ends the count, and may be closed more than once
 	 */
 	Registration reserve(String node, PrimitiveId target, long bytes, long maxBytes) {
 		AtomicLong ofKind = counter(target, true);
 		requireRoom(node, ofKind);
-		if (this.reservedBytes.get() + bytes > maxBytes) {
+		boolean large = bytes > SizedMessage.MAX_SMALL_BYTES;
+		long smallBytes = (large) ? 0 : bytes;
+		if (this.reservedBytes.get() + smallBytes > maxBytes) {
 			throw new LimitExceededException(
 					"The calls that wait for their turn in instance '" + node + "' exceed the limit of " + maxBytes
 							+ " bytes. Make fewer calls at a time, or use smaller values");
 		}
+		Registration room = (large) ? this.largeWrites.reserveWrite(node, bytes)
+				: () -> this.reservedBytes.addAndGet(-bytes);
 		count(ofKind, 1);
-		this.reservedBytes.addAndGet(bytes);
+		this.reservedBytes.addAndGet(smallBytes);
 		AtomicBoolean closed = new AtomicBoolean();
 		return () -> {
 			if (closed.compareAndSet(false, true)) {
 				count(ofKind, -1);
-				this.reservedBytes.addAndGet(-bytes);
+				room.close();
 			}
 		};
 	}

@@ -83,8 +83,8 @@ final class HeldAnswers {
 	boolean hold(PendingCommand command) {
 		boolean refused = command.result instanceof Result.Failure failure
 				&& failure.code() == ErrorCode.ARCHIVE.code();
-		return !refused && hold(this.commands, command, command.primitive, command.barrier, command.index,
-				command.smallSize());
+		return !refused
+				&& hold(this.commands, command, command.primitive, command.barrier, command.index, command.smallSize());
 	}
 
 	/**

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.session;
 
 import java.util.function.LongSupplier;
 
+import io.github.atomixspring.internal.statemachine.Footprint;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.Registration;
 
@@ -34,13 +35,7 @@ final class LargeWrites {
 	 */
 	private static final long MAX_QUEUED_BYTES = 64 << 20;
 
-	/**
-	 * G1 gives an array of half a region or more whole regions, which have this size in a
-	 * small heap.
-	 */
-	private static final int REGION = 1 << 20;
-
-	private static final int MIN_BYTES = 2 * REGION;
+	private static final int MIN_BYTES = 2 << 20;
 
 	private final LongSupplier freeHeap;
 
@@ -62,7 +57,7 @@ final class LargeWrites {
 	 * @return ends the count, and must be closed once
 	 */
 	synchronized Registration reserveWrite(String node, long size) {
-		long footprint = (size >= REGION / 2) ? Math.max(REGION, size) : size;
+		long footprint = Footprint.ofArray(size);
 		if (this.queuedBytes + footprint > MAX_QUEUED_BYTES) {
 			throw refusal(node, MAX_QUEUED_BYTES, ". Write fewer large values at a time");
 		}

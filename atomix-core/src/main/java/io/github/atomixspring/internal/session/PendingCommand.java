@@ -121,7 +121,8 @@ final class PendingCommand {
 	 * Returns a command without a number that takes the place of this one.
 	 */
 	PendingCommand afterRefusal() {
-		PendingCommand next = new PendingCommand(this.primitive, this.message, this.migrated, this.deadline, this.future);
+		PendingCommand next = new PendingCommand(this.primitive, this.message, this.migrated, this.deadline,
+				this.future);
 		next.awaited = this.awaited;
 		next.counted = this.counted;
 		next.refused = true;

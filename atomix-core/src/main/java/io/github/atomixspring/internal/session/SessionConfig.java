@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param operationTimeout how long an operation waits for its answer
  * @param closeTimeout how long a stop tries to close the session on the cluster
  * @param maxBatchesInFlight how many batches of commands may be unanswered
- * @param maxBytesInFlight the largest sum of the sizes of unanswered small commands and queries
+ * @param maxBytesInFlight the largest sum of the sizes of unanswered small commands and
+ * queries
  * @param maxCommandBytes the largest size of one encoded command or query
  * @param callbackExecutor runs the callbacks of the user, or null for threads of our own
  * @param partitions the number of partitions of the cluster, each with a session
@@ -73,8 +74,8 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	private static final Duration MAX_DURATION = Duration.ofDays(365);
 
 	/**
-	 * The encoded size of the reads and small writes that wait for their answers, and likewise of
-	 * all operations that wait for their turn. The next one fails with
+	 * The encoded size of the reads and small writes that wait for their answers, and
+	 * likewise of those that wait for their turn. The next one fails with
 	 * {@code LimitExceededException}.
 	 */
 	private static final int DEFAULT_MAX_BYTES_IN_FLIGHT = 16 << 20;

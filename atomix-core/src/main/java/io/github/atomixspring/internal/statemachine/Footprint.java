@@ -43,7 +43,19 @@ public final class Footprint {
 	 */
 	private static final int DETAIL = 80;
 
+	/**
+	 * The size of G1's regions in a small heap.
+	 */
+	private static final int REGION = 1 << 20;
+
 	private Footprint() {
+	}
+
+	/**
+	 * Returns the heap of an array of bytes. G1 gives a large one a region of its own.
+	 */
+	public static long ofArray(long length) {
+		return (length >= REGION / 2) ? Math.max(REGION, length) : length;
 	}
 
 	/**

@@ -80,9 +80,14 @@ class MemoryGuard {
 	private static final int MEASUREMENTS_PER_LIMIT = 100;
 
 	/**
-	 * The log keeps a copy of the latest writes, in about this share of the heap.
+	 * The copies of a bulk write in transit and in the log, as a multiple of its size.
 	 */
-	private static final int LOG_SHARE = 16;
+	private static final int COPIES = 3;
+
+	/**
+	 * Those copies take at most this share of the heap.
+	 */
+	private static final int SHARE_OF_COPIES = 8;
 
 	private final AtomicLong arrived = new AtomicLong();
 
@@ -117,6 +122,11 @@ class MemoryGuard {
 	 * The live bytes that are neither tasks nor their records.
 	 */
 	private long otherObjects;
+
+	/**
+	 * The bytes of the bulk writes since the last requested collection.
+	 */
+	private long admitted;
 
 	private boolean requested;
 
@@ -184,15 +194,19 @@ class MemoryGuard {
 			return null;
 		}
 		HeapUse use = read();
-		long needed = bytes + Math.min(bytes, use.max() / LOG_SHARE);
-		// A caller that repeats a refused write must not cause one collection after another.
-		if (use.used() + needed > ceiling(use) && (liveWithoutRecords(use) + needed <= ceiling(use)
+		long needed = bytes + Math.min(COPIES * bytes, use.max() / SHARE_OF_COPIES);
+		// The young generation may have the caller's copy, and the latest bulk writes.
+		long mostUsed = use.used() + bytes + this.admitted;
+		// A caller that repeats a refused write must not cause one collection after
+		// another.
+		if (mostUsed + needed > ceiling(use) && (liveWithoutRecords(use) + needed <= ceiling(use)
 				|| this.nanoClock.getAsLong() - this.lastRequest >= this.pause)) {
 			collect();
 			use = read();
 			updateStatus(use);
 		}
 		long free = Math.max(0, ceiling(use) - liveWithoutRecords(use));
+		this.admitted += (needed <= free) ? bytes : 0;
 		return (needed <= free) ? null
 				: "Nothing was written, because the write needs about " + StorageGuard.megabytes(needed)
 						+ " of heap, and instance '" + this.node + "' has " + StorageGuard.megabytes(free)
@@ -288,6 +302,7 @@ class MemoryGuard {
 		long end = this.nanoClock.getAsLong();
 		this.pause = Math.max(MIN_PAUSE, (end - start) * PAUSE_FACTOR);
 		this.requested = true;
+		this.admitted = 0;
 		// If the JVM ignores the request, this is the best figure until it collects.
 		this.otherObjects = this.lastCollected - this.tasksAtCollection - this.recordsAtCollection;
 		this.live = this.lastCollected;

@@ -180,8 +180,8 @@ final class JobScheduler extends AbstractLoop {
 
 	private void update(String job, Consumer<JobRunner> change) {
 		this.runners.compute(job, (name, existing) -> {
-			JobRunner runner = (existing != null) ? existing
-					: new JobRunner(name, this.store, this.clock, this.handlers, this.outageLog, this::isStopped, this::reindex);
+			JobRunner runner = (existing != null) ? existing : new JobRunner(name, this.store, this.clock,
+					this.handlers, this.outageLog, this::isStopped, this::reindex);
 			change.accept(runner);
 			this.queue.reschedule(runner);
 			this.index.update(runner, this.clock.now());

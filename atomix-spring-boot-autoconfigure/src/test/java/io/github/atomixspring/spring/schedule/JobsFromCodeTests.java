@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.lang.management.ManagementFactory;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.sun.management.ThreadMXBean;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -421,6 +423,33 @@ class JobsFromCodeTests {
 		new ClusterJobs(nodes.get(1), Clock.offset(Clock.systemUTC(), DAY), Thread::new, 10, DAY).schedule("ahead",
 				DAILY, "report", new Tenant(1, "pdf"));
 		await().untilAsserted(() -> assertThat(health(jobs).get("problems").toString()).contains("clock was ahead"));
+	}
+
+	@Test
+	void healthAndPagesDoNotCostMoreWithMoreStoredSchedules() {
+		ClusterJobs jobs = start(0, Reports.class);
+		long few = costOfHealthAndPage(jobs, 0, 110);
+		assertThat(costOfHealthAndPage(jobs, 110, 550)).isLessThan(few * 3 / 2);
+		jobs.pause("s-1300");
+		await().untilAsserted(() -> assertThat(health(jobs)).containsEntry("paused", List.of("s-1300"))
+			.containsEntry("pausedCount", 1));
+		JobPage page = jobs.search("S-13", 98, 5);
+		assertThat(page.total()).isEqualTo(100);
+		assertThat(page.jobs()).extracting(JobStatus::name).containsExactly("s-1398", "s-1399");
+	}
+
+	private static long costOfHealthAndPage(ClusterJobs jobs, int stored, int wanted) {
+		for (int i = stored; i < wanted; i++) {
+			jobs.schedule("s-" + (1000 + i), TOMORROW, "report", new Tenant(i, "pdf"));
+		}
+		await().until(() -> Integer.valueOf(wanted).equals(health(jobs).get("storedSchedules"))
+				&& jobs.scheduler().orElseThrow().isLoaded());
+		assertThat(jobs.find("", 0, 20).total()).isEqualTo(wanted);
+		ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+		long before = threads.getCurrentThreadAllocatedBytes();
+		health(jobs);
+		jobs.find("", 0, 20);
+		return threads.getCurrentThreadAllocatedBytes() - before;
 	}
 
 	private ClusterJobs start(int node, Class<?>... beans) {
