@@ -56,6 +56,13 @@ final class TaskFeatureLevel {
 		return withReason(queue, feature + " needs the feature level " + FeatureLevel.TASK_CONTROL + REMEDY, operation);
 	}
 
+	static <T> CompletableFuture<T> explainedSurvey(String queue, CompletableFuture<T> operation) {
+		return withReason(
+				queue, "Acting only on the tasks that you were shown needs the feature level "
+						+ FeatureLevel.TASK_SURVEYS + REMEDY + ". Until then, use the Actuator endpoint 'atomixtasks'",
+				operation);
+	}
+
 	private static <T> CompletableFuture<T> withReason(String queue, String reason, CompletableFuture<T> operation) {
 		return operation.exceptionallyCompose((failure) -> CompletableFuture.failedFuture(isTooLow(failure)
 				? new CommandRejectedException("The task queue '" + queue + "' has refused the operation. " + reason,

@@ -188,6 +188,16 @@ public interface TaskQueueAdmin {
 			.thenApply((tasks) -> tasks.stream().map((task) -> new TaskDetails(task, state, null)).toList());
 	}
 
+	/**
+	 * Like {@link #details}, for the tasks that are {@linkplain #retries being retried}.
+	 * They come in the order in which they were submitted.
+	 * @return fails with a {@code CommandRejectedException} if the leader runs a release
+	 * without this method
+	 */
+	default CompletableFuture<List<TaskDetails>> retrying(String queue, int offset, int limit) {
+		return unsupported("list the tasks that are being retried");
+	}
+
 	private <T> CompletableFuture<T> unsupported(String action) {
 		return CompletableFuture
 			.failedFuture(new UnsupportedOperationException(getClass().getName() + " cannot " + action));

@@ -45,7 +45,8 @@ public sealed interface Command extends Operation
 		TaskMessages.Delete, TaskMessages.CatchUp, TaskMessages.Begin, TaskMessages.Postpone, TaskMessages.Resize,
 		TaskMessages.Leave, TaskMessages.Excuse, TaskMessages.SetAside, TaskControlMessages.Add,
 		TaskControlMessages.ConsumeLimited, TaskControlMessages.Pause, TaskControlMessages.Import,
-		MapMessages.MarkAsCache, Command.MarkAsBestEffort, MapMessages.TakePermits, TransactionMessages.Fenced {
+		MapMessages.MarkAsCache, Command.MarkAsBestEffort, MapMessages.TakePermits, TransactionMessages.Fenced,
+		TaskSurveyMessages.RetryDead, TaskSurveyMessages.DeleteDead, TaskSurveyMessages.Forget {
 
 	/**
 	 * The greatest size of an encoded command: a value of 1 MiB and what is around it.

@@ -32,7 +32,7 @@ public sealed interface Query extends Operation
 		QueueMessages.Page, NavigableMapMessages.RangePage, NavigableMapMessages.RangeSize, TreeMessages.Get,
 		TreeMessages.Children, GroupMessages.Info, MultimapMessages.Size, MultimapMessages.Contains,
 		MultimapMessages.Page, MultimapMessages.Keys, TaskMessages.Page, TaskControlMessages.Find,
-		TaskControlMessages.Export, TaskControlMessages.Oldest, TaskRecordMessages.Find {
+		TaskControlMessages.Export, TaskControlMessages.Oldest, TaskRecordMessages.Find, TaskSurveyMessages.Take {
 
 	/**
 	 * Returns the primitive the query is for, or null if it is for the whole state.
@@ -46,6 +46,7 @@ public sealed interface Query extends Operation
 	default boolean isMonitoring() {
 		return this instanceof ListSessions || this instanceof Inspect || this instanceof TaskMessages.Page
 				|| this instanceof TaskControlMessages.Find || this instanceof TaskRecordMessages.Find
+				|| this instanceof TaskSurveyMessages.Take
 				|| (this instanceof TaskMessages.Count count && count.monitoring());
 	}
 

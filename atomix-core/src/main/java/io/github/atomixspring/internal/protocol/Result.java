@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The answer to a command or query.
  */
-public sealed interface Result
-		permits Result.Failure, Result.Inspection, Result.Configuration, Result.Done, Result.Flag, Result.Number,
-		Result.Updated, Result.Entries, Result.Primitives, Result.Sessions, LockMessages.Reply, LockMessages.Released,
-		LockMessages.State, CacheMessages.Written, ElectionMessages.Leadership, LongMessages.Updated,
-		SemaphoreMessages.Reply, SemaphoreMessages.State, LongMessages.Versioned, TransactionMessages.Outcome,
-		ReceiptMessages.Receipt, DeliveryMessages.Assignments, TaskMessages.Counts, BarrierMessages.Reply,
-		BarrierMessages.State, Result.Values, QueueMessages.Reply, TreeMessages.Outcome, TreeMessages.Listing,
-		GroupMessages.Joined, GroupMessages.State, GroupMessages.Sent, TaskMessages.Listing,
-		TaskControlMessages.Exported, MapMessages.Usage, TaskRecordMessages.Found, KeyTypeMessages.Noted {
+public sealed interface Result permits Result.Failure, Result.Inspection, Result.Configuration, Result.Done,
+		Result.Flag, Result.Number, Result.Updated, Result.Entries, Result.Primitives, Result.Sessions,
+		LockMessages.Reply, LockMessages.Released, LockMessages.State, CacheMessages.Written,
+		ElectionMessages.Leadership, LongMessages.Updated, SemaphoreMessages.Reply, SemaphoreMessages.State,
+		LongMessages.Versioned, TransactionMessages.Outcome, ReceiptMessages.Receipt, DeliveryMessages.Assignments,
+		TaskMessages.Counts, BarrierMessages.Reply, BarrierMessages.State, Result.Values, QueueMessages.Reply,
+		TreeMessages.Outcome, TreeMessages.Listing, GroupMessages.Joined, GroupMessages.State, GroupMessages.Sent,
+		TaskMessages.Listing, TaskControlMessages.Exported, MapMessages.Usage, TaskRecordMessages.Found,
+		KeyTypeMessages.Noted, TaskSurveyMessages.Survey {
 
 	/**
 	 * Returns about how many bytes the result takes beside its fixed part.

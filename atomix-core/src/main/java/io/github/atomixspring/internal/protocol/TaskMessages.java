@@ -439,7 +439,7 @@ public final class TaskMessages {
 	/**
 	 * Lists tasks. Answers {@link Listing}.
 	 *
-	 * @param state the name of a {@code TaskState}
+	 * @param state the name of a {@code TaskState}, or {@code RETRYING}
 	 * @param offset how many tasks to skip
 	 * @param limit the greatest number of tasks to list
 	 */

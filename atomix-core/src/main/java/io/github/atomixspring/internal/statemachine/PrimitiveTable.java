@@ -46,6 +46,7 @@ import io.github.atomixspring.internal.protocol.ProtocolException;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.protocol.TaskSurveyMessages;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
@@ -213,6 +214,10 @@ final class PrimitiveTable {
 		}
 		revise(target, session.id());
 		dispose(service);
+		// The queue only decides whether it may be forgotten.
+		if (command instanceof TaskSurveyMessages.Forget && result instanceof Result.Number) {
+			perform(new Command.Destroy(target), session);
+		}
 		return result;
 	}
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A task in the replicated state.
  *
- * @param position its place in the line while it is pending
+ * @param position its place in the line while it is pending, or the number of its death
  * @param deliveries how often it was assigned
  * @param excused how many of those deliveries were no attempts
  * @param request the request of the one who awaits it, or null
@@ -102,6 +102,12 @@ record QueuedTask(long id, long position, int deliveries, int excused, @Nullable
 		return new QueuedTask(this.id, newPosition, this.deliveries, this.excused, this.request, this.content, this.key,
 				null, (this.failure != null) ? this.failure.withoutStackTrace() : null, false, this.suspicion, newDueAt,
 				this.headers, (this.place != null) ? this.place.joined(newPosition) : null, this.blocker,
+				this.submittedAt);
+	}
+
+	QueuedTask at(long newPosition) {
+		return new QueuedTask(this.id, newPosition, this.deliveries, this.excused, this.request, this.content, this.key,
+				this.delay, this.failure, this.dead, this.suspicion, this.dueAt, this.headers, this.place, this.blocker,
 				this.submittedAt);
 	}
 

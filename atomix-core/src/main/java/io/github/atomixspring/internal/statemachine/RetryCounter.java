@@ -35,7 +35,7 @@ final class RetryCounter {
 	 * @param change 1 if it comes, or -1 if it goes
 	 */
 	void count(QueuedTask task, int change) {
-		int attempts = task.dead() ? 0 : task.deliveries() - task.excused();
+		int attempts = attemptsInVain(task);
 		if (attempts > 0) {
 			this.retrying += change;
 		}
@@ -43,6 +43,10 @@ final class RetryCounter {
 		if (attempts >= FAILING_ATTEMPTS && (task.failure() != null || task.suspicion() != null)) {
 			this.failing += change;
 		}
+	}
+
+	static int attemptsInVain(QueuedTask task) {
+		return task.dead() ? 0 : task.deliveries() - task.excused();
 	}
 
 	/**

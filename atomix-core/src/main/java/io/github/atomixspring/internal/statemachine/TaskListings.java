@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.statemachine;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -57,18 +58,34 @@ final class TaskListings {
 	}
 
 	static Result page(TaskMessages.Page page, TaskBacklog backlog, Stream<QueuedTask> running) {
-		Stream<QueuedTask> tasks = switch (page.state()) {
-			case "PENDING" -> backlog.pending();
-			case "DELAYED" -> backlog.delayed().stream();
-			case "RUNNING" -> running;
-			case "DEAD" -> backlog.dead().stream();
+		Stream<Entry> tasks = switch (page.state()) {
+			case "PENDING" -> waiting(backlog.pending());
+			case "DELAYED" -> waiting(backlog.delayed().stream());
+			case "RUNNING" -> running.map((task) -> new Entry(task, "RUNNING"));
+			case "DEAD" -> waiting(backlog.dead().stream());
+			case "RETRYING" -> retrying(backlog, running);
 			default -> null;
 		};
 		if (tasks == null || page.offset() < 0 || page.limit() < 1 || page.limit() > TaskMessages.MAX_PAGE_SIZE) {
 			return ErrorCode.ILLEGAL.failure("The state, the offset or the limit of a page of tasks is not valid");
 		}
-		return new TaskMessages.Listing(
-				tasks.skip(page.offset()).limit(page.limit()).map((task) -> listed(task, page.state())).toList());
+		return new TaskMessages.Listing(tasks.skip(page.offset())
+			.limit(page.limit())
+			.map((entry) -> listed(entry.task(), entry.state()))
+			.toList());
+	}
+
+	private static Stream<Entry> waiting(Stream<QueuedTask> tasks) {
+		return tasks.map((task) -> new Entry(task, stateInBacklog(task)));
+	}
+
+	// These tasks keep changing their state, so only their ids give them a steady order.
+	private static Stream<Entry> retrying(TaskBacklog backlog, Stream<QueuedTask> running) {
+		return Stream
+			.concat(waiting(backlog.all().filter((task) -> RetryCounter.attemptsInVain(task) > 0)),
+					running.filter((task) -> RetryCounter.attemptsInVain(task.undelivered()) > 0)
+						.map((task) -> new Entry(task, "RUNNING")))
+			.sorted(Comparator.comparingLong((entry) -> entry.task().id()));
 	}
 
 	private static TaskMessages.Listed listed(QueuedTask task, String state) {
@@ -76,6 +93,9 @@ final class TaskListings {
 		return new TaskMessages.Listed(task.id(), task.key(),
 				Arrays.copyOf(task.content(), Math.min(size, PREVIEW_BYTES)), size, task.deliveries(),
 				(task.delay() != null) ? task.delay().dueAt() : 0, task.failure(), state, task.orderingKey());
+	}
+
+	private record Entry(QueuedTask task, String state) {
 	}
 
 }

@@ -50,6 +50,7 @@ import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.protocol.TaskRecordMessages;
 import io.github.atomixspring.internal.protocol.TaskRecordMessages.Finished;
+import io.github.atomixspring.internal.protocol.TaskSurveyMessages;
 import io.github.atomixspring.internal.statemachine.QueuedTask.Delay;
 import io.github.atomixspring.internal.statemachine.QueuedTask.Place;
 import io.github.atomixspring.internal.statemachine.TaskSnapshot.Attempt;
@@ -195,10 +196,19 @@ final class TaskService extends Service {
 			return new Result.Flag(leave(new Request(session, leave.consumer()), leave.begun(), context));
 		}
 		if (command instanceof TaskMessages.Retry retry) {
-			return retry(retry.id(), context);
+			return retry(select(retry.id()), context);
+		}
+		if (command instanceof TaskSurveyMessages.RetryDead retry) {
+			return retry(deadSince(TaskMessages.ALL_DEAD, retry.mark(), retry.count()), context);
+		}
+		if (command instanceof TaskSurveyMessages.DeleteDead delete) {
+			return delete(deadSince(delete.id(), delete.mark(), delete.count()), session, context);
+		}
+		if (command instanceof TaskSurveyMessages.Forget forget) {
+			return mayForget(forget) ? new Result.Number(this.backlog.size()) : new Result.Flag(false);
 		}
 		if (command instanceof TaskMessages.Delete delete) {
-			return delete(delete.id(), session, context);
+			return delete(select(delete.id()), session, context);
 		}
 		if (command instanceof TaskMessages.CatchUp catchUp) {
 			this.backlog.catchUp(context.node(session), catchUp.now(), context);
@@ -403,8 +413,8 @@ final class TaskService extends Service {
 		return task.key() != null && !Objects.equals(this.runningKeys.get(task.key()), token);
 	}
 
-	private Result retry(long id, Context context) {
-		List<QueuedTask> tasks = select(id).stream().filter((task) -> task.dead() || task.delay() != null).toList();
+	private Result retry(List<QueuedTask> selected, Context context) {
+		List<QueuedTask> tasks = selected.stream().filter((task) -> task.dead() || task.delay() != null).toList();
 		for (QueuedTask task : tasks) {
 			this.backlog.remove(task, context);
 			this.backlog.append(task.dead() ? task.withDeliveries(0) : task, context);
@@ -412,8 +422,7 @@ final class TaskService extends Service {
 		return new Result.Number(tasks.size());
 	}
 
-	private Result delete(long id, long session, Context context) {
-		List<QueuedTask> tasks = select(id);
+	private Result delete(List<QueuedTask> tasks, long session, Context context) {
 		for (QueuedTask task : tasks) {
 			this.backlog.discard(task, context);
 			record(task, 0, Ending.of(Finished.DELETED, session, context), context);
@@ -424,6 +433,25 @@ final class TaskService extends Service {
 
 	private List<QueuedTask> select(long id) {
 		return (id == TaskMessages.ALL_DEAD) ? List.copyOf(this.backlog.dead()) : this.backlog.withId(id);
+	}
+
+	private List<QueuedTask> deadSince(long id, long mark, long count) {
+		List<QueuedTask> tasks = select(id).stream().filter((task) -> task.dead() && task.position() <= mark).toList();
+		// A restored backup can bring back tasks that the survey has not seen.
+		return (tasks.size() <= count) ? tasks : List.of();
+	}
+
+	private boolean mayForget(TaskSurveyMessages.Forget forget) {
+		return this.consumers.isEmpty() && this.backlog.size() <= forget.count()
+				&& this.backlog.all().allMatch((task) -> task.id() <= forget.mark());
+	}
+
+	private Result survey(Context context) {
+		if (context.level() < FeatureLevel.TASK_SURVEYS) {
+			return ErrorCode.UNSUPPORTED.failure("The feature level is too low for a survey of tasks");
+		}
+		return new TaskSurveyMessages.Survey(wantedTasks().count(), this.backlog.dead().size(),
+				wantedTasks().mapToLong(QueuedTask::position).max().orElse(0));
 	}
 
 	/**
@@ -532,7 +560,8 @@ final class TaskService extends Service {
 			return new Result.Flag(true);
 		}
 		if (fail.dead()) {
-			this.backlog.add(task, context);
+			this.backlog.add((context.level() >= FeatureLevel.TASK_SURVEYS) ? task.at(context.nextNumber()) : task,
+					context);
 			endWait(task, context);
 		}
 		else {
@@ -805,6 +834,9 @@ final class TaskService extends Service {
 			Long token = this.runningKeys.get(find.key());
 			return TaskListings.found((token != null) ? running(token).task() : this.backlog.withKey(find.key()),
 					token != null);
+		}
+		if (query instanceof TaskSurveyMessages.Take) {
+			return survey(context);
 		}
 		if (query instanceof TaskControlMessages.Export export) {
 			return this.backlog.exports().pageAfter(export.after(), this::wantedTasks, context.time());

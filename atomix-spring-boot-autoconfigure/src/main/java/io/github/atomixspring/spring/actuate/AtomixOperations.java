@@ -97,6 +97,9 @@ class AtomixOperations {
 		catch (NotDoneException ex) {
 			return AtomixOperationDescriptor.of(operation, ex.outcome, String.valueOf(ex.getMessage()));
 		}
+		catch (IllegalArgumentException ex) {
+			return failure(operation, ex);
+		}
 		catch (ExecutionException ex) {
 			return failure(operation, ex.getCause());
 		}
@@ -175,7 +178,7 @@ class AtomixOperations {
 			added = Member.parse(member);
 		}
 		catch (IllegalArgumentException ex) {
-			throw new NotDoneException(Outcome.INVALID, String.valueOf(ex.getMessage()));
+			throw new NotDoneException(Outcome.INVALID, "'member' is not valid: " + ex.getMessage());
 		}
 		await(replica.addMember((listener) ? added.asListener() : added, this.timeout));
 		return "Instance '" + added.id() + "' is a " + ((listener) ? "listener" : "member") + "; list it in '"

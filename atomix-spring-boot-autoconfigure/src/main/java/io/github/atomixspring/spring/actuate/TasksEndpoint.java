@@ -73,6 +73,10 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * its tasks.</li>
  * </ul>
  * <p>
+ * A name with a slash or a backslash does not fit into a path. Give it as the parameter
+ * {@code queue} instead, as in {@code GET ?queue=eu/mails}, or {@code POST /pause} with
+ * {@code {"queue": "eu/mails"}}.
+ * <p>
  * A {@code POST} needs {@code management.endpoint.atomixtasks.access=unrestricted} and
  * the content type {@code application/json}. Its answer says how many tasks were
  * {@code changed}.

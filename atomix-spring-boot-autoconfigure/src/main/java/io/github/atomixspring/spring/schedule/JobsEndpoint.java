@@ -154,7 +154,8 @@ public class JobsEndpoint {
 			return new MessageDescriptor("Run " + number + " of job '" + name + "' was triggered for " + tick);
 		}
 		catch (IllegalArgumentException ex) {
-			String message = ex.getMessage() + ". Use a path such as " + name + "/run/2027-01-08T02:00:00Z";
+			String message = "The 'tick' was refused: " + ex.getMessage() + ". Use a path such as " + name
+					+ "/run/2027-01-08T02:00:00Z";
 			throw new InvalidEndpointRequestException(message, message, ex);
 		}
 	}

@@ -105,6 +105,18 @@ final class Browser implements AutoCloseable {
 		new Actions(this.driver).sendKeys(text).perform();
 	}
 
+	void point(String selector) {
+		awaitLong(selector).ignoreException(StaleElementReferenceException.class)
+			.untilAsserted(() -> new Actions(this.driver).moveToElement(find(selector)).perform());
+	}
+
+	/**
+	 * Clicks without moving the mouse.
+	 */
+	void click() {
+		new Actions(this.driver).click().perform();
+	}
+
 	WebElement focused() {
 		return this.driver.switchTo().activeElement();
 	}

@@ -107,7 +107,7 @@ class ConsolePersistenceIntegrationTests {
 		this.instances.get(0).put("/map/outage", "no");
 		this.browser.awaitNoText("#problems", "exchange-rates");
 		this.browser.press("[data-action*=retry-dead-tasks]");
-		this.browser.press("#confirm");
+		this.browser.press("dialog[open] #confirm");
 		this.browser.awaitText("#verdict", "Healthy");
 	}
 

@@ -77,7 +77,7 @@ class ShopIntegrationTests {
 			long sent = sentMails(shop);
 			await().atMost(Limits.TIMEOUT).until(() -> sentMails(shop) > sent);
 			browser.press("[data-action*=retry-dead-tasks]");
-			browser.press("#confirm");
+			browser.press("dialog[open] #confirm");
 			browser.awaitText("#verdict", "Healthy");
 			assertThat(shop.get(order).body()).contains("SHIPPED");
 			assertThat(shop.output()).contains("The mail server is down").doesNotContain("MailServer.send(");

@@ -24,6 +24,7 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesConfiguration;
+import io.github.atomixspring.internal.spring.actuate.web.ArgumentAdvisor;
 import io.github.atomixspring.internal.spring.actuate.web.DefaultWebExtension;
 import io.github.atomixspring.spring.actuate.AtomixEndpoint;
 import io.github.atomixspring.spring.actuate.AtomixEndpointWebExtension;
@@ -48,14 +49,20 @@ import org.springframework.context.annotation.Import;
 @AutoConfiguration(after = AtomixAutoConfiguration.class)
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 @ConditionalOnBean(Atomix.class)
-@ConditionalOnAvailableEndpoint(AtomixEndpoint.class)
 @Import(AtomixPropertiesConfiguration.class)
 public final class AtomixEndpointAutoConfiguration {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
+	// It also serves the endpoints of jobs, tasks and transfers.
+	@Bean
+	ArgumentAdvisor atomixEndpointArgumentAdvisor() {
+		return new ArgumentAdvisor();
+	}
+
 	@Bean
 	@ConditionalOnMissingBean
+	@ConditionalOnAvailableEndpoint
 	AtomixEndpoint atomixEndpoint(Atomix atomix, AtomixProperties properties) {
 		Path backups = properties.getStorage().getBackupDirectory();
 		if (atomix instanceof AtomixReplica replica) {

@@ -48,11 +48,11 @@ import org.springframework.context.annotation.Import;
  * <li>Task queues: How many tasks are waiting, running, completed and dead, and how many
  * are being retried. A task is <em>dead</em> when it has used up its attempts. A queue
  * also shows whether it is paused, its concurrency for the whole cluster, and how many
- * ordering keys its dead tasks block. <em>Tasks</em> lists the tasks in each state, with
- * their keys, their ordering keys, their failures and the first 1,000 bytes of their
- * payloads. It also finds a task by its exact key or its ID. During a rolling update from
- * an earlier release, finding and pausing can be refused until the feature level has
- * risen.
+ * ordering keys its dead tasks block. <em>Tasks</em> lists the tasks in each state and
+ * those that are being retried, with their keys, their ordering keys, their failures and
+ * the first 1,000 bytes of their payloads. It also finds a task by its exact key or its
+ * ID. During a rolling update from an earlier release, finding and pausing can be refused
+ * until the feature level has risen.
  * <li>Locks: The holder, for how long it has held the lock, its fencing token, how many
  * are waiting, and the first three of those.
  * <li>Leader elections, queues, maps and other shared data: The leaders and the sizes.
@@ -75,6 +75,8 @@ import org.springframework.context.annotation.Import;
  * <p>
  * The time for which a lock has been held can at first be too short by a part of the
  * session timeout.
+ * <p>
+ * While the mouse is on the button of an operation, the rows stand still for up to 10 s.
  * <p>
  * The page polls twice a second while it is visible, so it can miss shorter events. Use
  * metrics to count those. While no page is open, an instance only notices takeovers, its
@@ -131,16 +133,19 @@ import org.springframework.context.annotation.Import;
  * instance offers it, unless noted.
  * <ul>
  * <li>{@code pause-job}, {@code resume-job}, {@code run-job}: Pause, resume or run a job.
- * <li>{@code repeat-run}: Run a job for a tick of its history that has not succeeded.
+ * <li>{@code repeat-run}: Run a job for a tick of its history that has not succeeded,
+ * including each of several missed or skipped ones.
  * <li>{@code forget-job}: Forget a job that no instance has any more.
  * <li>{@code delete-schedule}: Delete a stored schedule.
  * <li>{@code retry-task}: Retry a dead task, or run a delayed task now.
- * <li>{@code delete-task}: Delete a task that is not running.
- * <li>{@code retry-dead-tasks}, {@code delete-dead-tasks}: Retry or delete all dead tasks
- * of a queue.
+ * <li>{@code delete-task}: Delete a task that is not running. One that was shown as dead
+ * must still be dead.
+ * <li>{@code retry-dead-tasks}, {@code delete-dead-tasks}: Retry or delete the dead tasks
+ * of a queue that the question has counted, and that have been dead ever since.
  * <li>{@code pause-queue}, {@code resume-queue}: Pause or resume a task queue in the
  * whole cluster.
- * <li>{@code forget-queue}: Remove a queue that has no listener, with all its tasks.
+ * <li>{@code forget-queue}: Remove a queue that has no listener, with all its tasks. This
+ * is refused if it has got a listener or a task since the question.
  * <li>{@code release-lock}: Release a lock by force. This is refused if the lock has
  * changed hands since the page showed it.
  * <li>{@code take-snapshot}: Take a snapshot of an instance's data. Only the console of

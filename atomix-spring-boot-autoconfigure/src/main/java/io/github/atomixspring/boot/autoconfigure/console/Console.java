@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 import io.github.atomixspring.boot.autoconfigure.console.DetailQueries.TaskSelection;
@@ -30,7 +31,6 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.util.Assert;
-import org.springframework.util.ObjectUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -79,12 +79,14 @@ final class Console {
 	 * Returns a file of the page, or data that the page asks for.
 	 */
 	ConsoleResponse get(String name, Map<String, String> parameters) {
+		ConsoleArguments arguments = new ConsoleArguments(parameters);
 		try {
 			return switch (name) {
-				case "state" -> ConsoleResponse.json(this.watch.view(parameters.getOrDefault("filter", ""),
-						offset(parameters), this.operations != null));
-				case "history" -> ConsoleResponse.json(this.details.history(parameters.getOrDefault("job", "")));
-				case "tasks" -> ConsoleResponse.json(this.details.tasks(taskSelection(parameters)));
+				case "state" -> ConsoleResponse.json(
+						this.watch.view(arguments.optional("filter", ""), arguments.offset(), this.operations != null));
+				case "history" -> ConsoleResponse.json(this.details.history(arguments.required("job")));
+				case "tasks" -> ConsoleResponse.json(this.details.tasks(taskSelection(arguments)));
+				case "survey" -> ConsoleResponse.json(this.details.survey(arguments.required("queue")));
 				default -> file(name);
 			};
 		}
@@ -93,17 +95,13 @@ final class Console {
 		}
 	}
 
-	private static TaskSelection taskSelection(Map<String, String> parameters) {
-		TaskState state = ObjectUtils.caseInsensitiveValueOf(TaskState.values(),
-				parameters.getOrDefault("state", "dead"));
-		return new TaskSelection(parameters.getOrDefault("queue", ""), state, offset(parameters),
-				parameters.get("key"));
-	}
-
-	private static int offset(Map<String, String> parameters) {
-		String offset = parameters.getOrDefault("offset", "0");
-		Assert.isTrue(offset != null && offset.matches("\\d{1,9}"), "'offset' must be the number of rows to skip");
-		return Integer.parseInt(offset);
+	private static TaskSelection taskSelection(ConsoleArguments arguments) {
+		String state = arguments.optional("state", "dead").toUpperCase(Locale.ROOT);
+		Assert.isTrue(state.matches("PENDING|DELAYED|RUNNING|DEAD|RETRYING"),
+				"'state' must be pending, delayed, running, dead or retrying");
+		return new TaskSelection(arguments.required("queue"),
+				state.equals("RETRYING") ? null : TaskState.valueOf(state), arguments.offset(),
+				arguments.unchecked("key"));
 	}
 
 	private ConsoleResponse file(String name) {
@@ -142,7 +140,12 @@ final class Console {
 		if (arguments.containsKey("dry-run")) {
 			return ConsoleResponse.text(HttpStatus.OK, "Allowed");
 		}
-		return (isFromPage(headers)) ? this.operations.perform(operation, arguments, user) : foreign();
+		if (!isFromPage(headers)) {
+			return foreign();
+		}
+		ConsoleResponse response = this.operations.perform(operation, new ConsoleArguments(arguments), user);
+		this.details.forgetAnswers();
+		return response;
 	}
 
 	private static boolean isFromPage(HttpHeaders headers) {

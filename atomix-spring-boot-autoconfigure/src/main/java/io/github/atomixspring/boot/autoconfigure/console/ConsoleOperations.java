@@ -17,7 +17,7 @@
 package io.github.atomixspring.boot.autoconfigure.console;
 
 import java.time.Duration;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
@@ -30,6 +30,7 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.TimeTexts;
+import io.github.atomixspring.internal.task.TaskSurveys;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -66,7 +67,7 @@ final class ConsoleOperations {
 		this.events = events;
 	}
 
-	ConsoleResponse perform(String operation, Map<String, String> arguments, String user) {
+	ConsoleResponse perform(String operation, ConsoleArguments arguments, String user) {
 		String who = (user.isEmpty()) ? "" : " (asked by " + user + ")";
 		try {
 			String done = carryOut(operation, arguments);
@@ -76,17 +77,18 @@ final class ConsoleOperations {
 		catch (RuntimeException ex) {
 			ConsoleResponse failure = failure(AtomixException.unwrap(ex));
 			if (failure.status().is5xxServerError()) {
-				note(Severity.WARNING,
-						operation + " " + arguments.getOrDefault("name", "here") + who + ": " + failure.body());
+				String task = arguments.unchecked("task");
+				note(Severity.WARNING, operation + " " + Objects.requireNonNullElse(arguments.unchecked("name"), "here")
+						+ ((task != null) ? ", task " + task : "") + who + ": " + failure.body());
 			}
 			return failure;
 		}
 	}
 
-	private String carryOut(String operation, Map<String, String> arguments) {
+	private String carryOut(String operation, ConsoleArguments arguments) {
 		return switch (operation) {
-			case "release-lock" -> release(required(arguments, "name"), required(arguments, "token"));
-			case "transfer-leadership" -> transfer(required(arguments, "name"));
+			case "release-lock" -> release(arguments.required("name"), arguments.number("token"));
+			case "transfer-leadership" -> transfer(arguments.required("name"));
 			case "take-snapshot" -> "Instance '" + this.atomix.session().node() + "' took a snapshot at log index "
 					+ await(replica().takeSnapshot(), SNAPSHOT_TIMEOUT);
 			case "verify-digests" ->
@@ -94,23 +96,23 @@ final class ConsoleOperations {
 			case "pause-job" -> job(arguments, ClusterJobs::pause, "was paused");
 			case "resume-job" -> job(arguments, ClusterJobs::resume, "was resumed");
 			case "run-job" -> job(arguments, ClusterJobs::runNow, "was triggered");
-			case "repeat-run" -> repeat(required(arguments, "name"), required(arguments, "tick"));
+			case "repeat-run" -> repeat(arguments.required("name"), arguments.required("tick"));
 			case "forget-job" -> job(arguments, ClusterJobs::forget, "was forgotten");
-			case "delete-schedule" -> deleteSchedule(required(arguments, "name"));
-			case "retry-task" -> task(arguments, this.atomix.taskQueueAdmin()::retry, "is due now");
-			case "delete-task" -> task(arguments, this.atomix.taskQueueAdmin()::delete, "was deleted");
-			case "retry-dead-tasks" -> deadTasks(arguments, this.atomix.taskQueueAdmin()::retryDead, "retried");
-			case "delete-dead-tasks" -> deadTasks(arguments, this.atomix.taskQueueAdmin()::deleteDead, "deleted");
+			case "delete-schedule" -> deleteSchedule(arguments.required("name"));
+			case "retry-task" -> retryTask(arguments);
+			case "delete-task" -> deleteTask(arguments);
+			case "retry-dead-tasks" -> deadTasks(arguments, false);
+			case "delete-dead-tasks" -> deadTasks(arguments, true);
 			case "pause-queue" -> queue(arguments, this.atomix.taskQueueAdmin()::pause, "was paused");
 			case "resume-queue" -> queue(arguments, this.atomix.taskQueueAdmin()::resume, "was resumed");
-			case "forget-queue" -> forgetQueue(required(arguments, "name"));
+			case "forget-queue" ->
+				forgetQueue(arguments.required("name"), arguments.number("mark"), arguments.number("count"));
 			default -> throw new IllegalArgumentException("The console has no such operation");
 		};
 	}
 
-	private String release(String name, String token) {
-		Assert.isTrue(token.matches("\\d{1,18}"), "'token' must be the fencing token of the holder");
-		boolean released = await(this.atomix.lock(name).async().forceUnlock(Long.parseLong(token)));
+	private String release(String name, long token) {
+		boolean released = await(this.atomix.lock(name).async().forceUnlock(token));
 		Assert.state(released,
 				() -> "Lock '" + name + "' is no longer held with the token " + token + ": nothing was done");
 		return "Lock '" + name + "' was released by force";
@@ -121,14 +123,19 @@ final class ConsoleOperations {
 		return "The role of the Raft leader was handed to instance '" + member + "'";
 	}
 
-	private String job(Map<String, String> arguments, BiConsumer<ClusterJobs, String> operation, String done) {
-		String name = required(arguments, "name");
+	private String job(ConsoleArguments arguments, BiConsumer<ClusterJobs, String> operation, String done) {
+		String name = arguments.required("name");
 		operation.accept(clusterJobs(), name);
 		return "Job '" + name + "' " + done;
 	}
 
 	private String repeat(String job, String tick) {
-		clusterJobs().runFor(job, TimeTexts.instant(tick));
+		try {
+			clusterJobs().runFor(job, TimeTexts.instant(tick));
+		}
+		catch (IllegalArgumentException ex) {
+			throw new IllegalArgumentException("The 'tick' was refused: " + ex.getMessage(), ex);
+		}
 		return "Job '" + job + "' was triggered for " + tick;
 	}
 
@@ -144,32 +151,54 @@ final class ConsoleOperations {
 		return available;
 	}
 
-	private String task(Map<String, String> arguments, BiFunction<String, Long, CompletableFuture<Boolean>> operation,
-			String done) {
-		String queue = required(arguments, "name");
-		String id = required(arguments, "task");
-		Assert.isTrue(id.matches("\\d{1,18}"), "'task' must be the id of a task");
-		String task = "Task " + id + " of queue '" + queue + "' ";
-		Assert.state(await(operation.apply(queue, Long.parseLong(id))),
-				() -> task + "has been delivered or deleted meanwhile: nothing was done");
+	private String retryTask(ConsoleArguments arguments) {
+		return task(arguments, this.atomix.taskQueueAdmin()::retry, "is due now", "is no longer dead or delayed");
+	}
+
+	private String deleteTask(ConsoleArguments arguments) {
+		return arguments.optional("state", "").equals("dead")
+				? task(arguments, surveys()::deleteIfDead, "was deleted", "is no longer dead")
+				: task(arguments, this.atomix.taskQueueAdmin()::delete, "was deleted", "is running or gone");
+	}
+
+	private String task(ConsoleArguments arguments, BiFunction<String, Long, CompletableFuture<Boolean>> operation,
+			String done, String changed) {
+		String queue = arguments.required("name");
+		long id = arguments.number("task");
+		Assert.isTrue(id > 0, "'task' must be positive");
+		String key = arguments.optional("key", "");
+		String task = "Task " + (key.isEmpty() ? id : "'" + key + "' (ID " + id + ")") + " of queue '" + queue + "' ";
+		Assert.state(await(operation.apply(queue, id)), () -> task + changed + ": nothing was done");
 		return task + done;
 	}
 
-	private String deadTasks(Map<String, String> arguments, Function<String, CompletableFuture<Long>> operation,
-			String done) {
-		String queue = required(arguments, "name");
-		return "All dead tasks of queue '" + queue + "' were " + done + ": " + await(operation.apply(queue));
+	private String deadTasks(ConsoleArguments arguments, boolean delete) {
+		String queue = arguments.required("name");
+		long mark = arguments.number("mark");
+		long count = arguments.number("count");
+		long done = await(
+				delete ? surveys().deleteSurveyed(queue, mark, count) : surveys().retrySurveyed(queue, mark, count));
+		Assert.state(done > 0,
+				() -> "The dead tasks of queue '" + queue + "' have changed meanwhile: nothing was done");
+		return done + ((done < count) ? " of " + count : "") + ((count == 1) ? " dead task" : " dead tasks")
+				+ " of queue '" + queue + ((done == 1) ? "' was " : "' were ") + (delete ? "deleted" : "retried")
+				+ ((done < count) ? ". The others had been retried or deleted meanwhile" : "");
 	}
 
-	private String queue(Map<String, String> arguments, Function<String, CompletableFuture<?>> operation, String done) {
-		String queue = required(arguments, "name");
+	private String queue(ConsoleArguments arguments, Function<String, CompletableFuture<?>> operation, String done) {
+		String queue = arguments.required("name");
 		await(operation.apply(queue));
 		return "Task queue '" + queue + "' " + done;
 	}
 
-	private String forgetQueue(String queue) {
-		return "Task queue '" + queue + "' was removed with its tasks: "
-				+ await(this.atomix.taskQueueAdmin().forget(queue));
+	private String forgetQueue(String queue, long mark, long count) {
+		long tasks = await(surveys().forgetSurveyed(queue, mark, count)).orElseThrow(() -> new IllegalStateException(
+				"Task queue '" + queue + "' has got a listener or a new task meanwhile: nothing was done"));
+		return "Task queue '" + queue + "' was removed with its tasks: " + tasks;
+	}
+
+	private TaskSurveys surveys() {
+		return (TaskSurveys) this.atomix.taskQueueAdmin();
 	}
 
 	private AtomixReplica replica() {
@@ -184,12 +213,6 @@ final class ConsoleOperations {
 		// A name must not look like a line of its own.
 		logger.info("Console: " + text.replaceAll("\\p{Cntrl}", "?"));
 		this.events.add(severity, text);
-	}
-
-	private static String required(Map<String, String> arguments, String name) {
-		String value = arguments.get(name);
-		Assert.hasText(value, () -> "'" + name + "' is missing");
-		return value;
 	}
 
 	private <T> T await(CompletableFuture<T> future) {

@@ -85,6 +85,13 @@ final class SharedQuery<A, T> {
 		return Part.until(this.scheduler, call.deadline(), call.answer().thenApply(Answer::value));
 	}
 
+	/**
+	 * Makes the next caller get an answer that is read from now on.
+	 */
+	synchronized void forgetAnswers() {
+		this.calls.clear();
+	}
+
 	private Answer<T> run(A argument) {
 		long began = this.scheduler.nanoTime();
 		T value = this.query.apply(argument);

@@ -1,8 +1,9 @@
 // Asks the application for the state, keeps what was last known, and carries out operations.
 
 import { sample, WINDOW } from './cluster.js';
-import { h, update } from './dom.js';
-import { offsetOf } from './panels.js';
+import { h, keepingFocus, update } from './dom.js';
+import { number } from './format.js';
+import { offsetOf, readProblem } from './panels.js';
 import * as views from './views.js';
 
 const INTERVAL = 500;
@@ -10,12 +11,17 @@ const DETAILS_INTERVAL = 2000;
 const MIN_PAUSE = 100;
 const STATE_TIMEOUT = 3000;
 const OPERATION_TIMEOUT = 30000;
+const HOLD = 10000;
 const THEME = 'atomix-console-theme';
+const UNKNOWN = 'The operation may have taken effect: check before you repeat it';
 
 const element = (id) => document.getElementById(id);
 
-// Histories of jobs and lists of tasks by their id: { path, value, valuePath, time, problem, asked, isShown }.
+// Histories of jobs and lists of tasks by their id: { path, value, valuePath, time, problem, asked, answered, isShown }.
 const details = new Map();
+
+// The operation whose button the mouse has last moved on: { action, at }, or null.
+let aim = null;
 
 const page = {
 	state: null,
@@ -77,7 +83,9 @@ async function request(path, timeout, options = {}) {
 	if (response.headers.get('Content-Type')?.startsWith('text/plain')) {
 		throw new Refusal(await response.text(), response.status);
 	}
-	throw new Refusal(response.status === 403 ? 'You are not allowed to do this' : `The request failed with the status ${response.status}`, response.status);
+	// Such an error can come from a proxy that has given up on a request that goes on.
+	const doubt = options.method === 'POST' && response.status >= 500 ? `. ${UNKNOWN}` : '';
+	throw new Refusal(response.status === 403 ? 'You are not allowed to do this' : `The request failed with the status ${response.status}${doubt}`, response.status);
 }
 
 async function post(operation, parameters, csrf, timeout) {
@@ -85,6 +93,8 @@ async function post(operation, parameters, csrf, timeout) {
 }
 
 const describe = (error) => (error instanceof Refusal ? error.message : 'The application does not answer');
+
+const read = (path) => request(path, STATE_TIMEOUT).then((response) => response.json()).catch((error) => ({ problem: describe(error) }));
 
 async function poll() {
 	const began = performance.now();
@@ -148,11 +158,11 @@ async function loadDetails() {
 	const isDue = ({ asked }) => (page.frozen ? asked === -Infinity : performance.now() - asked > DETAILS_INTERVAL);
 	await Promise.all([...details.values()].filter(isDue).map(async (part) => {
 		const { path } = part;
-		part.asked = performance.now();
-		const { value, problem } = await request(path, STATE_TIMEOUT).then((response) => response.json())
-			.catch((error) => ({ problem: describe(error) }));
-		if (part.path === path) {
-			Object.assign(part, { problem }, (value || part.valuePath !== path) && { value, valuePath: path, time: page.state.time });
+		const asked = performance.now();
+		part.asked = asked;
+		const { value, problem } = await read(path);
+		if (part.path === path && asked > (part.answered ?? 0)) {
+			Object.assign(part, { problem, answered: asked }, (value || part.valuePath !== path) && { value, valuePath: path, time: page.state.time });
 			render();
 		}
 	}));
@@ -198,13 +208,19 @@ function render() {
 	}
 	if (page.state) {
 		details.forEach((part) => { part.isShown = false; });
-		Object.entries(views.regions(page)).forEach(([id, content]) => update(element(id), content));
+		// Nothing may move under a mouse that is about to click. The verdict stays live.
+		const held = aim && performance.now() - aim.at < HOLD ? ['problems', 'panels'] : [];
+		keepingFocus(() => Object.entries(views.regions(page)).forEach(([id, content]) => held.includes(id) || update(element(id), content)));
 		details.forEach((part, id) => part.isShown || details.delete(id));
 	}
 }
 
 function ask({ question, consequence, label }) {
 	const dialog = element('question');
+	// A survey can arrive while another question is open, and one answer must not count for both.
+	if (dialog.open) {
+		return false;
+	}
 	update(element('question-title'), question);
 	update(element('question-text'), consequence);
 	update(element('confirm'), label);
@@ -218,20 +234,43 @@ function tell(severity, text) {
 }
 
 /** Carries out what the button stood for when it was pressed, whatever its row has become since. */
-async function perform(action) {
-	if (!await ask(action)) {
+async function perform(pressed) {
+	aim = null;
+	const report = (severity, text) => tell(severity, `${pressed.question.slice(0, -1)}: ${text}`);
+	const action = pressed.counted ? await withSurvey(pressed, report) : pressed;
+	if (!action || !await ask(action)) {
 		return;
 	}
-	tell('INFO', 'Waiting for the cluster');
+	report('INFO', 'Waiting for the cluster');
 	try {
 		const csrf = await (await request('csrf', OPERATION_TIMEOUT)).json();
 		const response = await post(action.operation, action.parameters, csrf, OPERATION_TIMEOUT);
 		tell('GOOD', await response.text());
-		details.forEach((part) => { part.asked = -Infinity; });
 	}
 	catch (error) {
-		tell('CRITICAL', error instanceof Refusal ? error.message : 'No answer. The operation may have taken effect: check before you repeat it');
+		report('CRITICAL', error instanceof Refusal ? error.message : `No answer. ${UNKNOWN}`);
 	}
+	aim = null;
+	details.forEach((part) => { part.asked = -Infinity; });
+	loadDetails();
+}
+
+/** Counts the tasks for a question. With the mark of that moment, the cluster touches no others. */
+async function withSurvey(action, report) {
+	const { value, problem } = await read(`survey?${new URLSearchParams({ queue: action.parameters.name })}`);
+	if (!value) {
+		return report('CRITICAL', `The tasks cannot be counted. ${readProblem(problem)}`);
+	}
+	const count = value[action.counted];
+	if (count === 0 && action.counted === 'dead') {
+		return report('INFO', 'No task is dead any more');
+	}
+	return {
+		...action,
+		parameters: { ...action.parameters, mark: value.mark, count },
+		label: `${action.label.split(' ')[0]} ${number(count)} ${count === 1 ? 'task' : 'tasks'}`,
+		consequence: `This is about ${number(count)} ${count === 1 ? 'task' : 'tasks'}. ${action.consequence}`,
+	};
 }
 
 const systemIsDark = matchMedia('(prefers-color-scheme: dark)');
@@ -268,9 +307,19 @@ function choose(values) {
 element('filter').addEventListener('input', () => page.choices.delete('jobs'));
 element('panels').addEventListener('input', ({ target }) => choose({ [target.dataset.choice]: target.value }));
 
+document.addEventListener('pointermove', ({ target, pointerType }) => {
+	const action = pointerType === 'mouse' && target.closest?.('#panels [data-action]')?.dataset.action;
+	aim = action ? { action, at: performance.now() } : null;
+});
+['wheel', 'keydown'].forEach((type) => document.addEventListener(type, () => { aim = null; }, { passive: true }));
+
 document.addEventListener('click', ({ target }) => {
 	const button = target.closest('button');
-	if (button?.dataset.action) {
+	if (button?.dataset.action && aim && aim.action !== button.dataset.action) {
+		aim = { action: button.dataset.action, at: performance.now() };
+		tell('WARNING', 'The rows have moved under the pointer. Check the row, and click again');
+	}
+	else if (button?.dataset.action) {
 		perform(JSON.parse(button.dataset.action));
 	}
 	else if (button?.dataset.choose && button.ariaDisabled !== 'true') {

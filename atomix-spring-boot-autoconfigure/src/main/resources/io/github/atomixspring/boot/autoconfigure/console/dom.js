@@ -43,6 +43,18 @@ export function update(parent, ...children) {
 	}
 }
 
+/** Makes a change, after which the focus is on the nearest harmless button if its own element is gone. */
+export function keepingFocus(change) {
+	const path = [];
+	for (let each = document.activeElement; each; each = each.parentElement) {
+		path.push(each);
+	}
+	change();
+	if (path[0]?.isConnected === false) {
+		path.filter((each) => each.isConnected).map((each) => each.querySelector('button:not([data-action])')).find(Boolean)?.focus({ preventScroll: true });
+	}
+}
+
 function identity(node) {
 	return `${node.nodeName} ${node.dataset?.key ?? ''}`;
 }

@@ -68,25 +68,43 @@ function actions(page, job) {
 }
 
 function history(page, job, canRun) {
-	return onDemand(page, `history ${job}`, `history?${new URLSearchParams({ job })}`, ({ runs, stackTraces, argument }) => {
+	return onDemand(page, `history ${job}`, `history?${new URLSearchParams({ job })}`, ({ runs, gaps, stackTraces, argument }) => {
 		const items = runs.map((run) => ({ ...run, id: `${run.planned} ${run.number} ${run.attempt}`, stackTrace: stackTraces[run.fencingToken] || null }));
 		// The entries are sorted newest first, and only the last one of a tick tells how it has ended.
 		const isOpen = (run) => !['SUCCEEDED', 'RUNNING'].includes(run.outcome) && items.find((other) => other.planned === run.planned) === run;
-		const repeat = (run) => button(page, run.started ? 'Repeat' : 'Run', 'repeat-run', { name: job, tick: run.planned },
-			`Run “${job}” for ${clock(run.planned)}?`, 'One instance runs it now, with that time as its planned time.');
+		const repeat = (label, tick) => canRun && button(page, label, 'repeat-run', { name: job, tick },
+			`Run “${job}” for ${clock(tick)}?`, 'One instance runs it now, with that time as its planned time.');
+		const lastRunFor = (tick) => items.find((run) => run.started && run.planned === tick);
+		const isMadeUp = (tick) => ['SUCCEEDED', 'RUNNING'].includes(lastRunFor(tick)?.outcome);
+		const gapId = (gap) => `gap ${gap.planned} ${job}`;
+		const gapDetails = (gap) => [
+			table(`Runs of ${job} from ${clock(gap.planned)}`, {
+				Planned: ({ id }) => clock(id),
+				Outcome: ({ id }) => outcome(lastRunFor(id) ?? gap),
+				Actions: ({ id }) => h('div.actions', !isMadeUp(id) && repeat('Run', id)),
+			}, gaps[gap.planned].map((id) => ({ id }))),
+			gaps[gap.planned].length < gap.ticks && h('small.line', gaps[gap.planned].length === 1
+				? 'The schedule has changed, so the other times are not known.' : `These are the first of ${number(gap.ticks)} runs.`),
+		];
 		const traceId = (run) => `trace ${run.fencingToken}`;
 		const columns = {
 			Planned: (run) => [clock(run.planned), h('small.line', kindOfRun(run))],
 			Duration: (run) => duration(run, page.state),
 			Instance: (run) => (run.started ? name(run.node) : NONE),
-			Outcome: (run) => [outcome(run), run.message && excerpt(run.message), rootCause(run.stackTrace)],
-			Actions: (run) => h('div.actions', canRun && isOpen(run) && repeat(run), run.stackTrace && toggle(page, traceId(run), 'Stack trace', clock(run.planned))),
+			Outcome: (run) => [outcome(run),
+				run.ticks > 1 && h('small.line', `${number(gaps[run.planned].filter(isMadeUp).length)} of ${number(run.ticks)} made up for`),
+				run.message && excerpt(run.message), rootCause(run.stackTrace)],
+			Actions: (run) => h('div.actions',
+				run.ticks > 1 ? toggle(page, gapId(run), 'Runs', `${job}, from ${clock(run.planned)}`) : isOpen(run) && repeat(run.started ? 'Repeat' : 'Run', run.planned),
+				run.stackTrace && toggle(page, traceId(run), 'Stack trace', clock(run.planned))),
 		};
-		const trace = (run) => run.stackTrace && page.expanded.has(traceId(run)) && h('pre', { tabindex: 0 }, run.stackTrace);
+		const below = (run) => (run.ticks > 1 ? page.expanded.has(gapId(run)) && h('div.gap', gapDetails(run))
+			: run.stackTrace && page.expanded.has(traceId(run)) && h('pre', { tabindex: 0 }, run.stackTrace));
 		return [
 			argument && h('div.argument', h('small.line', 'Argument'), h('pre.payload', { tabindex: 0 }, argument)),
 			items.length === 0 ? h('p.empty', 'The job has not run yet.')
-				: expandable(page, `runs ${job}`, items, items.length, FIRST_ROWS, (shown) => table(`History of ${job}`, columns, shown, trace)),
+				: expandable(page, `runs ${job}`, items, items.length, FIRST_ROWS, (shown) => table(`History of ${job}`, columns, shown, below),
+					(run) => run.ticks > 1 && page.expanded.has(gapId(run))),
 		];
 	});
 }

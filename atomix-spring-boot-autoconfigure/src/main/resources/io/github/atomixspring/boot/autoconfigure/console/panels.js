@@ -13,13 +13,17 @@ export function panel(id, title, count, ...content) {
 		h('h2', title, count !== null && [' ', h('span.count', number(count))]), content);
 }
 
-/** Returns a button for an operation, unless the user may not perform it. */
-export function button(page, label, operation, parameters, question, consequence) {
-	const subject = [parameters.name, parameters.task].filter(Boolean).join(', task ');
+/**
+ * Returns a button for an operation, unless the user may not perform it. With 'counted', the name
+ * of a number in the survey of a queue, the question says how many tasks it is about.
+ */
+export function button(page, label, operation, parameters, question, consequence, counted) {
+	const subject = [parameters.name, parameters.task].filter(Boolean).join(', task ') + (parameters.tick ? `, ${clock(parameters.tick)}` : '');
 	return page.isAllowed(operation) && h('button', {
-		'data-key': operation,
+		// Pause and Resume are one button, which keeps the focus.
+		'data-key': operation.replace('resume', 'pause'),
 		'aria-label': subject ? `${label}: ${subject}` : null,
-		'data-action': JSON.stringify({ label, operation, parameters, question, consequence }),
+		'data-action': JSON.stringify({ label, operation, parameters, question, consequence, counted }),
 	}, label);
 }
 
@@ -80,12 +84,18 @@ export function table(title, columns, items, details = () => null) {
 		h('tbody', items.map(rows)));
 }
 
+/** The message of a failed read says that the read had no effect, which would be taken for the last operation. */
+export const readProblem = (problem) => `${problem.replace(/\. The operation had no effect/g, '')}.`;
+
 export function lastKnown(problem, known) {
-	return h('p.notice', `${problem}. `, known ? `Showing the state as of ${clock(known.time)}.` : 'Nothing is known yet.');
+	return h('p.notice', `${readProblem(problem)} `, known ? `Showing the state as of ${clock(known.time)}.` : 'Nothing is known yet.');
 }
 
-/** Shows data that is only requested from the application while it is on the page. */
+/**
+ * Shows data that is only requested from the application while it is on the page. 'show' is also
+ * told whether the data is that of the path, or still that of the one before.
+ */
 export function onDemand(page, id, path, show) {
-	const { value, time, problem } = page.details(id, path);
-	return [problem && (value ? lastKnown(problem, { time }) : h('p.notice', `${problem}.`)), value ? show(value) : !problem && h('p.empty', 'Loading')];
+	const { value, valuePath, time, problem } = page.details(id, path);
+	return [problem && (value ? lastKnown(problem, { time }) : h('p.notice', readProblem(problem))), value ? show(value, valuePath === path) : !problem && h('p.empty', 'Loading')];
 }

@@ -22,7 +22,7 @@ function inventoryNotice({ state, inventory, filter }) {
 }
 
 /** Without a text for that, a panel that has nothing to show is left out. */
-function primitives(page, { id, title, isOfType, isInUse, empty }, columns, details) {
+function primitives(page, { id, title, isOfType, isInUse, empty, staysFiltered }, columns, details) {
 	if (!page.inventory) {
 		return null;
 	}
@@ -30,7 +30,7 @@ function primitives(page, { id, title, isOfType, isInUse, empty }, columns, deta
 	const items = all.filter(({ type }) => isOfType(type));
 	const total = sum(Object.keys(counts).filter(isOfType).map((type) => counts[type]));
 	if (total === 0) {
-		return empty && panel(id, title, 0, h('p.empty', page.inventory.filter ? 'Nothing matches the filter.' : empty));
+		return (empty || (staysFiltered && page.inventory.filter)) && panel(id, title, 0, h('p.empty', page.inventory.filter ? 'Nothing matches the filter.' : empty));
 	}
 	return panel(id, title, total, expandable(page, id, items, total, FIRST_ROWS,
 		(shown) => table(title, { Name: (item) => name(item.name), ...columns }, shown, details), isInUse));
@@ -47,7 +47,7 @@ function waiters({ waiting, next }, severity) {
 
 function taskQueues(page) {
 	const isInUse = (queue) => page.expanded.has(`tasks ${queue.name}`);
-	return primitives(page, { id: 'tasks', title: 'Task queues', isOfType: is('TASK_QUEUE'), isInUse }, queueColumns(page), (queue) => tasksOf(page, queue));
+	return primitives(page, { id: 'tasks', title: 'Task queues', isOfType: is('TASK_QUEUE'), isInUse, staysFiltered: true }, queueColumns(page), (queue) => tasksOf(page, queue));
 }
 
 function locks(page) {

@@ -6,12 +6,14 @@ import { button, choice, expandable, FIRST_ROWS, lastOffset, offsetOf, onDemand,
 
 const FIRST_TASKS = 3;
 
-// The labels of the states by the names of their figures, the most urgent first.
-const STATES = { dead: 'Dead', pending: 'Due', delayed: 'Delayed', running: 'Running' };
+// The labels of the lists by the names of their figures, the most urgent first.
+const STATES = { dead: 'Dead', retrying: 'Retrying', pending: 'Due', delayed: 'Delayed', running: 'Running' };
 
 const OUTCOMES = { COMPLETED: 'GOOD', CANCELED: 'INFO', REPLACED: 'INFO', DELETED: 'WARNING' };
 
 const wasAttempted = ({ attempts, failure }) => attempts > 0 || Boolean(failure);
+
+const listOf = ({ selection }) => selection.state?.toLowerCase() ?? 'retrying';
 
 export function queueColumns(page) {
 	const waiting = (figures) => figures.pending + (figures.delayed ?? 0);
@@ -58,32 +60,34 @@ export function tasksOf(page, { name: queue, figures }) {
 		{ 'aria-label': `${label} tasks: ${queue}`, 'aria-pressed': String(!isSearch && each === state) }, label, ' ', h('small', number(figures[each] ?? 0))));
 	return h('div.inset',
 		h('div.toolbar', { 'data-key': 'toolbar' }, h('div.actions', tabs), h('input', {
-			type: 'search', value: key, 'data-choice': keyId, maxlength: 256, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false',
+			type: 'search', value: key, 'data-choice': keyId, maxlength: 512, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false',
 			placeholder: 'Find a task by its key or ID', 'aria-label': `Find a task by its key or ID: ${queue}`,
 		})),
-		onDemand(page, `tasks ${queue}`, `tasks?${new URLSearchParams(isSearch ? { queue, key } : { queue, state, offset })}`, (found) => results(page, found, figures)),
+		onDemand(page, `tasks ${queue}`, `tasks?${new URLSearchParams(isSearch ? { queue, key } : { queue, state, offset })}`, (found, isCurrent) => results(page, found, figures, isCurrent)),
 		h('div.actions.all', !isSearch && queueActions(page, queue, state, figures)));
 }
 
 function queueActions(page, queue, state, { dead, consumers }) {
-	const forAll = (label, operation, consequence) => button(page, label, operation, { name: queue }, `${label} of “${queue}”?`, consequence);
+	const forAll = (verb, operation, consequence) => button(page, `${verb} all dead tasks`, operation, { name: queue },
+		`${verb} the dead tasks of “${queue}”?`, `${consequence} Tasks that die from now on are left alone.`, 'dead');
 	return [
 		state === 'dead' && dead > 1 && [
-			forAll('Retry all dead tasks', 'retry-dead-tasks', 'Listeners get them again, including those that are not listed here.'),
-			forAll('Delete all dead tasks', 'delete-dead-tasks', 'This includes those that are not listed here, and cannot be undone.')],
+			forAll('Retry', 'retry-dead-tasks', 'Listeners get them again, including those that are not listed here.'),
+			forAll('Delete', 'delete-dead-tasks', 'This includes those that are not listed here, and cannot be undone.')],
 		consumers === 0 && button(page, 'Forget queue', 'forget-queue', { name: queue }, `Forget “${queue}”?`,
-			'No instance listens to this queue. All its tasks are deleted, which cannot be undone.'),
+			'No instance listens to this queue. All its tasks are deleted, which cannot be undone.', 'tasks'),
 	];
 }
 
-function results(page, found, figures) {
-	const { selection: { queue, key, state }, tasks, finished } = found;
+function results(page, found, figures, isCurrent) {
+	const { selection: { queue, key }, tasks, finished } = found;
 	if (tasks.length + finished.length === 0) {
 		return h('p.empty', key
-			? ['No task has exactly the key or ID “', name(key), '”.', h('small.line', 'Finished tasks are only remembered for a while, so it may still have run.')]
-			: `No task is ${STATES[state.toLowerCase()].toLowerCase()}.`);
+			? ['No task has exactly the key or ID “', name(key.trim()), '”.',
+				h('small.line', 'Check the text and the queue. Finished tasks are only remembered for a while.')]
+			: `No task is ${STATES[listOf(found)].toLowerCase()}.`);
 	}
-	return [tasks.length > 0 && list(page, found, figures), finished.length > 0 && records(page, queue, finished)];
+	return [tasks.length > 0 && list(page, found, figures, isCurrent), finished.length > 0 && records(page, queue, finished)];
 }
 
 function records(page, queue, finished) {
@@ -103,23 +107,23 @@ function describeRun(attempts, millis) {
 	return `${attempts > 1 ? 'the last took' : 'took'} ${millis < 1000 ? `${Math.max(0, millis)} ms` : timeSpan(millis)}`;
 }
 
-function list(page, { selection, tasks }, figures) {
+function list(page, { selection, tasks }, figures, isCurrent) {
 	const { queue, key, offset } = selection;
-	const state = tasks[0].state.toLowerCase();
+	const state = key ? tasks[0].state.toLowerCase() : listOf({ selection });
 	const items = tasks.map((found) => ({ ...found.task, state: found.state.toLowerCase(), orderingKey: found.orderingKey }));
 	const detailsId = (task) => `task ${task.id} ${queue}`;
 	const columns = {
-		Task: (task) => [key && [badge(task.state === 'dead' ? 'CRITICAL' : 'INFO', STATES[task.state]), ' '], describeTask(task)],
+		Task: (task) => [(key || state === 'retrying') && [badge(task.state === 'dead' ? 'CRITICAL' : 'INFO', STATES[task.state]), ' '], describeTask(task)],
 		Due: items.some((task) => task.state === 'delayed') && (({ dueAt }) => (dueAt ? [relative(dueAt, page.state), h('small.line', clock(dueAt))] : NONE)),
 		Attempts: items.some(wasAttempted) && ((task) => (wasAttempted(task) ? describeAttempts(task, page.state) : NONE)),
-		Actions: (task) => h('div.actions', taskActions(page, queue, task), toggle(page, detailsId(task), 'Details', `${queue}, task ${task.id}`)),
+		Actions: (task) => h('div.actions', isCurrent && taskActions(page, queue, task), toggle(page, detailsId(task), 'Details', `${queue}, task ${task.id}`)),
 	};
 	const show = (shown) => table(`${STATES[state]} tasks of ${queue}`, columns, shown, (task) => page.expanded.has(detailsId(task)) && taskDetails(task));
 	return key ? show(items) : paged(page, `${state} ${queue}`, { items, offset, total: Math.max(figures[state], offset + items.length) }, FIRST_TASKS, show);
 }
 
 function taskActions(page, queue, { id, key, state, orderingKey }) {
-	const action = (label, operation, consequence) => button(page, label, operation, { name: queue, task: id },
+	const action = (label, operation, consequence) => button(page, label, operation, { name: queue, task: id, key: key ?? '', state },
 		`${label} task ${key ? `“${key}”` : id} of “${queue}”?`, consequence);
 	const successors = orderingKey ? ` Later tasks of “${orderingKey}” run without it.` : '';
 	return [

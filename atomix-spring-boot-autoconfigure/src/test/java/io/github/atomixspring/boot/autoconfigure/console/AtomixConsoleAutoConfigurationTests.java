@@ -175,6 +175,12 @@ class AtomixConsoleAutoConfigurationTests {
 				.hasValue("text/javascript;charset=UTF-8");
 			assertThat(get("/admin/cluster/Console.class").statusCode()).isEqualTo(404);
 			assertThat(get("/admin/cluster/state?filter=" + "x".repeat(257)).statusCode()).isEqualTo(400);
+			for (String path : List.of("history?job=", "survey?queue=", "tasks?queue=", "tasks?queue=a&key=",
+					"tasks?queue=a&state=", "tasks?queue=a&offset=")) {
+				HttpResponse<String> refusal = get("/admin/cluster/" + path + "1".repeat(257));
+				assertThat(refusal.statusCode() + " " + refusal.body())
+					.startsWith("400 '" + path.replaceAll(".*[?&]|=", "") + "'");
+			}
 			await().until(() -> get("/admin/cluster/state?filter=" + this.lock.name()).body(),
 					(state) -> state.contains("\"holder\":\"n1\""));
 			assertThat(post("/admin/cluster/operations/release-lock", form, SCRIPT)).isEqualTo(403);
@@ -195,6 +201,8 @@ class AtomixConsoleAutoConfigurationTests {
 			}
 			assertThat(get(RELEASE + "?" + form, SCRIPT).statusCode()).isEqualTo(404);
 			assertThat(post(RELEASE, "name=x", SCRIPT)).isEqualTo(400);
+			assertThat(post(RELEASE, "token=1&name=" + "x".repeat(257), SCRIPT)).isEqualTo(400);
+			assertThat(post("/atomix/operations/delete-dead-tasks", "name=x", SCRIPT)).isEqualTo(400);
 			assertThat(post(RELEASE, form + "0", SCRIPT)).isEqualTo(409);
 			assertThat(post("/atomix/operations/transfer-leadership", "name=nobody", SCRIPT)).isEqualTo(400);
 			assertThat(this.lock.isLocked()).isTrue();

@@ -61,9 +61,11 @@ class TasksEndpointWebExtensionTests {
 	@Test
 	void ownAdminStillListsQueuesAndTasks() {
 		TasksEndpointWebExtension web = new TasksEndpointWebExtension(new TasksEndpoint(this.admin));
-		assertThat(JsonMapper.shared().valueToTree(web.queues().getBody()).at("/queues/0").propertyNames())
-			.containsExactlyInAnyOrder("name", "pending", "delayed", "running", "dead", "completed", "consumers",
-					"paused", "clusterConcurrency", "blockedKeys", "retrying", "failing");
+		assertThat(JsonMapper.shared()
+			.valueToTree(web.queues(null, null, null, null, null).getBody())
+			.at("/queues/0")
+			.propertyNames()).containsExactlyInAnyOrder("name", "pending", "delayed", "running", "dead", "completed",
+					"consumers", "paused", "clusterConcurrency", "blockedKeys", "retrying", "failing");
 		assertThat(web.tasks("mails", null, null, null, null).getBody())
 			.isEqualTo(new DetailsDescriptor(List.of(new TaskDescriptor(TASK, TaskState.DEAD, null))));
 	}
@@ -83,7 +85,7 @@ class TasksEndpointWebExtensionTests {
 			}
 
 		});
-		assertThat(web.queues().getBody()).isEqualTo(new QueuesDescriptor(List.of()));
+		assertThat(web.queues(null, null, null, null, null).getBody()).isEqualTo(new QueuesDescriptor(List.of()));
 		assertThat(web.tasks("mails", null, null, "key", null).getBody()).isEqualTo(new TasksDescriptor(List.of()));
 	}
 
