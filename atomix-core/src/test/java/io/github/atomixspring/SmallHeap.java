@@ -58,7 +58,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * The program of {@link SmallHeapIntegrationTests}.
  */
-final class SmallHeap {
+public final class SmallHeap {
 
 	private static final String TOO_LARGE = "x".repeat(1_100_000);
 

@@ -337,14 +337,16 @@ public final class Chunks<T> {
 
 		CompletableFuture<Boolean> sendOne() {
 			List<T> part = this.unsent.poll();
-			return (part == null) ? CompletableFuture.completedFuture(false)
-					: Futures.attempt(() -> this.step.send(this.channel, part))
-						.thenApply(this.results::add)
-						.whenComplete((sent, failure) -> {
-							if (failure != null) {
-								this.unsent.clear();
-							}
-						});
+			if (part == null) {
+				return CompletableFuture.completedFuture(false);
+			}
+			return Futures.attempt(() -> this.step.send(this.channel, part))
+				.thenApply(this.results::add)
+				.whenComplete((sent, failure) -> {
+					if (failure != null) {
+						this.unsent.clear();
+					}
+				});
 		}
 
 	}
