@@ -79,12 +79,15 @@ public final class ReleasedCachedValues {
 	}
 
 	static CacheManager manager(Atomix node) {
+		return builder(node).build();
+	}
+
+	static AtomixCacheManager.Builder builder(Atomix node) {
 		Type list = ResolvableType.forClassWithGenerics(List.class, Product.class).getType();
 		ReturnTypesCodec severalTypes = new ReturnTypesCodec(List.of(Product.class, list), Codecs::json);
 		return AtomixCacheManager.builder(node)
 			.valueTypes(Map.of("record", Product.class, "list", list)::get)
-			.cache("several-types", AtomixCacheOptions.defaults().withValueCodec(severalTypes))
-			.build();
+			.cache("several-types", AtomixCacheOptions.defaults().withValueCodec(severalTypes));
 	}
 
 	@JsonInclude(JsonInclude.Include.NON_NULL)

@@ -17,10 +17,8 @@
 package io.github.atomixspring.spring.cache;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -88,24 +86,16 @@ class ReleasedCachesTests {
 
 	@ParameterizedTest
 	@MethodSource("backupsWithDigests")
-	void valuesHaveADigestAndAreReadBecauseItStillMatches(Path backup) {
+	void valuesAreOnlyHitsIfTheCacheHasTheOnlyCopy(Path backup) {
 		restore(backup);
+		CacheManager onlyCopy = ReleasedCachedValues.builder(this.node)
+			.keepOnRollback(ReleasedCachedValues.VALUES.keySet())
+			.build();
 		CacheManager manager = ReleasedCachedValues.manager(this.node);
 		ReleasedCachedValues.VALUES.forEach((name, value) -> {
-			assertThat(manager.getCache(name).get(ReleasedCachedValues.KEY, Object.class)).as(name).isEqualTo(value);
-			changeDigest(name);
+			assertThat(onlyCopy.getCache(name).get(ReleasedCachedValues.KEY, Object.class)).as(name).isEqualTo(value);
 			assertThat(manager.getCache(name).get(ReleasedCachedValues.KEY)).as(name).isNull();
 		});
-	}
-
-	private void changeDigest(String cache) {
-		Map<byte[], byte[]> stored = this.node.map(AtomixCacheManager.DEFAULT_PREFIX + cache, byte[].class,
-				byte[].class);
-		Map.Entry<byte[], byte[]> entry = stored.entrySet().iterator().next();
-		String text = new String(entry.getValue(), StandardCharsets.ISO_8859_1);
-		String digest = "\r[ \n\r]{23}";
-		assertThat(text).as(cache).containsPattern(digest);
-		stored.put(entry.getKey(), text.replaceFirst(digest, "\r".repeat(24)).getBytes(StandardCharsets.ISO_8859_1));
 	}
 
 	private CacheManager restore(Path backup, RestoreOption... options) {
