@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.SizedMessage;
-import io.github.atomixspring.internal.storage.OldGenerationProbe;
+import io.github.atomixspring.internal.runtime.OldGenerationProbe;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;

@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.problem.Problems;
+import io.github.atomixspring.internal.runtime.HeapProbe;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -24,6 +24,8 @@ import io.github.atomixspring.cluster.MemoryStatus;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.HeapBudget;
 import io.github.atomixspring.internal.peer.MemberConfig;
+import io.github.atomixspring.internal.runtime.HeapProbe;
+import io.github.atomixspring.internal.runtime.HeapUse;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

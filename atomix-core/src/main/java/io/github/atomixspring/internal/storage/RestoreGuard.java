@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.storage;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.peer.HeapBudget;
+import io.github.atomixspring.internal.runtime.HeapProbe;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import org.jspecify.annotations.Nullable;
 

@@ -23,6 +23,8 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.HeapBudget;
+import io.github.atomixspring.internal.runtime.HeapProbe;
+import io.github.atomixspring.internal.runtime.HeapUse;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.InsufficientStorageException;
 import org.junit.jupiter.api.Test;

@@ -17,6 +17,8 @@
 package io.github.atomixspring.internal.storage;
 
 import io.github.atomixspring.internal.peer.HeapBudget;
+import io.github.atomixspring.internal.runtime.HeapProbe;
+import io.github.atomixspring.internal.runtime.HeapUse;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.storage;
+package io.github.atomixspring.internal.runtime;
 
 /**
  * Measures the heap.

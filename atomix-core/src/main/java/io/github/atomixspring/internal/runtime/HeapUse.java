@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.storage;
+package io.github.atomixspring.internal.runtime;
 
 /**
  * The use of the part of the heap that holds long-lived objects.

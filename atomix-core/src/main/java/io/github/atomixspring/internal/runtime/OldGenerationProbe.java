@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.storage;
+package io.github.atomixspring.internal.runtime;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
