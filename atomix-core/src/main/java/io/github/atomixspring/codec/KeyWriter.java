@@ -159,9 +159,10 @@ final class KeyWriter {
 	@Nullable String findDrift(byte[] stored, boolean retyped) {
 		try {
 			Object key = this.reader.read(stored);
-			return (key == null) ? null
-					: KeyDrift.describe(stored, write(key, (loss) -> new CodecException(loss.reason(), null)).bytes(),
-							(name) -> KeyEquality.findOptedOut(key).contains(StateFields.normalize(name)));
+			return (key != null)
+					? KeyDrift.describe(stored, write(key, (loss) -> new CodecException(loss.reason(), null)).bytes(),
+							(name) -> KeyEquality.findOptedOut(key).contains(StateFields.normalize(name)))
+					: null;
 		}
 		catch (CodecException ex) {
 			return null; // a lookup of such a key is refused

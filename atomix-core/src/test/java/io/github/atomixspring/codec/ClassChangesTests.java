@@ -44,13 +44,6 @@ class ClassChangesTests {
 		@JsonInclude(JsonInclude.Include.NON_NULL)
 		record Lenient(String recipient, String text) {
 		}
-		record WithFormerGetter(String recipient, String text) {
-
-			public String getTo() {
-				return this.recipient;
-			}
-
-		}
 		for (Class<?> type : List.of(Mail.class, Bean.class, Lenient.class, WithFormerGetter.class, Wrapping.class)) {
 			assertUnreadable(type, STORED);
 		}
@@ -98,13 +91,6 @@ class ClassChangesTests {
 
 	@Test
 	void whatAGetterOfAMessageComputesIsNoRemovedField() {
-		record Told(String text, @Nullable String added) {
-
-			public int getLength() {
-				return this.text.length();
-			}
-
-		}
 		assertThat(read(Told.class, "{'text':'Hi','length':2}")).isEqualTo(new Told("Hi", null));
 	}
 
@@ -117,6 +103,22 @@ class ClassChangesTests {
 
 	private static <T> T read(Class<T> type, String json) {
 		return Codecs.json(type).decode(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+	}
+
+	public record WithFormerGetter(String recipient, String text) {
+
+		public String getTo() {
+			return this.recipient;
+		}
+
+	}
+
+	public record Told(String text, @Nullable String added) {
+
+		public int getLength() {
+			return this.text.length();
+		}
+
 	}
 
 	sealed interface Message {

@@ -280,7 +280,7 @@ class KeyEqualityTests {
 
 	}
 
-	static final class Shared {
+	public static final class Shared {
 
 		private static final List<Shared> ALL = List.of(new Shared(0), new Shared(1), new Shared(2));
 

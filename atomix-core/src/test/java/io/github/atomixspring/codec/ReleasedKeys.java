@@ -253,7 +253,7 @@ public final class ReleasedKeys {
 
 	}
 
-	static final class Cached {
+	public static final class Cached {
 
 		public long number = 7;
 
@@ -269,7 +269,7 @@ public final class ReleasedKeys {
 
 	}
 
-	static final class Bean {
+	public static final class Bean {
 
 		private String tenant;
 
@@ -288,7 +288,7 @@ public final class ReleasedKeys {
 
 	}
 
-	static final class Built {
+	public static final class Built {
 
 		private final String tenant;
 
