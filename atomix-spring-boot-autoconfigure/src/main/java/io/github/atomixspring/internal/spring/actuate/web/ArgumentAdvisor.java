@@ -96,6 +96,9 @@ public final class ArgumentAdvisor implements OperationInvokerAdvisor {
 				MimeTypeUtils.APPLICATION_JSON);
 	}
 
+	/**
+	 * The body of a refusal.
+	 */
 	record Problem(String message) implements OperationResponseBody {
 
 	}
