@@ -25,6 +25,8 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.github.atomixspring.codec.EverydayClasses.Told;
+import io.github.atomixspring.codec.EverydayClasses.WithFormerGetter;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -103,22 +105,6 @@ class ClassChangesTests {
 
 	private static <T> T read(Class<T> type, String json) {
 		return Codecs.json(type).decode(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
-	}
-
-	public record WithFormerGetter(String recipient, String text) {
-
-		public String getTo() {
-			return this.recipient;
-		}
-
-	}
-
-	public record Told(String text, @Nullable String added) {
-
-		public int getLength() {
-			return this.text.length();
-		}
-
 	}
 
 	sealed interface Message {

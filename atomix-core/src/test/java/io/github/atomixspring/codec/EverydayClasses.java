@@ -132,6 +132,22 @@ public final class EverydayClasses {
 
 	}
 
+	public record WithFormerGetter(String recipient, String text) {
+
+		public String getTo() {
+			return this.recipient;
+		}
+
+	}
+
+	public record Told(String text, @Nullable String added) {
+
+		public int getLength() {
+			return this.text.length();
+		}
+
+	}
+
 	public record Grant(List<String> roles) {
 
 		public String getRoles() {
