@@ -142,11 +142,12 @@ final class Twins {
 			allowed.add(handle.getName());
 			allowed.add(Optional.class.getName() + "<" + handle.getName() + ">");
 		}
+		boolean isView = method.getReturnType() == this.face && other.getReturnType() == this.twin;
 		String returned = other.getGenericReturnType().getTypeName();
 		if (method.getReturnType() == TaskSubmitter.class) {
 			differences.addAll(new Twins(TaskSubmitter.class, other.getReturnType()).differences());
 		}
-		else if (allowed.stream()
+		else if (!isView && allowed.stream()
 			.noneMatch((type) -> returned.equals(CompletableFuture.class.getName() + "<" + type + ">"))) {
 			differences.add(subject + " returns " + returned);
 		}

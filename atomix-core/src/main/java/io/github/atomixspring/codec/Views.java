@@ -25,6 +25,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -98,11 +99,17 @@ final class Views {
 			// A map of the JDK returns the same view each time.
 			return source != null && isContainer(source)
 					&& backingOf(object).stream()
-						.anyMatch((backing) -> backing == source || (source instanceof Map<?, ?> map
+						.anyMatch((backing) -> backing == source || isPartOf(backing, source) || (source instanceof Map<?, ?> map
 								&& (backing == map.keySet() || backing == map.values() || backing == map.entrySet())));
 		}
 		List<?> content = (object instanceof Enum || isContainer(object)) ? null : contentOf(object);
 		return content != null && content.stream().anyMatch((part) -> refers(part, source, owner, depth + 1));
+	}
+
+	// A sublist cannot be serialized, so only its content tells which list it shows.
+	private static boolean isPartOf(Object view, Object source) {
+		return view.getClass().getSimpleName().endsWith("SubList") && isMutable(view) && view instanceof List<?> part
+				&& !part.isEmpty() && source instanceof List<?> whole && Collections.indexOfSubList(whole, part) >= 0;
 	}
 
 	/**

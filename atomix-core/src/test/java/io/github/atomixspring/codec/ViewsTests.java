@@ -27,6 +27,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link Views}.
@@ -55,6 +56,18 @@ class ViewsTests {
 		List<String> names = new ArrayList<>(List.of("ann"));
 		Mail mail = new Mail(names, names, Collections.unmodifiableList(new ArrayList<>(names)));
 		assertThat(StoredValues.readBack(mail)).isEqualTo(mail);
+	}
+
+	@Test
+	void sublistOfAnotherFieldIsRefused() {
+		record Ranking(List<String> all, List<String> top) {
+		}
+		List<String> all = new ArrayList<>(List.of("ann", "bob"));
+		assertThatExceptionOfType(CodecException.class)
+			.isThrownBy(() -> StoredValues.readBack(new Ranking(all, all.subList(0, 1))))
+			.withMessageContaining("top");
+		Ranking unrelated = new Ranking(new ArrayList<>(List.of("eve")), all.subList(0, 1));
+		assertThat(StoredValues.readBack(unrelated)).isEqualTo(unrelated);
 	}
 
 	static class Order {

@@ -82,23 +82,23 @@ final class StoredBucket extends MutableBucketEntry {
 	}
 
 	/**
-	 * Returns whether the application has given it another configuration, or more tokens
-	 * than its capacity.
+	 * Returns whether a new bucket would have other limits or tokens than this one has
+	 * when it is full.
 	 */
-	boolean wasChangedByHand() {
+	boolean differsFromANewOne() {
 		followConfiguration();
 		Bandwidth[] limits = get().getConfiguration().getBandwidths();
 		return this.replaced || IntStream.range(0, limits.length)
-			.anyMatch((limit) -> get().getState().getCurrentSize(limit) > limits[limit].getCapacity());
+			.anyMatch((i) -> get().getState().getCurrentSize(i) > limits[i].getCapacity()
+					|| limits[i].getInitialTokens() != limits[i].getCapacity());
 	}
 
 	/**
-	 * Returns whether a new bucket would not be full, or would be refilled at other
-	 * times.
+	 * Returns whether its refills depend on when it was created.
 	 */
-	boolean startsDifferently() {
+	boolean hasOwnRhythm() {
 		return Stream.of(get().getConfiguration().getBandwidths())
-			.anyMatch((limit) -> limit.getInitialTokens() != limit.getCapacity() || limit.isUseAdaptiveInitialTokens()
+			.anyMatch((limit) -> limit.isUseAdaptiveInitialTokens()
 					|| (limit.isRefillIntervally() && !limit.isIntervallyAligned()));
 	}
 

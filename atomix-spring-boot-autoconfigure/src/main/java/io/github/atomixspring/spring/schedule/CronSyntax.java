@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.springframework.scheduling.support.CronExpression;
+import org.springframework.util.Assert;
 
 /**
  * Checks a cron expression that somebody has typed, and brings it into the form that
@@ -38,6 +39,9 @@ final class CronSyntax {
 			new Field("day of the month", 31, "1 to 31, L for the last day, or a form such as L-3, 15W or LW"),
 			new Field("month", 12, "1 to 12, or JAN to DEC"), new Field("day of the week", 7,
 					"MON to SUN, 0 to 7 (0 and 7 are Sunday), or a form such as FRIL or MON#2"));
+
+	/** Has room for a list of all values of all fields. */
+	private static final int MAX_LENGTH = 1000;
 
 	private static final int DAY = 3;
 
@@ -61,6 +65,8 @@ final class CronSyntax {
 	 */
 	static String accept(String expression) {
 		String text = expression.trim();
+		Assert.isTrue(text.length() <= MAX_LENGTH,
+				() -> "A cron expression can have at most " + MAX_LENGTH + " characters, not " + text.length());
 		CronSyntax syntax = new CronSyntax(text);
 		if (text.startsWith("@")) {
 			syntax.refuseIf(!CronExpression.isValidExpression(text),

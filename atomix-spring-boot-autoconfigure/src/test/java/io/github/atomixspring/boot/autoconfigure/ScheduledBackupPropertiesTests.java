@@ -105,7 +105,7 @@ class ScheduledBackupPropertiesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "24, 7, backup-interval", "-1h, 7, backup-interval", "24h, 0, backup-retention" })
+	@CsvSource({ "24ms, 7, backup-interval", "-1h, 7, backup-interval", "24h, 0, backup-retention" })
 	void invalidValueIsNamed(String interval, int retention, String property) {
 		this.runner
 			.withPropertyValues("atomix.storage.backup-interval=" + interval,

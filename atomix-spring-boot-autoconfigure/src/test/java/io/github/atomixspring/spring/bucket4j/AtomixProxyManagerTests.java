@@ -124,14 +124,15 @@ class AtomixProxyManagerTests {
 	}
 
 	@Test
-	void bucketsThatOnlyStartDifferentlyLeaveHalfOfTheBudgetToNewCallers() {
+	void bucketsThatOnlyHaveARhythmOfTheirOwnLeaveHalfOfTheBudgetToNewCallers() {
 		AtomixProxyManager manager = new AtomixProxyManager(SingleMember.atomix(), this.map, expiringWhenFull(),
 				NameBudget.forBuckets(SingleMember.atomix(), 6, NameBudget.WhenFull.REJECT));
-		List.of("a", "b", "c", "d").forEach((key) -> manager.getProxy(key, () -> STARTS_EMPTY).tryConsume(1));
-		manager.getProxy("bought", () -> STARTS_EMPTY).forceAddTokens(1000);
+		BucketConfiguration intervals = plan((limit) -> limit.capacity(10).refillIntervally(10, MOMENT));
+		List.of("a", "b", "c", "d").forEach((key) -> manager.getProxy(key, () -> intervals).tryConsume(1));
+		manager.getProxy("empty", () -> STARTS_EMPTY).tryConsume(1);
 		awaitExpiry(manager);
 		assertThat(SingleMember.atomix().map(this.map, String.class, byte[].class)).containsOnlyKeys("a", "b", "c",
-				"bought");
+				"empty");
 	}
 
 	private ClientSideConfig expiringWhenFull() {

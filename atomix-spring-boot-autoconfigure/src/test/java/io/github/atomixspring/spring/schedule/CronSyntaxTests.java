@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +60,13 @@ class CronSyntaxTests {
 	void errorQuotesTheExpressionWithTheFieldAndWhatIsAllowed(String expression, String field, String allowed) {
 		assertThatIllegalArgumentException().isThrownBy(() -> JobSchedule.cron(expression))
 			.withMessageContainingAll("'" + expression + "'", field, allowed);
+	}
+
+	@Test
+	void expressionHasALimit() {
+		assertThat(CronSyntax.accept("10,".repeat(329) + "10 0 8 * * *")).hasSize(999);
+		assertThatIllegalArgumentException().isThrownBy(() -> CronSyntax.accept("10,".repeat(330) + "10 0 8 * * *"))
+			.withMessageContaining("1000");
 	}
 
 	@ParameterizedTest
