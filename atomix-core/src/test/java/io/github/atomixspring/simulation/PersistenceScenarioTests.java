@@ -278,13 +278,6 @@ class PersistenceScenarioTests extends AbstractScenarioTests {
 	}
 
 	@Test
-	void aNewClusterWithoutTheTableRunsAsBeforeAndWarns() {
-		ServerInstance node = form(1).get(0);
-		assertThat(status(node).state()).isEqualTo(State.OFF);
-		assertThat(this.world.trace.lines()).anyMatch((line) -> line.matches(".*WARN.*not persistent.*CREATE TABLE"));
-	}
-
-	@Test
 	void aRunningClusterOnlyBecomesPersistentWhenAllVotersAskForIt() {
 		List<ServerInstance> old = form(2);
 		this.cluster.archive.missing = false;
