@@ -23,8 +23,13 @@ import org.springframework.util.ClassUtils;
  */
 public final class Libraries {
 
+	/**
+	 * Its presence says that of spring-tx.
+	 */
+	public static final String TRANSACTIONS_CLASS = "org.springframework.transaction.support.TransactionSynchronizationManager";
+
 	/** Whether spring-tx is present. */
-	public static final boolean TRANSACTIONS = has(AfterCommit.REQUIRED_CLASS);
+	public static final boolean TRANSACTIONS = has(TRANSACTIONS_CLASS);
 
 	/** Whether spring-jdbc is present. */
 	public static final boolean JDBC = has("org.springframework.jdbc.datasource.ConnectionHolder");

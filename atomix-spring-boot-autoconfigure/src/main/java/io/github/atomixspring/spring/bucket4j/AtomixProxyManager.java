@@ -72,8 +72,6 @@ import org.springframework.util.Assert;
  * again gives the same bucket. So it stays while it has more tokens than its capacity,
  * after {@code replaceConfiguration}, and if it has other {@code initialTokens} than its
  * capacity, until you call {@code removeProxy}.
- * <li>A bucket also stays if {@code refillIntervally} counts from its creation. Since that
- * can apply to every caller, and a new bucket only shifts the refills, such a bucket does expire if it is written while half of the budget is used.
  * </ul>
  * <p>
  * Buckets have their own budget, {@code atomix.bucket4j.max-buckets}. The default is as
@@ -211,10 +209,8 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 	private long life(StoredBucket bucket, long now) {
 		ExpirationAfterWriteStrategy strategy = getClientSideConfig().getExpirationAfterWriteStrategy()
 			.orElseGet(ExpirationAfterWriteStrategy::none);
-		// Every caller's bucket can have a rhythm of its own. Keeping them all would in the end
-		// lock out new callers.
 		boolean kept = strategy instanceof BasedOnTimeForRefillingBucketUpToMaxExpirationAfterWriteStrategy
-				&& (bucket.differsFromANewOne() || (bucket.hasOwnRhythm() && !this.budget.isHalfUsed()));
+				&& bucket.differsFromANewOne();
 		return (kept) ? -1 : strategy.calculateTimeToLiveMillis(bucket.get(), now);
 	}
 

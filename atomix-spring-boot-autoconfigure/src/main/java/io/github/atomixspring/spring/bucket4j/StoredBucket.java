@@ -21,7 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.github.bucket4j.Bandwidth;
 import io.github.bucket4j.BucketConfiguration;
@@ -91,15 +90,6 @@ final class StoredBucket extends MutableBucketEntry {
 		return this.replaced || IntStream.range(0, limits.length)
 			.anyMatch((i) -> get().getState().getCurrentSize(i) > limits[i].getCapacity()
 					|| limits[i].getInitialTokens() != limits[i].getCapacity());
-	}
-
-	/**
-	 * Returns whether its refills depend on when it was created.
-	 */
-	boolean hasOwnRhythm() {
-		return Stream.of(get().getConfiguration().getBandwidths())
-			.anyMatch((limit) -> limit.isUseAdaptiveInitialTokens()
-					|| (limit.isRefillIntervally() && !limit.isIntervallyAligned()));
 	}
 
 }

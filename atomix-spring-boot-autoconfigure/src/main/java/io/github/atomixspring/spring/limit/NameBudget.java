@@ -90,8 +90,6 @@ public final class NameBudget {
 
 	private int sizeAtLastRefusal;
 
-	private volatile int lastSize;
-
 	private NameBudget(@Nullable Atomix atomix, String property, int bytesPerName, int maxNames, WhenFull whenFull) {
 		Assert.isTrue(maxNames > 0, "'maxNames' must be positive, not " + maxNames);
 		this.property = property;
@@ -162,7 +160,6 @@ public final class NameBudget {
 		}
 		long finished = this.finishedWrites.get();
 		return map.size().thenCompose((size) -> {
-			this.lastSize = size;
 			if (!reserve(size, finished, keyLength)) {
 				problem.report(describeShortage());
 				return CompletableFuture.completedFuture(otherwise.apply(this.whenFull));
@@ -174,14 +171,6 @@ public final class NameBudget {
 				.thenCompose(Supplier::get)
 				.whenComplete((result, ex) -> this.finishedWrites.incrementAndGet());
 		});
-	}
-
-	/**
-	 * Returns whether half of the budget was used when the last new name arrived.
-	 * @return whether it was
-	 */
-	public boolean isHalfUsed() {
-		return 2L * this.lastSize >= this.maxNames;
 	}
 
 	// Saves a query for each name of a flood.

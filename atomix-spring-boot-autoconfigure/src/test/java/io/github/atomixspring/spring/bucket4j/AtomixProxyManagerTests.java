@@ -118,21 +118,9 @@ class AtomixProxyManagerTests {
 			.tryConsume(1);
 		awaitExpiry(manager);
 		assertThat(SingleMember.atomix().map(this.map, String.class, byte[].class)).containsOnlyKeys("bought", "raised",
-				"empty", "interval");
+				"empty");
 		assertThat(buckets.apply("bought").getAvailableTokens()).isEqualTo(1010);
 		assertThat(manager.getProxyConfiguration("raised")).contains(large);
-	}
-
-	@Test
-	void bucketsThatOnlyHaveARhythmOfTheirOwnLeaveHalfOfTheBudgetToNewCallers() {
-		AtomixProxyManager manager = new AtomixProxyManager(SingleMember.atomix(), this.map, expiringWhenFull(),
-				NameBudget.forBuckets(SingleMember.atomix(), 6, NameBudget.WhenFull.REJECT));
-		BucketConfiguration intervals = plan((limit) -> limit.capacity(10).refillIntervally(10, MOMENT));
-		List.of("a", "b", "c", "d").forEach((key) -> manager.getProxy(key, () -> intervals).tryConsume(1));
-		manager.getProxy("empty", () -> STARTS_EMPTY).tryConsume(1);
-		awaitExpiry(manager);
-		assertThat(SingleMember.atomix().map(this.map, String.class, byte[].class)).containsOnlyKeys("a", "b", "c",
-				"empty");
 	}
 
 	private ClientSideConfig expiringWhenFull() {

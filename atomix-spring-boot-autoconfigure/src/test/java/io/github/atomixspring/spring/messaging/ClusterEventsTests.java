@@ -31,6 +31,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixClientCustomizer;
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.internal.spring.events.ClusteredListeners;
 import io.github.atomixspring.messaging.AsyncDistributedTopic;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -51,6 +52,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -59,6 +61,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -80,6 +83,8 @@ import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.reactive.TransactionalEventPublisher;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
@@ -262,6 +267,37 @@ class ClusterEventsTests {
 			await().untilAsserted(() -> assertThat(
 					context.getBean(JdbcTemplate.class).queryForList("select text from heard", String.class))
 				.containsExactly("a"));
+		});
+	}
+
+	@Test
+	void listenerInheritsNoTenantAndFinishesBeforeTheContextCloses() {
+		TenantRecorder recorder = new TenantRecorder();
+		cluster.contextRunner()
+			.withUserConfiguration(Database.class)
+			.withBean(TenantRecorder.class, () -> recorder)
+			.run((context) -> {
+				recorder.lifecycle = context.getBean(ClusteredListeners.class);
+				recorder.tenant.set("acme");
+				context.getBean(TransactionTemplate.class).executeWithoutResult((status) -> publish(context, "a"));
+			});
+		assertThat(recorder.seen).containsExactly("null", "destroyed");
+	}
+
+	@Test
+	void eventOfAMethodThatJoinsAnEndedTransactionGoesOut() {
+		run(Transactional.class, Transactional.class, (one, two) -> {
+			TransactionTemplate transaction = one.getBean(TransactionTemplate.class);
+			transaction.executeWithoutResult((status) -> TransactionSynchronizationManager
+				.registerSynchronization(new TransactionSynchronization() {
+
+					@Override
+					public void afterCompletion(int outcome) {
+						transaction.executeWithoutResult((joined) -> publish(one, "late"));
+					}
+
+				}));
+			await().until(() -> log(one).contains("late") && log(two).contains("late"));
 		});
 	}
 
@@ -575,6 +611,27 @@ class ClusterEventsTests {
 	 * What goes through the topic.
 	 */
 	record Sent(String origin, String node, String type, String event) {
+
+	}
+
+	static class TenantRecorder implements DisposableBean {
+
+		private final ThreadLocal<String> tenant = new InheritableThreadLocal<>();
+
+		private final List<String> seen = new CopyOnWriteArrayList<>();
+
+		private volatile Lifecycle lifecycle;
+
+		@EventListener
+		void on(Announcement event) {
+			await().until(() -> !this.lifecycle.isRunning());
+			this.seen.add(String.valueOf(this.tenant.get()));
+		}
+
+		@Override
+		public void destroy() {
+			this.seen.add("destroyed");
+		}
 
 	}
 

@@ -197,7 +197,7 @@ public final class AtomixLocalCacheAutoConfiguration {
 			}
 			if (local.getMaxWait() != null && local.getMaxWait().toMillis() <= 0) {
 				throw new InvalidConfigurationPropertyValueException("atomix.cache.local.max-wait", local.getMaxWait(),
-						"It must be at least 1ms. Use a value such as 250ms, or remove it to wait for one second.");
+						"It must be at least 1ms. Use a value such as 250ms, or remove it to wait for all instances.");
 			}
 			CoherentCacheManager manager = new CoherentCacheManager(atomix, target.getValue(), local.getTopic(),
 					local.getTimeout());

@@ -24,6 +24,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.EventListenerFactory;
 import org.springframework.core.Ordered;
@@ -36,7 +37,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
  * on the publishing instance they wait for its commit, and on the others the
  * transactional ones run as well. For any other event, they behave as Spring's do.
  */
-public final class ClusteredListeners implements EventListenerFactory, Ordered {
+public final class ClusteredListeners implements EventListenerFactory, Ordered, SmartLifecycle {
 
 	private static final String TRANSACTIONAL = "org.springframework.transaction.event.TransactionalApplicationListenerMethodAdapter";
 
@@ -47,6 +48,8 @@ public final class ClusteredListeners implements EventListenerFactory, Ordered {
 	private final List<CommitListener> commitListeners = new CopyOnWriteArrayList<>();
 
 	private final ObjectProvider<EventListenerFactory> factories;
+
+	private volatile boolean running;
 
 	public ClusteredListeners(ObjectProvider<EventListenerFactory> factories) {
 		this.factories = factories;
@@ -63,6 +66,36 @@ public final class ClusteredListeners implements EventListenerFactory, Ordered {
 
 	public HeldEvents held() {
 		return this.held;
+	}
+
+	@Override
+	public void start() {
+		this.running = true;
+	}
+
+	@Override
+	public void stop() {
+		this.running = false;
+	}
+
+	// The events of the last transactions are handled while the beans still work.
+	@Override
+	public void stop(Runnable callback) {
+		stop();
+		this.held.afterReleased(callback);
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	/**
+	 * Returns a phase that stops after requests, jobs and listeners, and before the node.
+	 */
+	@Override
+	public int getPhase() {
+		return 0;
 	}
 
 	@Override

@@ -28,11 +28,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.runtime.DaemonThreads;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 import org.springframework.context.PayloadApplicationEvent;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Keeps the events of a transaction from the listeners of the publishing instance until
@@ -64,9 +64,9 @@ public final class HeldEvents {
 	private final ThreadPoolExecutor executor;
 
 	HeldEvents() {
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("atomix.cluster-events-local-");
-		threads.setDaemon(true);
-		this.executor = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
+		// The thread must not inherit the tenant or the user of the publisher that starts it.
+		this.executor = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+				DaemonThreads.named("atomix.cluster-events-local"));
 		this.executor.allowCoreThreadTimeOut(true);
 	}
 
@@ -122,6 +122,13 @@ public final class HeldEvents {
 				Thread.currentThread().interrupt();
 			}
 		}
+	}
+
+	/**
+	 * Runs an action once the listeners have had all events that are released.
+	 */
+	void afterReleased(Runnable action) {
+		this.executor.execute(action);
 	}
 
 	static void call(Consumer<PayloadApplicationEvent<?>> listener, PayloadApplicationEvent<?> event) {

@@ -21,8 +21,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
-import io.github.atomixspring.internal.spring.AfterCommit;
 import io.github.atomixspring.internal.spring.Libraries;
+import io.github.atomixspring.internal.spring.work.AfterCommit;
 import io.github.atomixspring.internal.spring.work.WorkTransactions;
 import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.internal.task.CallerTransaction;

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring;
+package io.github.atomixspring.internal.spring.work;
 
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -28,11 +28,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * used where spring-tx is on the class path.
  */
 public final class AfterCommit {
-
-	/**
-	 * Its presence says that of spring-tx.
-	 */
-	public static final String REQUIRED_CLASS = "org.springframework.transaction.support.TransactionSynchronizationManager";
 
 	private AfterCommit() {
 	}
@@ -70,6 +65,8 @@ public final class AfterCommit {
 
 		private boolean undone;
 
+		private boolean joinedEnded;
+
 		Synchronization(Runnable work) {
 			this.work = work;
 		}
@@ -92,13 +89,19 @@ public final class AfterCommit {
 			this.undone |= !this.laterSavepoints.contains(savepoint);
 		}
 
+		// A method that joins an ended transaction completes with an unknown status.
+		@Override
+		public void afterCommit() {
+			this.joinedEnded = WorkTransactions.hasEnded();
+		}
+
 		/**
 		 * Unlike the callback after a commit this one is also called for what is
 		 * registered by such callbacks.
 		 */
 		@Override
 		public void afterCompletion(int status) {
-			if (status == STATUS_COMMITTED && !this.undone) {
+			if ((status == STATUS_COMMITTED || this.joinedEnded) && !this.undone) {
 				this.work.run();
 			}
 		}
