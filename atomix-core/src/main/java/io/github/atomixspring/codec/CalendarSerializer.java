@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.codec;
 
+import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Calendar;
@@ -23,10 +24,13 @@ import java.util.TimeZone;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.type.WritableTypeId;
 import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.ser.std.StdSerializer;
@@ -73,6 +77,21 @@ final class CalendarSerializer extends StdSerializer<Calendar> {
 		WritableTypeId type = types.writeTypePrefix(generator, context, types.typeId(value, JsonToken.VALUE_STRING));
 		serialize(value, generator, context);
 		types.writeTypeSuffix(generator, context, type);
+	}
+
+	/**
+	 * Reads a calendar with its zone.
+	 * @param without reads calendars without one
+	 */
+	static Object read(ValueDeserializer<?> without, JsonParser parser, DeserializationContext context) {
+		String text = parser.hasToken(JsonToken.VALUE_STRING) ? parser.getString() : "";
+		int zone = text.indexOf('[');
+		if (zone < 0 || !text.endsWith("]")) {
+			return without.deserialize(parser, context);
+		}
+		Calendar calendar = Calendar.getInstance(TimeZone.getTimeZone(text.substring(zone + 1, text.length() - 1)));
+		calendar.setTimeInMillis(OffsetDateTime.parse(text.substring(0, zone)).toInstant().toEpochMilli());
+		return calendar;
 	}
 
 }

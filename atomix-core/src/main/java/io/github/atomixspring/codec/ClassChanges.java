@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-import io.github.atomixspring.codec.StateModule.Scope;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,21 +70,11 @@ final class ClassChanges {
 
 	};
 
-	private static final Logger logger = LoggerFactory.getLogger(ClassChanges.class);
-
-	private final Set<String> unknown = new HashSet<>();
-
-	private final JsonMappers mappers;
-
-	ClassChanges(JsonMappers mappers) {
-		this.mappers = mappers;
-	}
-
 	/**
-	 * Returns the module of the readers for {@link #examine}.
+	 * The module of the readers for {@link #examine}.
 	 */
-	static JacksonModule module() {
-		return new SimpleModule("atomix-class-changes").setDeserializerModifier(new ValueDeserializerModifier() {
+	static final JacksonModule MODULE = new SimpleModule("atomix-class-changes")
+		.setDeserializerModifier(new ValueDeserializerModifier() {
 
 			private static final long serialVersionUID = 1L;
 
@@ -96,6 +85,15 @@ final class ClassChanges {
 			}
 
 		});
+
+	private static final Logger logger = LoggerFactory.getLogger(ClassChanges.class);
+
+	private final Set<String> unknown = new HashSet<>();
+
+	private final JsonMappers mappers;
+
+	ClassChanges(JsonMappers mappers) {
+		this.mappers = mappers;
 	}
 
 	boolean hasUnknownProperties() {

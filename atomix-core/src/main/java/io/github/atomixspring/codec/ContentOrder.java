@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -62,7 +61,7 @@ final class ContentOrder {
 	 * What has been ordered. For the bytes of an element all that is in it is written,
 	 * which happens once more for each container around it.
 	 */
-	private final Map<Object, Object> ordered = new IdentityHashMap<>();
+	private final Map<Object, List<Object>> ordered = new IdentityHashMap<>();
 
 	private final Set<Object> pending = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -110,66 +109,57 @@ final class ContentOrder {
 	}
 
 	/**
-	 * Returns a container in order.
-	 * @param <T> the type of the container
-	 * @param value the container
-	 * @param sorting puts it in order, given what returns the bytes of its elements
-	 * @return the ordered one
+	 * Returns the elements or keys of a container in order.
 	 */
-	@SuppressWarnings("unchecked")
-	<T> T order(SerializationContext context, T value, BiFunction<T, Function<Object, byte[]>, T> sorting) {
-		T known = (T) this.ordered.get(value);
-		if (known != null) {
-			return known;
+	List<Object> sort(SerializationContext context, Object container, Collection<?> elements) {
+		List<Object> sorted = this.ordered.get(container);
+		if (sorted != null) {
+			return sorted;
 		}
-		if (this.pending.size() == MAX_DEPTH || !this.pending.add(value)) {
-			return context.reportBadDefinition(value.getClass(),
+		if (this.pending.size() == MAX_DEPTH || !this.pending.add(container)) {
+			return context.reportBadDefinition(container.getClass(),
 					"Sets and maps are nested too deeply or contain themselves");
 		}
 		try {
-			int[] left = { this.maxBytes };
-			T result = sorting.apply(value, (element) -> {
-				byte[] bytes = JsonWriter.write(this.writer, element, this.maxBytes);
-				// A key of a map may be written shorter than it is compared.
-				left[0] -= bytes.length / 8;
-				if (left[0] < 0) {
-					throw JsonWriter.tooLarge(this.maxBytes);
-				}
-				return bytes;
-			});
-			this.ordered.put(value, result);
-			return result;
+			sorted = new ArrayList<>(elements);
+			Class<?> common = findCommonClass(elements);
+			sorted.sort((common != null && Comparable.class.isAssignableFrom(common))
+					? natural().thenComparing(byContent()) : byContent());
+			this.ordered.put(container, sorted);
+			return sorted;
 		}
 		finally {
-			this.pending.remove(value);
+			this.pending.remove(container);
 		}
 	}
 
-	/**
-	 * Sorts elements.
-	 * @param bytes returns the bytes of one
-	 * @return the same elements in order
-	 */
-	static List<Object> sort(Collection<?> elements, Function<Object, byte[]> bytes) {
-		List<Object> sorted = new ArrayList<>(elements);
+	private Comparator<Object> byContent() {
 		Map<Object, byte[]> known = new IdentityHashMap<>();
-		Comparator<Object> byBytes = (left, right) -> Arrays.compareUnsigned(known.computeIfAbsent(left, bytes),
-				known.computeIfAbsent(right, bytes));
+		int[] left = { this.maxBytes };
+		Function<Object, byte[]> write = (element) -> {
+			byte[] bytes = JsonWriter.write(this.writer, element, this.maxBytes);
+			// A key of a map may be written shorter than it is compared.
+			left[0] -= bytes.length / 8;
+			if (left[0] < 0) {
+				throw JsonWriter.tooLarge(this.maxBytes);
+			}
+			return bytes;
+		};
 		// Subtypes of a sealed type can have the same properties.
-		Comparator<Object> byContent = byBytes
+		return Comparator
+			.<Object, byte[]>comparing((element) -> known.computeIfAbsent(element, write), Arrays::compareUnsigned)
 			.thenComparing((element) -> (element != null) ? element.getClass().getName() : "");
-		sorted.sort(isNatural(elements) ? natural().thenComparing(byContent) : byContent);
-		return sorted;
 	}
 
 	/**
-	 * Returns whether the natural order of a type tells any two values apart that are not
-	 * equal. That of {@code BigDecimal} does not.
+	 * Returns whether the natural order of keys tells any two apart that are not equal.
+	 * That of {@code BigDecimal} does not.
 	 */
-	static boolean isExact(Class<?> type) {
+	static boolean hasExactOrder(Collection<?> keys) {
+		Class<?> type = findCommonClass(keys);
 		return type == String.class || type == Integer.class || type == Long.class || type == Short.class
 				|| type == Byte.class || type == Character.class || type == Boolean.class || type == UUID.class
-				|| type.isEnum();
+				|| (type != null && type.isEnum());
 	}
 
 	@SuppressWarnings("unchecked")
@@ -177,19 +167,19 @@ final class ContentOrder {
 		return (left, right) -> ((Comparable<Object>) left).compareTo(right);
 	}
 
-	private static boolean isNatural(Collection<?> elements) {
+	private static @Nullable Class<?> findCommonClass(Collection<?> elements) {
 		Class<?> type = null;
 		for (Object element : elements) {
-			if (!(element instanceof Comparable)) {
-				return false;
+			if (element == null) {
+				return null;
 			}
 			Class<?> next = (element instanceof Enum<?> constant) ? constant.getDeclaringClass() : element.getClass();
 			if (type != null && type != next) {
-				return false;
+				return null;
 			}
 			type = next;
 		}
-		return true;
+		return type;
 	}
 
 }

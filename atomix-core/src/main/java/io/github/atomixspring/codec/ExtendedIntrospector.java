@@ -19,10 +19,13 @@ package io.github.atomixspring.codec;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +39,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonPOJOBuilder;
 import tools.jackson.databind.cfg.MapperConfig;
@@ -44,26 +48,27 @@ import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedMethod;
 import tools.jackson.databind.introspect.AnnotatedParameter;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.introspect.PotentialCreator;
 import tools.jackson.databind.jsontype.NamedType;
 import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Lets Jackson store what it otherwise needs annotations for: sealed types, and classes
- * with a hidden constructor, several of them, or a builder. It also overrules the
- * annotations that keep a property from being written or read, since a release has stored
- * such properties. Values are written with the {@link RedactingIntrospector}.
+ * with a hidden constructor, several of them, or a builder. It overrules the annotations
+ * that only format a web API. What a class hides stays out, unless it is {@link Stored}
+ * or the scope is {@linkplain Scope#isRevealing() revealing}.
  */
-class ExtendedIntrospector extends StateIntrospector {
+final class ExtendedIntrospector extends StateIntrospector {
 
 	private static final long serialVersionUID = 1L;
 
 	private static final JsonTypeInfo.Value SEALED = JsonTypeInfo.Value
 		.from(SealedDefaults.class.getAnnotation(JsonTypeInfo.class));
 
-	private final StateModule.Scope scope;
+	private final Scope scope;
 
-	ExtendedIntrospector(StateModule.Scope scope) {
+	ExtendedIntrospector(Scope scope) {
 		super(scope);
 		this.scope = scope;
 	}
@@ -82,12 +87,41 @@ class ExtendedIntrospector extends StateIntrospector {
 	}
 
 	private boolean isBypassed(Annotated annotated, Class<? extends Annotation> type) {
-		return this.scope == StateModule.Scope.UNFORMATTED && ExactProperties.bypasses(annotated, type);
+		return this.scope == Scope.UNFORMATTED && ExactProperties.bypasses(annotated, type);
 	}
 
 	@Override
 	public JsonProperty.@Nullable Access findPropertyAccess(MapperConfig<?> config, Annotated annotated) {
-		return null;
+		JsonProperty property = _findAnnotation(annotated, JsonProperty.class);
+		return (!this.scope.isRevealing() && property != null && property.access() == JsonProperty.Access.WRITE_ONLY
+				&& !isStored(annotated)) ? property.access() : null;
+	}
+
+	@Override
+	public JsonIncludeProperties.Value findPropertyInclusionByName(MapperConfig<?> config, Annotated annotated) {
+		if (this.scope.isRevealing()) {
+			return JsonIncludeProperties.Value.all();
+		}
+		JsonIncludeProperties.Value listed = JsonIncludeProperties.Value
+			.from(annotated.getAnnotation(JsonIncludeProperties.class));
+		if (listed.getIncluded() == null || !(config instanceof SerializationConfig serialization)) {
+			return listed;
+		}
+		Set<String> names = new HashSet<>(listed.getIncluded());
+		names.addAll(findStoredNames(serialization, describedClass(annotated)));
+		return new Listed(names);
+	}
+
+	private List<String> findStoredNames(SerializationConfig config, Class<?> type) {
+		if (StateFields.of(type).stream().noneMatch((field) -> field.stored())) {
+			return List.of();
+		}
+		return JsonMappers.describe(config, type)
+			.findProperties()
+			.stream()
+			.filter((property) -> StateFields.isStored(type, property.getInternalName()))
+			.map(BeanPropertyDefinition::getName)
+			.toList();
 	}
 
 	// No reader fails on an unknown property, but ClassChanges has to hear of it.
@@ -109,7 +143,7 @@ class ExtendedIntrospector extends StateIntrospector {
 	/**
 	 * Returns the class whose properties are named by an annotation of a class or member.
 	 */
-	static Class<?> describedClass(Annotated annotated) {
+	private static Class<?> describedClass(Annotated annotated) {
 		JavaType type = (annotated instanceof AnnotatedMethod method && method.getParameterCount() == 1)
 				? method.getParameterType(0) : annotated.getType();
 		while (type != null && type.getContentType() != null) {
@@ -118,9 +152,13 @@ class ExtendedIntrospector extends StateIntrospector {
 		return (type != null) ? type.getRawClass() : annotated.getRawType();
 	}
 
+	// An annotation on the getter hides the field, whatever its name and its setter say.
 	@Override
 	public boolean hasIgnoreMarker(MapperConfig<?> config, AnnotatedMember member) {
-		return super.hasIgnoreMarker(config, member) && !isStored(member);
+		return (super.hasIgnoreMarker(config, member) && !isStored(member))
+				|| (!this.scope.isRevealing() && member.getAnnotated() instanceof Field field
+						&& StateFields.isReadable(field.getDeclaringClass()) && !Modifier.isStatic(field.getModifiers())
+						&& !field.isSynthetic() && StateFields.find(field).ignored());
 	}
 
 	/**
@@ -132,7 +170,7 @@ class ExtendedIntrospector extends StateIntrospector {
 				|| StateFields.isStored(member.getDeclaringClass(), propertyOf(member)));
 	}
 
-	static String propertyOf(AnnotatedMember member) {
+	private static String propertyOf(AnnotatedMember member) {
 		String name = member.getName();
 		if (member instanceof AnnotatedParameter parameter
 				&& parameter.getOwner().getMember() instanceof Executable creator) {
@@ -147,13 +185,12 @@ class ExtendedIntrospector extends StateIntrospector {
 	}
 
 	@Override
-	boolean overrulesVisibility() {
-		return true;
-	}
-
-	@Override
 	public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated annotated) {
-		return this.scope.isExact() ? JsonInclude.Value.empty() : super.findPropertyInclusion(config, annotated);
+		JsonInclude.Value declared = super.findPropertyInclusion(config, annotated);
+		// A filter may hide a secret.
+		boolean filtered = declared.getValueInclusion() == JsonInclude.Include.CUSTOM
+				|| declared.getContentInclusion() == JsonInclude.Include.CUSTOM;
+		return (!this.scope.isExact() || (filtered && !isStored(annotated))) ? declared : JsonInclude.Value.empty();
 	}
 
 	@Override
@@ -223,6 +260,19 @@ class ExtendedIntrospector extends StateIntrospector {
 	 */
 	@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
 	private interface SealedDefaults {
+
+	}
+
+	/**
+	 * A list of names, for which Jackson has no public constructor.
+	 */
+	private static final class Listed extends JsonIncludeProperties.Value {
+
+		private static final long serialVersionUID = 1L;
+
+		Listed(Set<String> names) {
+			super(names);
+		}
 
 	}
 

@@ -29,12 +29,15 @@ import java.util.stream.Stream;
 import io.github.atomixspring.internal.formerbytes.FormerKeyTexts;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.KeyDeserializer;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
-import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.ser.std.StdSerializer;
 import tools.jackson.databind.util.ClassUtil;
 import tools.jackson.databind.util.TokenBuffer;
 
@@ -47,7 +50,7 @@ import tools.jackson.databind.util.TokenBuffer;
  * <li>its state as JSON.</li>
  * </ul>
  */
-final class InnerKey {
+final class InnerKey extends KeyDeserializer {
 
 	private final JsonMappers mappers;
 
@@ -55,9 +58,6 @@ final class InnerKey {
 
 	private final JsonReader reader;
 
-	/**
-	 * Creates the texts of a type of keys.
-	 */
 	InnerKey(JsonMappers mappers, JavaType type) {
 		this.mappers = mappers;
 		this.reader = new JsonReader(mappers, type);
@@ -85,11 +85,23 @@ final class InnerKey {
 	}
 
 	/**
-	 * Returns what a serializer of keys writes.
-	 * @return the name in JSON
+	 * Returns the serializer of these keys.
+	 * @param former writes them as the first release did
 	 */
+	ValueSerializer<Object> serializer(ValueSerializer<?> former) {
+		return new StdSerializer<>(this.type) {
+
+			@Override
+			public void serialize(Object key, JsonGenerator generator, SerializationContext context) {
+				String compared = ContentOrder.comparedText(key, context);
+				generator.writeName((compared != null) ? compared : write(key, text(former, key, context), context));
+			}
+
+		};
+	}
+
 	@SuppressWarnings("unchecked")
-	static String text(ValueSerializer<?> keys, Object key, SerializationContext context) {
+	private static String text(ValueSerializer<?> keys, Object key, SerializationContext context) {
 		try (TokenBuffer buffer = TokenBuffer.forGeneration()) {
 			buffer.writeStartObject();
 			((ValueSerializer<Object>) keys).serialize(key, buffer, context);
@@ -102,17 +114,13 @@ final class InnerKey {
 		}
 	}
 
-	/**
-	 * Returns the text of a key.
-	 * @param former its text in the first release
-	 * @return the text, or null if none can be read again
-	 */
-	@Nullable String write(Object key, String former) {
-		if (isSame(key, readAsBefore(former)) && isSame(key, read(former))) {
+	private String write(Object key, String former, SerializationContext context) {
+		if (isSame(key, FormerKeyTexts.readAsBefore(this.mappers.former(), this.type, former))
+				&& isSame(key, read(former))) {
 			return former;
 		}
-		String json = json(key, StateModule.Scope.WHOLE);
-		JsonNode tree = this.mappers.get(StateModule.Scope.WHOLE).readTree(json);
+		String json = json(key, Scope.WHOLE);
+		JsonNode tree = this.mappers.get(Scope.WHOLE).readTree(json);
 		if (tree.isObject() && tree.size() == 1) {
 			JsonNode only = tree.iterator().next();
 			if (only.isString() && isSame(key, read(only.asString()))) {
@@ -122,34 +130,35 @@ final class InnerKey {
 		if (isSame(key, read(json))) {
 			return json;
 		}
-		return Stream.of(StateModule.Scope.EXTENDED, StateModule.Scope.EXACT, StateModule.Scope.FIELDS)
+		return Stream.of(Scope.EXTENDED, Scope.EXACT, Scope.FIELDS)
 			.map((form) -> json(key, form))
 			.filter((text) -> isSame(key, read(text)))
 			.findFirst()
-			.orElse(null);
+			.orElseGet(() -> context.reportBadDefinition(key.getClass(),
+					"A key of a map that is a " + key.getClass().getName()
+							+ " would not come back the same (all its fields must be stored, and it needs a constructor"
+							+ " or a factory method that JSON can use)"));
 	}
 
-	private String json(Object key, StateModule.Scope form) {
+	private String json(Object key, Scope form) {
 		return this.mappers.get(form).writerFor(this.type).writeValueAsString(key);
 	}
 
 	private boolean isSame(Object key, @Nullable Object read) {
-		return read != null && new Sameness(this.mappers, true, null).compare(key, read) == null;
+		return read != null && Sameness.isSame(this.mappers, key, read);
 	}
 
-	/**
-	 * Returns the key of a text.
-	 * @param text the text, also that of a record's {@code toString()}
-	 * @return the key, or null if it is none
-	 */
-	@Nullable Object read(String text) {
+	@Override
+	public Object deserializeKey(String text, DeserializationContext context) {
+		Object key = read(text);
+		return (key != null) ? key
+				: context.handleWeirdKey(this.type.getRawClass(), text, "not a valid key of this type");
+	}
+
+	private @Nullable Object read(String text) {
 		Object key = (text.startsWith("{") || text.startsWith("[")) ? readJson(text) : null;
 		if (key == null) {
-			ObjectNode components = FormerKeyTexts.components(this.type.getRawClass(), text);
-			key = (components != null) ? readJson(components.toString()) : null;
-		}
-		if (key == null) {
-			key = readAsBefore(text);
+			key = FormerKeyTexts.read(this.mappers.former(), this.type, text, this::readJson);
 		}
 		return (key != null) ? key : readJson(text);
 	}
@@ -161,10 +170,6 @@ final class InnerKey {
 		catch (JacksonException ex) {
 			return null; // one of several forms
 		}
-	}
-
-	private @Nullable Object readAsBefore(String text) {
-		return FormerKeyTexts.read(this.mappers.former(), this.type, text);
 	}
 
 }

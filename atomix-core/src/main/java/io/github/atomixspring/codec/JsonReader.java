@@ -33,25 +33,20 @@ final class JsonReader {
 
 	private final JavaType type;
 
-	private final Map<StateModule.Scope, ObjectReader> readers = new ConcurrentHashMap<>();
+	private final Map<Scope, ObjectReader> readers = new ConcurrentHashMap<>();
 
 	JsonReader(JsonMappers mappers, JavaType type) {
 		this.mappers = mappers;
 		this.type = type;
 	}
 
-	/**
-	 * Reads a value.
-	 * @param bytes its JSON
-	 * @return the value
-	 */
 	@Nullable Object read(byte[] bytes) {
 		byte[] exact = ExactProperties.select(bytes);
 		if (exact != null) {
-			return read(exact, StateModule.Scope.UNFORMATTED);
+			return read(exact, Scope.UNFORMATTED);
 		}
 		try {
-			return read(bytes, StateModule.Scope.EXTENDED);
+			return read(bytes, Scope.REVEALED);
 		}
 		catch (ClassChanges.Misread ex) {
 			throw ex;
@@ -67,18 +62,17 @@ final class JsonReader {
 	}
 
 	/**
-	 * Reads a value as releases without {@link StateModule.Scope#EXTENDED} do.
-	 * @param bytes its JSON
-	 * @return the value
+	 * Reads a value without the help of {@link ExtendedIntrospector}. Whether that is
+	 * possible decides on the form of a key.
 	 */
 	@Nullable Object readWithoutExtensions(byte[] bytes) {
 		try {
-			return read(bytes, StateModule.Scope.WHOLE);
+			return read(bytes, Scope.WHOLE);
 		}
 		catch (JacksonException ex) {
 			try {
 				// Fields without a getter can be in conflict, and then none is read.
-				return read(bytes, StateModule.Scope.SHOWN);
+				return read(bytes, Scope.SHOWN);
 			}
 			catch (JacksonException other) {
 				throw ex;
@@ -86,27 +80,22 @@ final class JsonReader {
 		}
 	}
 
-	private @Nullable Object read(byte[] bytes, StateModule.Scope scope) {
+	private @Nullable Object read(byte[] bytes, Scope scope) {
+		ObjectReader reader = (scope.isExtended() && OrderMarks.hasMark(bytes))
+				? this.mappers.get(scope, OrderMarks.MODULE)
+					.readerFor(this.type)
+					.withAttribute(OrderMarks.class, bytes)
+					.withAttribute(JavaType.class, this.type)
+				: this.readers.computeIfAbsent(scope, (key) -> this.mappers.get(key).readerFor(this.type));
 		if (!scope.isExtended()) {
-			return reader(bytes, scope).readValue(bytes);
+			return reader.readValue(bytes);
 		}
 		ClassChanges changes = new ClassChanges(this.mappers);
-		Object value = reader(bytes, scope).withAttribute(ClassChanges.class, changes).readValue(bytes);
+		Object value = reader.withAttribute(ClassChanges.class, changes).readValue(bytes);
 		if (changes.hasUnknownProperties()) {
-			changes.examine(this.mappers.examining().get(scope).readerFor(this.type), bytes);
+			changes.examine(this.mappers.get(scope, ClassChanges.MODULE).readerFor(this.type), bytes);
 		}
 		return value;
-	}
-
-	private ObjectReader reader(byte[] bytes, StateModule.Scope scope) {
-		if (scope.isExtended() && OrderMarks.hasMark(bytes)) {
-			return this.mappers.readingMarks()
-				.get(scope)
-				.readerFor(this.type)
-				.withAttribute(OrderMarks.class, bytes)
-				.withAttribute(JavaType.class, this.type);
-		}
-		return this.readers.computeIfAbsent(scope, (key) -> this.mappers.revealing().get(key).readerFor(this.type));
 	}
 
 }

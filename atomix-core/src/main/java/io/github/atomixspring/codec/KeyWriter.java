@@ -23,13 +23,13 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.codec.JsonCodec.Use;
 import io.github.atomixspring.codec.KeyEquality.Flaw;
-import io.github.atomixspring.codec.StateModule.Scope;
+import io.github.atomixspring.internal.formerbytes.WrittenKey;
+import io.github.atomixspring.internal.formerbytes.WrittenKey.Rejected;
 import io.github.atomixspring.internal.keyform.KeyDrift;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.UnsetFields;
-import io.github.atomixspring.internal.keyform.WrittenKey;
-import io.github.atomixspring.internal.keyform.WrittenKey.Lossy;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
@@ -46,6 +46,8 @@ import tools.jackson.databind.exc.ValueInstantiationException;
  */
 final class KeyWriter {
 
+	private final JsonMappers mappers;
+
 	private final JsonWriter checked;
 
 	private final JsonReader reader;
@@ -56,15 +58,12 @@ final class KeyWriter {
 
 	private final boolean kotlin;
 
-	/**
-	 * Creates a writer.
-	 * @param checked refuses the keys that would not come back the same
-	 */
-	KeyWriter(JsonMappers mappers, JavaType type, JsonReader reader, JsonWriter checked) {
-		this.checked = checked;
+	KeyWriter(JsonMappers mappers, JavaType type, JsonReader reader, int maxBytes) {
+		this.mappers = mappers;
+		this.checked = new JsonWriter(mappers, type, reader, Use.KEYS, maxBytes);
 		this.reader = reader;
 		this.forms = Stream.of(Scope.SHOWN, Scope.WHOLE, Scope.EXTENDED, Scope.EXACT, Scope.FIELDS, Scope.GETTERS)
-			.map((scope) -> new Form(mappers, type, scope))
+			.map(Form::new)
 			.toList();
 		this.formerFields = new UnsetFields(() -> mappers.former().writerFor(type), reader::read);
 		this.kotlin = hasKotlin(type);
@@ -89,20 +88,19 @@ final class KeyWriter {
 				continue;
 			}
 			Object copy = read(bytes, this.reader::read);
-			if (copy == null || (!Arrays.equals(bytes, fields)
-					&& new Sameness(form.mappers, true, null).compare(key, copy) != null)) {
-				rejected.add(new Rejected(form, bytes, copy, false));
+			if (copy == null || (!Arrays.equals(bytes, fields) && !Sameness.isSame(this.mappers, key, copy))) {
+				rejected.add(new Rejected(bytes, false, () -> copy != null && Arrays.equals(form.write(copy), bytes)));
 			}
 			else if (form.scope != Scope.SHOWN || Arrays.equals(bytes, fields) || isFirstChoice(key, bytes)) {
 				Flaw flaw = form.equality.findFlaw(key, bytes, copy);
 				if (flaw == null) {
-					return new WrittenKey(bytes, findLossy(key, form, bytes, rejected));
+					return WrittenKey.of(bytes, form.kind(), rejected, StateFields.hasEquals(key.getClass()));
 				}
 				loss = flaw.loss();
 				if (!flaw.unwritten()) {
 					break;
 				}
-				rejected.add(new Rejected(form, bytes, copy, true));
+				rejected.add(new Rejected(bytes, true, () -> true));
 			}
 		}
 		throw refusal.apply(loss);
@@ -116,28 +114,6 @@ final class KeyWriter {
 		byte[] whole = this.forms.get(1).write(key);
 		return whole == null || Arrays.equals(whole, shown) || read(shown, this.reader::readWithoutExtensions) != null
 				|| (!this.kotlin && read(whole, this.reader::readWithoutExtensions) == null);
-	}
-
-	/**
-	 * Returns the rejected forms that an earlier release may have stored for a key.
-	 */
-	private static List<Lossy> findLossy(Object key, Form chosen, byte[] bytes, List<Rejected> rejected) {
-		List<Lossy> lossy = new ArrayList<>();
-		for (Rejected other : rejected) {
-			if (Arrays.equals(other.bytes, bytes)
-					|| lossy.stream().anyMatch((known) -> Arrays.equals(known.bytes(), other.bytes))) {
-				continue;
-			}
-			if (other.restored || chosen.scope == Scope.FIELDS || chosen.scope == Scope.GETTERS) {
-				lossy.add(new Lossy(other.bytes, false));
-			}
-			else if (chosen.scope.isExtended() && other.copy != null
-					&& Arrays.equals(other.form.write(other.copy), other.bytes)) {
-				// Later releases were warned by equals, and chose the complete form.
-				lossy.add(new Lossy(other.bytes, StateFields.hasEquals(key.getClass())));
-			}
-		}
-		return lossy;
 	}
 
 	/**
@@ -189,22 +165,9 @@ final class KeyWriter {
 	}
 
 	/**
-	 * A form that lacks a part of a key.
-	 *
-	 * @param copy what it is read as, if it can be read
-	 * @param restored whether an initializer has happened to give that part again
-	 */
-	private record Rejected(Form form, byte[] bytes, @Nullable Object copy, boolean restored) {
-	}
-
-	/**
-	 * One way to spell the keys. Its mapper is only built when a key needs it.
+	 * One way to spell the keys.
 	 */
 	private final class Form {
-
-		private final JsonMappers mappers;
-
-		private final JavaType type;
 
 		private final Scope scope;
 
@@ -213,21 +176,20 @@ final class KeyWriter {
 
 		private final UnsetFields unset = new UnsetFields(this::writer, KeyWriter.this.reader::read);
 
-		private volatile @Nullable ObjectWriter writer;
-
-		Form(JsonMappers mappers, JavaType type, Scope scope) {
-			this.mappers = mappers;
-			this.type = type;
+		Form(Scope scope) {
 			this.scope = scope;
 		}
 
+		WrittenKey.Form kind() {
+			return switch (this.scope) {
+				case SHOWN, WHOLE -> WrittenKey.Form.PLAIN;
+				case EXTENDED, EXACT -> WrittenKey.Form.EXTENDED;
+				default -> WrittenKey.Form.FROM_FIELDS;
+			};
+		}
+
 		private ObjectWriter writer() {
-			ObjectWriter known = this.writer;
-			if (known == null) {
-				known = OrderedContainerSerializer.writer(this.mappers.get(this.scope), this.type, false);
-				this.writer = known;
-			}
-			return known;
+			return KeyWriter.this.checked.writer(this.scope);
 		}
 
 		byte @Nullable [] write(Object key) {

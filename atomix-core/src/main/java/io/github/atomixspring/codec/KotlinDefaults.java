@@ -102,7 +102,7 @@ final class KotlinDefaults extends ValueDeserializerModifier {
 	}
 
 	private Set<String> findOmitted(JavaType type) {
-		JsonMapper mapper = this.mappers.get(StateModule.Scope.SHOWN);
+		JsonMapper mapper = this.mappers.get(Scope.SHOWN);
 		SerializationConfig config = mapper.serializationConfig();
 		ClassIntrospector introspector = config.classIntrospectorInstance().forOperation(config);
 		AnnotatedClass annotated = introspector.introspectClassAnnotations(type);

@@ -24,30 +24,10 @@ import java.util.function.Function;
  * first.
  *
  * @param <N> the type of the numbers
+ * @param conversion makes a number within the bounds
  */
-final class NumberCodec<N extends Number> implements Codec<N> {
-
-	private final Class<N> type;
-
-	private final long min;
-
-	private final long max;
-
-	private final Function<Long, N> conversion;
-
-	/**
-	 * Creates a codec.
-	 * @param type the type of the numbers
-	 * @param min the smallest
-	 * @param max the largest
-	 * @param conversion makes a number within these bounds
-	 */
-	NumberCodec(Class<N> type, long min, long max, Function<Long, N> conversion) {
-		this.type = type;
-		this.min = min;
-		this.max = max;
-		this.conversion = conversion;
-	}
+record NumberCodec<N extends Number>(Class<N> type, long min, long max,
+		Function<Long, N> conversion) implements Codec<N> {
 
 	@Override
 	public byte[] encode(N value) {

@@ -58,6 +58,13 @@ import tools.jackson.databind.type.MapType;
  */
 final class OrderMarks extends ValueDeserializerModifier {
 
+	/**
+	 * The module that reads the marks. It needs the JSON as the attribute
+	 * {@code OrderMarks.class}, and the declared type as {@code JavaType.class}.
+	 */
+	static final JacksonModule MODULE = new SimpleModule("atomix-order-marks")
+		.setDeserializerModifier(new OrderMarks());
+
 	private static final long serialVersionUID = 1L;
 
 	private static final Logger logger = LoggerFactory.getLogger(OrderMarks.class);
@@ -69,14 +76,6 @@ final class OrderMarks extends ValueDeserializerModifier {
 			String.CASE_INSENSITIVE_ORDER.reversed(), "\t\t", Comparator.reverseOrder(), " \t");
 
 	private OrderMarks() {
-	}
-
-	/**
-	 * Returns the module that reads the marks. It needs the JSON as the attribute
-	 * {@code OrderMarks.class}, and the declared type as {@code JavaType.class}.
-	 */
-	static JacksonModule module() {
-		return new SimpleModule("atomix-order-marks").setDeserializerModifier(new OrderMarks());
 	}
 
 	/**

@@ -25,30 +25,12 @@ import java.util.function.ToLongFunction;
  * inverted so that the order of the numbers is that of unsigned bytes.
  *
  * @param <T> the type of the values
+ * @param size the number of bytes
+ * @param to returns the number of a value
+ * @param from returns the value of a number of so many bytes
  */
-final class OrderedNumberCodec<T> implements OrderedCodec<T> {
-
-	private final Class<T> type;
-
-	private final int size;
-
-	private final ToLongFunction<T> to;
-
-	private final Function<Long, T> from;
-
-	/**
-	 * Creates a codec.
-	 * @param type the type of the values
-	 * @param size the number of bytes
-	 * @param to returns the number of a value
-	 * @param from returns the value of a number of so many bytes
-	 */
-	OrderedNumberCodec(Class<T> type, int size, ToLongFunction<T> to, Function<Long, T> from) {
-		this.type = type;
-		this.size = size;
-		this.to = to;
-		this.from = from;
-	}
+record OrderedNumberCodec<T>(Class<T> type, int size, ToLongFunction<T> to,
+		Function<Long, T> from) implements OrderedCodec<T> {
 
 	static void write(long number, byte[] target, int offset, int size) {
 		for (int i = 0; i < size; i++) {

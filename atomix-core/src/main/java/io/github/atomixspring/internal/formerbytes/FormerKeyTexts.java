@@ -20,6 +20,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -37,11 +38,24 @@ public final class FormerKeyTexts {
 	}
 
 	/**
+	 * Reads a text that the first release has written.
+	 * @param former the mapper of that release
+	 * @param json reads a key from JSON, or returns null
+	 * @return the key, or null if the text is none
+	 */
+	public static @Nullable Object read(JsonMapper former, JavaType type, String text,
+			Function<String, @Nullable Object> json) {
+		ObjectNode components = components(type.getRawClass(), text);
+		Object key = (components != null) ? json.apply(components.toString()) : null;
+		return (key != null) ? key : readAsBefore(former, type, text);
+	}
+
+	/**
 	 * Reads a key as that release did.
 	 * @param former the mapper of that release
 	 * @return the key, or null if the text is none
 	 */
-	public static @Nullable Object read(JsonMapper former, JavaType type, String text) {
+	public static @Nullable Object readAsBefore(JsonMapper former, JavaType type, String text) {
 		JavaType map = former.getTypeFactory().constructMapType(Map.class, type, former.constructType(Object.class));
 		try {
 			Map<?, ?> read = former.readerFor(map)
@@ -61,7 +75,7 @@ public final class FormerKeyTexts {
 	 * @return the components, or null if the text is not of this form or can be read in
 	 * more than one way
 	 */
-	public static @Nullable ObjectNode components(Class<?> type, String text) {
+	private static @Nullable ObjectNode components(Class<?> type, String text) {
 		String start = type.getSimpleName() + "[";
 		if (!type.isRecord() || !text.startsWith(start) || !text.endsWith("]")) {
 			return null;

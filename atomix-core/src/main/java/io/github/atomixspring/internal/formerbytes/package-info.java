@@ -15,8 +15,8 @@
  */
 
 /**
- * Reads what only earlier releases have written. It is needed for as long as such data
- * may be stored.
+ * Reads and recognizes what only earlier releases have written. It is needed for as long
+ * as such data may be stored.
  */
 @NullMarked
 package io.github.atomixspring.internal.formerbytes;

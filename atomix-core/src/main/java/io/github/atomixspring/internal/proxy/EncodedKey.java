@@ -19,8 +19,8 @@ package io.github.atomixspring.internal.proxy;
 import java.nio.ByteBuffer;
 import java.util.List;
 
+import io.github.atomixspring.internal.formerbytes.WrittenKey.Lossy;
 import io.github.atomixspring.internal.keyform.KeyForm;
-import io.github.atomixspring.internal.keyform.WrittenKey.Lossy;
 import io.github.atomixspring.internal.protocol.KeyMigrationMessages.Migration;
 import org.jspecify.annotations.Nullable;
 

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.internal.formerbytes.FullKeyNotes;
+import io.github.atomixspring.internal.formerbytes.WrittenKey.Lossy;
 import io.github.atomixspring.internal.keyform.KeyForm;
-import io.github.atomixspring.internal.keyform.WrittenKey.Lossy;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MapMessages;
