@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.session;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.statemachine.Footprint;
@@ -26,6 +27,9 @@ import io.github.atomixspring.primitive.Registration;
  * Limits the heap that the waiting large writes and the bulk calls of a node take
  * together. Their limit is half of what was free when they began to pile up. The other
  * half is for the copies of those in transit, and for the application.
+ * <p>
+ * It takes no lock, because each thread that waited for one would hold a value that is
+ * not counted yet.
  */
 final class LargeWrites {
 
@@ -39,14 +43,14 @@ final class LargeWrites {
 
 	private final LongSupplier freeHeap;
 
-	private long bytes;
+	private final AtomicLong bytes = new AtomicLong();
 
-	private long queuedBytes;
+	private final AtomicLong queuedBytes = new AtomicLong();
 
 	/**
 	 * Zero until {@link #MIN_BYTES} are exceeded, so that single writes measure nothing.
 	 */
-	private long limit;
+	private volatile long limit;
 
 	LargeWrites(LongSupplier freeHeap) {
 		this.freeHeap = freeHeap;
@@ -56,18 +60,16 @@ final class LargeWrites {
 	 * Counts a write that waits in a session, where all later commands wait behind it.
 	 * @return ends the count, and must be closed once
 	 */
-	synchronized Registration reserveWrite(String node, long size) {
+	Registration reserveWrite(String node, long size) {
 		long footprint = Footprint.ofArray(size);
-		if (this.queuedBytes + footprint > MAX_QUEUED_BYTES) {
+		Registration room = reserve(node, footprint);
+		if (!add(this.queuedBytes, footprint, MAX_QUEUED_BYTES)) {
+			room.close();
 			throw refusal(node, MAX_QUEUED_BYTES, ". Write fewer large values at a time");
 		}
-		Registration room = reserve(node, footprint);
-		this.queuedBytes += footprint;
 		return () -> {
-			synchronized (this) {
-				this.queuedBytes -= footprint;
-				room.close();
-			}
+			this.queuedBytes.addAndGet(-footprint);
+			room.close();
 		};
 	}
 
@@ -75,23 +77,28 @@ final class LargeWrites {
 	 * Counts data that waits to be sent.
 	 * @return ends the count, and must be closed once
 	 */
-	synchronized Registration reserve(String node, long footprint) {
-		if (this.bytes + footprint > MIN_BYTES) {
-			if (this.limit == 0) {
-				this.limit = Math.max(MIN_BYTES, this.freeHeap.getAsLong() / 2);
+	Registration reserve(String node, long footprint) {
+		if (!add(this.bytes, footprint, MIN_BYTES)) {
+			long allowed = this.limit;
+			if (allowed == 0) {
+				allowed = Math.max(MIN_BYTES, this.freeHeap.getAsLong() / 2);
+				this.limit = allowed;
 			}
-			if (this.bytes + footprint > this.limit) {
-				throw refusal(node, this.limit,
+			if (!add(this.bytes, footprint, allowed)) {
+				throw refusal(node, allowed,
 						", which is half of its free heap. Write less at a time, or raise the maximum heap (-Xmx)");
 			}
 		}
-		this.bytes += footprint;
 		return () -> release(footprint);
 	}
 
-	private synchronized void release(long footprint) {
-		this.bytes -= footprint;
-		if (this.bytes <= MIN_BYTES) {
+	private static boolean add(AtomicLong total, long footprint, long limit) {
+		long most = limit - footprint;
+		return total.getAndUpdate((before) -> (before <= most) ? before + footprint : before) <= most;
+	}
+
+	private void release(long footprint) {
+		if (this.bytes.addAndGet(-footprint) <= MIN_BYTES) {
 			this.limit = 0;
 		}
 	}
