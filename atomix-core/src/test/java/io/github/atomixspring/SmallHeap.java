@@ -22,7 +22,9 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,6 +37,7 @@ import io.github.atomixspring.collection.DistributedQueue;
 import io.github.atomixspring.collection.DistributedSet;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.runtime.Futures;
+import io.github.atomixspring.internal.statemachine.CrowdLimits;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import io.github.atomixspring.map.DistributedMap;
@@ -42,6 +45,7 @@ import io.github.atomixspring.map.MapEvent;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.DistributedMessageBus;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
+import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -78,6 +82,8 @@ public final class SmallHeap {
 			ex.printStackTrace();
 			Runtime.getRuntime().halt(1);
 		});
+		CrowdLimits.sessionsAreLimited();
+		CrowdLimits.manyListenersGetAResync();
 		AtomixReplica member = AtomixReplica.builder()
 			.clusterName("small")
 			.nodeId("a")
@@ -96,6 +102,7 @@ public final class SmallHeap {
 		steps.writeUnderTooManyLocksIsRefused();
 		steps.tasksAreLimited();
 		steps.awaitedMessagesAreLimited();
+		steps.awaitedPublicationsAreLimited();
 		steps.asynchronousCallsAreLimited();
 		steps.slowListenerGetsAResync();
 		steps.burstIntoAFullHeapIsRefused();
@@ -198,6 +205,26 @@ public final class SmallHeap {
 		consumer.close();
 	}
 
+	private void awaitedPublicationsAreLimited() {
+		DistributedTopic<String> topic = this.atomix.topic("awaited", String.class);
+		CompletableFuture<Void> proceed = new CompletableFuture<>();
+		Queue<String> heard = new ConcurrentLinkedQueue<>();
+		Registration subscription = topic.subscribeLeased((message) -> {
+			proceed.join();
+			heard.add(message);
+		});
+		List<CompletableFuture<Void>> accepted = Stream.generate(() -> topic.async().publishAndAwait("accepted"))
+			.limit(10_000)
+			.toList();
+		assertRefused(() -> topic.publishAndAwait("refused"), "10000");
+		assertThat(accepted).noneMatch(CompletableFuture::isDone);
+		proceed.complete(null);
+		assertThat(Futures.allOf(accepted.stream())).succeedsWithin(PATIENCE);
+		assertThat(topic.async().publishAndAwait("last")).succeedsWithin(PATIENCE);
+		assertThat(heard).contains("last").doesNotContain("refused");
+		subscription.close();
+	}
+
 	private void asynchronousCallsAreLimited() {
 		assertLastCallIsRefused(28_000, (map) -> map.computeIfAbsent(1, (key) -> new byte[1]), "waiting calls");
 		assertLastCallIsRefused(1800, (map) -> map.merge(1, new byte[10_000], (old, given) -> old), "16777216 bytes");
@@ -254,7 +281,7 @@ public final class SmallHeap {
 		long missing = runtime.maxMemory() * 7 / 10 - runtime.totalMemory() + runtime.freeMemory();
 		List<byte[]> own = Stream.generate(() -> new byte[8176]).limit(missing / 8192).toList();
 		byte[] value = new byte[600_000];
-		for (int writers : List.of(24, 100)) {
+		for (int writers : List.of(24, 200, 200, 200)) {
 			System.gc();
 			AtomicInteger keys = new AtomicInteger();
 			AtomicInteger stored = new AtomicInteger();

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.proxy.FakeCluster;
@@ -97,6 +98,23 @@ class LeasedSubscriptionsTests implements TopicListener<String> {
 		runCallbacks();
 		assertThat(published).isCompleted();
 		assertThat(this.subscription.isCurrent()).isTrue();
+	}
+
+	@Test
+	void messagesThatASlowListenerMissesAreAwaitedUntilItsResync() {
+		List<CompletableFuture<List<String>>> heardAtReturn = Stream.of("a", "b")
+			.map((message) -> this.publisher.async().publishAndAwait(message))
+			.map((published) -> published.thenApply((done) -> List.copyOf(this.heard)))
+			.toList();
+		// The first resync is dropped too.
+		for (int i = 0; i < 20; i++) {
+			this.publisher.publish("x".repeat(1_000_000));
+		}
+		assertThat(heardAtReturn).noneMatch(CompletableFuture::isDone);
+		runCallbacks();
+		assertThat(this.heard).doesNotContain("a", "b");
+		assertThat(heardAtReturn)
+			.allSatisfy((heard) -> assertThat(heard.getNow(List.of())).startsWith("resync", "resync"));
 	}
 
 	@Test
