@@ -278,7 +278,7 @@ public final class SmallHeap {
 	private void burstIntoAFullHeapIsRefused() {
 		System.gc();
 		Runtime runtime = Runtime.getRuntime();
-		long missing = runtime.maxMemory() * 7 / 10 - runtime.totalMemory() + runtime.freeMemory();
+		long missing = runtime.maxMemory() * 2 / 3 - runtime.totalMemory() + runtime.freeMemory();
 		List<byte[]> own = Stream.generate(() -> new byte[8176]).limit(missing / 8192).toList();
 		byte[] value = new byte[600_000];
 		for (int writers : List.of(24, 200, 200, 200)) {
