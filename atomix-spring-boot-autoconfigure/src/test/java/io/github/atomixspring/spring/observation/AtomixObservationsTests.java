@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationOutcome;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -65,10 +66,13 @@ class AtomixObservationsTests {
 
 	@Test
 	void callIsObservedBelowWhatIsCurrent() {
+		DistributedMap<String, Integer> prices = this.replica.map("prices", String.class, Integer.class);
+		// The first call also asks for the type of the keys.
+		prices.put("tea", 2);
 		Observation parent = Observation.start("parent", this.registry);
 		observed(new AtomixObservations(this.registry, null), () -> {
 			try (Observation.Scope scope = parent.openScope()) {
-				this.replica.map("prices", String.class, Integer.class).put("tea", 3);
+				prices.put("tea", 3);
 			}
 		});
 		parent.stop();

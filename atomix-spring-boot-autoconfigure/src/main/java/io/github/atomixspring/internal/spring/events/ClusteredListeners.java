@@ -28,7 +28,6 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.EventListenerFactory;
 import org.springframework.core.Ordered;
-import org.springframework.core.annotation.AnnotationAwareOrderComparator;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
@@ -129,10 +128,7 @@ public final class ClusteredListeners implements EventListenerFactory, Ordered, 
 	 */
 	public void callAfterRemoteCommit(PayloadApplicationEvent<?> event) {
 		if (!this.commitListeners.isEmpty()) {
-			this.commitListeners.stream()
-				.filter((listener) -> listener.isSkippedFor(event))
-				.sorted(AnnotationAwareOrderComparator.INSTANCE)
-				.forEach((listener) -> HeldEvents.call(listener::processEvent, event));
+			CommitListener.callSkipped(this.commitListeners, event);
 		}
 	}
 

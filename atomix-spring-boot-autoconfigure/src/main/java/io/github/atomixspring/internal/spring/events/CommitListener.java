@@ -21,7 +21,9 @@ import java.util.List;
 
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotationAwareOrderComparator;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalApplicationListener;
 import org.springframework.transaction.event.TransactionalApplicationListenerMethodAdapter;
@@ -52,10 +54,18 @@ final class CommitListener extends TransactionalApplicationListenerMethodAdapter
 		return listener;
 	}
 
+	// Elsewhere, the signatures of these lambdas would load this class without spring-tx.
+	static void callSkipped(List<CommitListener> all, PayloadApplicationEvent<?> event) {
+		all.stream()
+			.filter((listener) -> listener.isSkippedFor(event))
+			.sorted(AnnotationAwareOrderComparator.INSTANCE)
+			.forEach((listener) -> HeldEvents.call(listener::processEvent, event));
+	}
+
 	/**
 	 * Returns whether this listens to an event, but only hears of it in a transaction.
 	 */
-	boolean isSkippedFor(ApplicationEvent event) {
+	private boolean isSkippedFor(ApplicationEvent event) {
 		return !isDefaultExecution() && supportsEventType(ResolvableType.forInstance(event));
 	}
 
