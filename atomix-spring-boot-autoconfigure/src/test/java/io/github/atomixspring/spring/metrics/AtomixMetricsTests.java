@@ -103,12 +103,14 @@ class AtomixMetricsTests {
 		Timer commands = timer("atomix.operations", "kind", "command", "type", "map", "outcome", "success");
 		// The map may have been created by a command of its own.
 		long before = commands.count();
+		// The first call also asks for the type of the keys.
+		Timer queries = timer("atomix.operations", "kind", "query", "type", "map", "outcome", "success");
+		long queriesBefore = queries.count();
 		map.put("tea", 4);
 		map.get("tea");
 		map.get("tea");
 		assertThat(commands.count()).isEqualTo(before + 1);
-		Timer queries = timer("atomix.operations", "kind", "query", "type", "map", "outcome", "success");
-		assertThat(queries.count()).isEqualTo(2);
+		assertThat(queries.count()).isEqualTo(queriesBefore + 2);
 		assertThat(queries.totalTime(queries.baseTimeUnit())).isPositive();
 		assertThat(value("atomix.operations.active")).isZero();
 	}
@@ -134,11 +136,13 @@ class AtomixMetricsTests {
 		DistributedMap<String, Integer> map = this.replica.map("local", String.class, Integer.class);
 		map.put("tea", 3);
 		FunctionCounter local = this.registry.get("atomix.reads.local").functionCounter();
+		Timer queries = timer("atomix.operations", "kind", "query", "type", "map", "outcome", "success");
+		long before = queries.count();
 		// The member applies the put before it answers it.
 		assertThat(map.get("tea", ReadConsistency.SEQUENTIAL)).isEqualTo(3);
 		assertThat(map.get("milk", ReadConsistency.SEQUENTIAL)).isNull();
 		assertThat(local.count()).isEqualTo(2);
-		assertThat(this.registry.find("atomix.operations").tags("kind", "query", "type", "map").timer()).isNull();
+		assertThat(queries.count()).isEqualTo(before);
 		this.metrics.close();
 		map.get("tea", ReadConsistency.SEQUENTIAL);
 		assertThat(local.count()).isEqualTo(2);

@@ -349,7 +349,8 @@ final class CustomCache implements Cache {
 	 */
 	void clearIfKeysChange() {
 		if (this.changesKeys) {
-			NativeCaches.entries(this.nativeCache).clear();
+			// Unlike clear(), this does not wait for each load that is running.
+			NativeCaches.entries(this.nativeCache).keySet().removeIf((key) -> true);
 		}
 	}
 
