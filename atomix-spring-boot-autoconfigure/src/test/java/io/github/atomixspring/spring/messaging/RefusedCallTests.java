@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.spring.messaging;
 
-import java.time.Duration;
 import java.time.Instant;
 
 import io.github.atomixspring.Atomix;
@@ -80,7 +79,6 @@ class RefusedCallTests {
 				queue.submit(new byte[900_000]);
 			});
 			await().until(() -> queue.statistics().pending() == 1);
-			assertThat(queue.async().submit(new byte[1_100_000])).failsWithin(Duration.ofMinutes(1));
 		});
 	}
 

@@ -160,10 +160,9 @@ class TaskRetriesTests {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void durationWithoutAUnitIsAWarning(CapturedOutput output) {
+	void durationWithoutAUnitIsRefused() {
 		failing("hasty").withPropertyValues("backoff=30")
-			.run((context) -> assertThat(output).containsPattern("'backoff' of .*send.*30s"));
+			.run((context) -> assertThat(context).getFailure().hasMessageContainingAll("'backoff'", "send"));
 	}
 
 	@Test

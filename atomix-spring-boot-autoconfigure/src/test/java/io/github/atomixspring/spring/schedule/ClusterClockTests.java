@@ -83,7 +83,7 @@ class ClusterClockTests {
 		assertThat(written).hasSize(10);
 		written.clear();
 		this.clocks.pass(INTERVAL.multipliedBy(6));
-		assertThat(written).hasSize(60).noneMatch((json) -> json.contains("presence"));
+		assertThat(written).hasSize(60).allMatch((json) -> json.contains("\"presence\":null"));
 	}
 
 	@ParameterizedTest
