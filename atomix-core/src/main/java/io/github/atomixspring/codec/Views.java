@@ -97,9 +97,9 @@ final class Views {
 		}
 		if (isWrapper(object)) {
 			// A map of the JDK returns the same view each time.
-			return source != null && isContainer(source)
-					&& backingOf(object).stream()
-						.anyMatch((backing) -> backing == source || isPartOf(backing, source) || (source instanceof Map<?, ?> map
+			return source != null && isContainer(source) && backingOf(object).stream()
+				.anyMatch(
+						(backing) -> backing == source || isPartOf(backing, source) || (source instanceof Map<?, ?> map
 								&& (backing == map.keySet() || backing == map.values() || backing == map.entrySet())));
 		}
 		List<?> content = (object instanceof Enum || isContainer(object)) ? null : contentOf(object);

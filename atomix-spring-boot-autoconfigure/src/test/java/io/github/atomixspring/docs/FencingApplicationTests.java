@@ -155,7 +155,7 @@ class FencingApplicationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "transaction-managers=third,is not a transaction manager", "table-name=a;b,atomix.fencing.table-name",
-			"retention=7,less than an hour" })
+			"retention=7m,less than an hour" })
 	void whatCannotWorkFailsTheStart(String property, String message) {
 		this.runner.withPropertyValues("atomix.fencing." + property)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining(message));

@@ -33,7 +33,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
@@ -391,8 +390,7 @@ final class ClusterClock extends AbstractLoop {
 	 * @param presence null if it needs all nodes to write regularly and to answer, as an
 	 * earlier release does
 	 */
-	record Reading(String process, Instant time, boolean asks, @Nullable JobOffer offer,
-			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Presence presence) {
+	record Reading(String process, Instant time, boolean asks, @Nullable JobOffer offer, @Nullable Presence presence) {
 
 		boolean isQuiet() {
 			return this.presence != null && this.presence.quiet();

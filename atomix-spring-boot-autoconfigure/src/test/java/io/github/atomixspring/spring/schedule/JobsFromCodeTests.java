@@ -242,7 +242,8 @@ class JobsFromCodeTests {
 		Map.<String, ThrowingCallable>of("valid name", () -> jobs.schedule("a b", DAILY, "report", tenant),
 				"java.lang.Long", () -> jobs.schedule("a", DAILY, "report", 17L), "the limit is 4096",
 				() -> jobs.schedule("a", DAILY, "report", new Tenant(1, "x".repeat(4096))), "Submit a task",
-				() -> jobs.schedule("a", JobSchedule.once(), "report", tenant), "has 4 fields", () -> JobSchedule.cron("8 * * 1"), "matches no date", () -> JobSchedule.cron("0 0 0 30 2 *"),
+				() -> jobs.schedule("a", JobSchedule.once(), "report", tenant), "has 4 fields",
+				() -> JobSchedule.cron("8 * * 1"), "matches no date", () -> JobSchedule.cron("0 0 0 30 2 *"),
 				"cannot have an 'initialDelay'", () -> JobSchedule.cron("@daily").initialDelay(DAY), "'timeout'",
 				() -> DAILY.timeout(Duration.ZERO))
 			.forEach((message, call) -> assertThatIllegalArgumentException().isThrownBy(call)

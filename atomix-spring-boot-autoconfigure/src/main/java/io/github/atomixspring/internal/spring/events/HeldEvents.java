@@ -64,7 +64,8 @@ public final class HeldEvents {
 	private final ThreadPoolExecutor executor;
 
 	HeldEvents() {
-		// The thread must not inherit the tenant or the user of the publisher that starts it.
+		// The thread must not inherit the tenant or the user of the publisher that starts
+		// it.
 		this.executor = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
 				DaemonThreads.named("atomix.cluster-events-local"));
 		this.executor.allowCoreThreadTimeOut(true);

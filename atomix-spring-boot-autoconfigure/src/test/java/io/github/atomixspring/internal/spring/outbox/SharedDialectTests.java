@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.mockito.Answers;
 
 import org.springframework.dao.DataAccessException;
+import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.ArgumentMatchers.any;
@@ -103,7 +104,10 @@ class SharedDialectTests {
 	}
 
 	private void writeRegistry() {
-		new JdbcClusterRegistry(this.dataSource).compareAndSet("shop", "version", "content");
+		JdbcClusterRegistry registry = new JdbcClusterRegistry(this.dataSource);
+		// The mock has no table whose key could be checked.
+		ReflectionTestUtils.setField(ReflectionTestUtils.getField(registry, "table"), "keyChecked", true);
+		registry.compareAndSet("shop", "version", "content");
 	}
 
 }
