@@ -167,7 +167,7 @@ class ConfigImportTests {
 			await().atMost(TIMEOUT).until(() -> shop.getName().equals("coffee"));
 			await().atMost(TIMEOUT).until(() -> shop.getSize() == 50);
 			await().atMost(TIMEOUT).until(() -> motto.text().equals("coffee: from the command line"));
-			assertThat(changes.keys()).containsAll(Set.of("shop.size", "shop.name"));
+			await().atMost(TIMEOUT).until(() -> changes.keys().containsAll(Set.of("shop.size", "shop.name")));
 			long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
 			assertThat((long) changes.count()).isBetween(1L, seconds + 2);
 
