@@ -117,7 +117,7 @@ class DatabaseStopsFirstTests {
 
 	private ConfigurableApplicationContext start(String url, Cable cable, boolean persistent) {
 		return this.instances.start(Waiter.class, "spring.datasource.url=" + this.database.through(cable, url),
-				"spring.datasource.username=", "atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc",
+				"spring.datasource.username=", "atomix.cluster.name=shop", "atomix.cluster.registry=jdbc",
 				"atomix.registry.jdbc.initialize-schema=always", "atomix.node.id=last",
 				"atomix.registry.host=127.0.0.1", "atomix.persistence.enabled=" + persistent);
 	}
@@ -129,7 +129,7 @@ class DatabaseStopsFirstTests {
 	@Test
 	void instanceStopsBeforeDevToolsShutsItsDatabaseDown() {
 		ConfigurableApplicationContext context = this.instances.start(DevToolsDatabase.class,
-				"atomix.cluster.name=atomix", "atomix.cluster.registry=jdbc", "atomix.registry.host=127.0.0.1");
+				"atomix.cluster.name=shop", "atomix.cluster.registry=jdbc", "atomix.registry.host=127.0.0.1");
 		Instances.use(context);
 		assertThat(CompletableFuture.runAsync(context::close)).succeedsWithin(LIMIT);
 		assertThat(this.instances.takeLog()).allMatch((line) -> line.startsWith("INFO "));
