@@ -147,7 +147,8 @@ final class RowWriter {
 	OutboxTable findTable() {
 		return OutboxTable.find(this.candidates,
 				(table) -> this.transaction.execute((ConnectionCallback<Boolean>) (connection) -> {
-					Savepoint savepoint = connection.getAutoCommit() ? null : connection.setSavepoint();
+					Savepoint savepoint = (survivesFailures() || connection.getAutoCommit()) ? null
+							: connection.setSavepoint();
 					try {
 						table.checkWith(this.transaction);
 						return true;
@@ -155,6 +156,8 @@ final class RowWriter {
 					finally {
 						if (savepoint != null) {
 							connection.rollback(savepoint);
+							// PostgreSQL would keep a lock for each, until it runs out.
+							connection.releaseSavepoint(savepoint);
 						}
 					}
 				}));
