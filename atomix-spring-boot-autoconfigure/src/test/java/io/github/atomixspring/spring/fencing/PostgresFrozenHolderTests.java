@@ -157,7 +157,10 @@ class PostgresFrozenHolderTests {
 			.withThrowableThat()
 			.withCauseInstanceOf(StaleTokenException.class));
 		assertThat(record).failsWithin(WAIT);
-		assertThat(output.getAll().split("Ended the database session")).hasSize(1 + 6);
+		// The warning of the test with the seats can come after its end.
+		await().untilAsserted(() -> assertThat(output.getAll().lines())
+			.filteredOn((line) -> line.contains("Ended the database session") && !line.contains("lock:seat-"))
+			.hasSize(6));
 	}
 
 	@Test

@@ -27,6 +27,7 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheAutoConfiguration;
+import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixExactlyOnceAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixJdbcRegistryAutoConfiguration;
@@ -90,10 +91,10 @@ class TenantShop {
 		context.registerBean(LocalContainerEntityManagerFactoryBean.class, () -> unit);
 		context.register(TenantShop.class);
 		Stream.of(beans).forEach(context::register);
-		context.register(Configurations
-			.getClasses(AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixJdbcRegistryAutoConfiguration.class,
-					AtomixOutboxAutoConfiguration.class, AtomixCacheAutoConfiguration.class,
-					AtomixFencingAutoConfiguration.class, AtomixExactlyOnceAutoConfiguration.class)));
+		context.register(Configurations.getClasses(AutoConfigurations.of(AtomixAutoConfiguration.class,
+				AtomixJdbcRegistryAutoConfiguration.class, AtomixOutboxAutoConfiguration.class,
+				AtomixCacheAutoConfiguration.class, AtomixLocalCacheAutoConfiguration.class,
+				AtomixFencingAutoConfiguration.class, AtomixExactlyOnceAutoConfiguration.class)));
 		context.refresh();
 		return context;
 	}
@@ -164,7 +165,7 @@ class TenantShop {
 
 		@Cacheable(cacheResolver = "tenantCaches", key = "'greeting'")
 		CompletableFuture<String> greeting() {
-			return CompletableFuture.completedFuture("Hello");
+			return CompletableFuture.completedFuture("Hello " + TenantDatabases.tenant());
 		}
 
 		@Cacheable(cacheResolver = "tenantCaches", key = "'greeting'", sync = true)

@@ -274,17 +274,12 @@ class TenantShopTests {
 		}
 
 		@Test
-		void futureKeepsItsTenantOrGetsOneWarning(CapturedOutput output) {
-			int start = output.length();
+		void futureKeepsItsTenantWithAnyResolver() {
 			for (String tenant : TENANTS) {
 				assertThat(as(tenant, this.customers::futureName).join()).isEqualTo(tenant);
+				assertThat(as(tenant, this.schemas ? this.customers::greeting : this.customers::syncGreeting).join())
+					.isEqualTo("Hello " + tenant);
 			}
-			this.shop.getBean(CacheManager.class).getCache("direct").retrieve(1).join();
-			assertThat(output.getAll().substring(start)).doesNotContain("extend AtomixCacheResolver");
-			TENANTS
-				.forEach((tenant) -> as(tenant, this.schemas ? this.customers::greeting : this.customers::syncGreeting)
-					.join());
-			assertThat(output.getAll().substring(start)).containsOnlyOnce("extend AtomixCacheResolver");
 		}
 
 		@Test
