@@ -25,6 +25,7 @@ import io.github.atomixspring.internal.net.session.LinkAcceptor;
 import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.NumberedResult;
+import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
@@ -124,8 +125,8 @@ public final class DetachedCommands implements LinkAcceptor {
 			@Override
 			public void received(ServerFrame frame) {
 				if (frame instanceof ServerFrame.Welcome) {
-					DetachedLink.this.commands
-						.send(new ClientFrame.Open(UUID.randomUUID().toString(), "detached", LONG_LIFE, 0));
+					DetachedLink.this.commands.send(
+							new ClientFrame.Open(UUID.randomUUID().toString(), "detached", LONG_LIFE, Revision.LATEST));
 				}
 				else if (frame instanceof ServerFrame.Opened opened) {
 					opened(opened.session());

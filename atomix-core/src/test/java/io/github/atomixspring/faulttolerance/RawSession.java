@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,7 @@ final class RawSession implements LinkHandler {
 	RawSession(LinkAcceptor gateway, long timeout, Command command) {
 		this.link = gateway.accept(this);
 		this.link.send(new ClientFrame.Hello(1, "test", null, "raw", 1, true));
-		this.link.send(new ClientFrame.Open(UUID.randomUUID().toString(), "raw", timeout, 0));
+		this.link.send(new ClientFrame.Open(UUID.randomUUID().toString(), "raw", timeout, Revision.LATEST));
 		this.opened.thenAccept((session) -> this.link.send(new ClientFrame.Submit(session, 0, 0,
 				List.of(new Sequenced(1, MessageCodec.COMMAND.encode(command))))));
 	}

@@ -36,6 +36,7 @@ import io.github.atomixspring.internal.net.session.ClientConnector;
 import io.github.atomixspring.internal.net.session.Link;
 import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.protocol.ClientFrame;
+import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.LockHandle;
@@ -224,7 +225,7 @@ class FullHeapIntegrationTests {
 			Link link = connector.connect(openings);
 			link.send(new ClientFrame.Hello(1, "upgrade", null, "many", 1, true));
 			for (int i = 1; i <= 100_000; i++) {
-				link.send(new ClientFrame.Open("token-" + i, "many", TimeUnit.MINUTES.toMillis(10), 0));
+				link.send(new ClientFrame.Open("token-" + i, "many", TimeUnit.MINUTES.toMillis(10), Revision.LATEST));
 				int least = i - 500;
 				if (i % 500 == 0) {
 					Awaitility.await()

@@ -41,7 +41,7 @@ public final class TestArchive implements ArchivePolicy {
 		this.member = member;
 		gate().use(this);
 		member.lead();
-		for (int level = FeatureLevel.BASE + 1; level <= FeatureLevel.LATEST; level++) {
+		for (int level = FeatureLevel.FLOOR + 1; level <= FeatureLevel.LATEST; level++) {
 			member.join(member.gateway().append(new LogEntry.Raise(level), 0, ReplicatedState::level));
 		}
 		this.active = true;
