@@ -33,11 +33,11 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.Futures;
+import io.github.atomixspring.internal.session.Sessions;
 import io.github.atomixspring.internal.settings.Arguments;
 import io.github.atomixspring.primitive.PrimitiveSummary;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.session.Sessions;
 
 /**
  * The inspector of a node, over all its partitions.

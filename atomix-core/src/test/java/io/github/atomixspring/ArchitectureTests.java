@@ -40,8 +40,6 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.github.atomixspring.election.LeadershipEvent;
 import io.github.atomixspring.group.GroupEvent;
@@ -114,7 +112,7 @@ class ArchitectureTests {
 			.definedBy(INTERNAL + ".member", BASE + ".session", INTERNAL + ".session", INTERNAL + ".registry",
 					INTERNAL + ".archive")
 			.layer("proxies")
-			.definedBy(BASE + ".proxy", INTERNAL + ".proxy")
+			.definedBy(INTERNAL + ".proxy")
 			.layer("primitives")
 			.definedBy(BASE + ".lock", BASE + ".election", BASE + ".map", BASE + ".value", BASE + ".sync",
 					BASE + ".transaction", BASE + ".messaging", BASE + ".collection", BASE + ".group")
@@ -147,21 +145,7 @@ class ArchitectureTests {
 
 	@Test
 	void packagesHaveNoCycles() {
-		SlicesRuleDefinition.slices().assignedFrom(new SliceAssignment() {
-
-			@Override
-			public SliceIdentifier getIdentifierOf(JavaClass type) {
-				// The packages session and proxy each have an internal half.
-				String name = type.getPackageName().replaceFirst("\\.internal\\.(session|proxy)$", ".$1");
-				return name.startsWith(BASE + ".") ? SliceIdentifier.of(name) : SliceIdentifier.ignore();
-			}
-
-			@Override
-			public String getDescription() {
-				return "packages";
-			}
-
-		}).should().beFreeOfCycles().check(CLASSES);
+		SlicesRuleDefinition.slices().matching(BASE + ".(**)").should().beFreeOfCycles().check(CLASSES);
 	}
 
 	@Test

@@ -37,6 +37,7 @@ import io.github.atomixspring.collection.DistributedQueue;
 import io.github.atomixspring.collection.DistributedSet;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.runtime.Futures;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.internal.statemachine.CrowdLimits;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.AsyncDistributedMap;
@@ -50,7 +51,6 @@ import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.value.DistributedValue;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 

@@ -17,8 +17,8 @@
 package io.github.atomixspring.collection;
 
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
-import io.github.atomixspring.proxy.TransactionalCells;
-import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.internal.proxy.TransactionalCells;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 
 /**
  * Makes sets, queues and multimaps.

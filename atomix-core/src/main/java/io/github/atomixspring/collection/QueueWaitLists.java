@@ -32,9 +32,9 @@ import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 
 /**

@@ -17,7 +17,7 @@
 package io.github.atomixspring.group;
 
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
-import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 
 /**
  * Makes groups.

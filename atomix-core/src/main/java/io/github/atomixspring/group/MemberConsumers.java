@@ -27,8 +27,8 @@ import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.runtime.Futures;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.session.PrimitiveSession;
 
 /**
  * The consumers of one member, in the mailbox of its group. They are attached whenever

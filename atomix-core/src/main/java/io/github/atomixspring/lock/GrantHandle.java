@@ -19,7 +19,7 @@ package io.github.atomixspring.lock;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.hold.WriteGuard;
-import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

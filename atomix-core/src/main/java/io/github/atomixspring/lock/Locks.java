@@ -19,7 +19,7 @@ package io.github.atomixspring.lock;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
-import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 
 /**
  * Makes locks and looks after them.

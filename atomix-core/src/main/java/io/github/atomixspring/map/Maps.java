@@ -18,9 +18,9 @@ package io.github.atomixspring.map;
 
 import io.github.atomixspring.codec.OrderedCodec;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.proxy.TransactionalCells;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.primitive.PrimitiveType;
-import io.github.atomixspring.proxy.TransactionalCells;
-import io.github.atomixspring.session.PrimitiveSession;
 
 /**
  * Makes maps, counter maps and trees.

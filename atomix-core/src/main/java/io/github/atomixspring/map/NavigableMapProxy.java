@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentNavigableMap;
 
 import io.github.atomixspring.codec.OrderedCodec;
 import io.github.atomixspring.internal.protocol.NavigableMapMessages.Range;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.primitive.PrimitiveType;
-import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -24,10 +24,10 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.TreeMessages;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
 /**

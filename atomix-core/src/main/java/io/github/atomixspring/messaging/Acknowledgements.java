@@ -24,7 +24,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TopicMessages;
 import io.github.atomixspring.internal.proxy.Mailbox;
-import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
 /**

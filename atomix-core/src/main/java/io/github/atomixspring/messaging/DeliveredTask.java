@@ -18,7 +18,7 @@ package io.github.atomixspring.messaging;
 
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.Encoding;
-import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 
 /**
  * A {@link Task} over its delivery.

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 
 /**
  * An {@link UnreadableTask} over its delivery.

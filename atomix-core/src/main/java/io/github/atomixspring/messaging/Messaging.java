@@ -18,8 +18,8 @@ package io.github.atomixspring.messaging;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
-import io.github.atomixspring.session.PrimitiveSession;
-import io.github.atomixspring.session.Sessions;
+import io.github.atomixspring.internal.session.PrimitiveSession;
+import io.github.atomixspring.internal.session.Sessions;
 
 /**
  * Makes topics, task queues and message buses.

@@ -17,7 +17,7 @@
 package io.github.atomixspring.sync;
 
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
-import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 
 /**
  * Makes semaphores, latches and barriers.

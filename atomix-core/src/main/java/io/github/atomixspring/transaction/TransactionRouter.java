@@ -18,9 +18,9 @@ package io.github.atomixspring.transaction;
 
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.session.Placement;
+import io.github.atomixspring.internal.session.PrimitiveSession;
+import io.github.atomixspring.internal.session.Sessions;
 import io.github.atomixspring.primitive.PrimitiveType;
-import io.github.atomixspring.session.PrimitiveSession;
-import io.github.atomixspring.session.Sessions;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.transaction;
 
-import io.github.atomixspring.session.Sessions;
+import io.github.atomixspring.internal.session.Sessions;
 
 /**
  * Makes the transactions of a node.

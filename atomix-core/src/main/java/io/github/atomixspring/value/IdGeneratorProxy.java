@@ -23,9 +23,9 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.IdMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
-import io.github.atomixspring.session.PrimitiveSession;
 
 /**
  * A {@link DistributedIdGenerator} over the session of its node.

@@ -30,12 +30,12 @@ import io.github.atomixspring.internal.protocol.ValueMessages;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.proxy.TransactionalCells;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.Versioned;
-import io.github.atomixspring.proxy.TransactionalCells;
-import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.value.ValueCalls.Change;
 import org.jspecify.annotations.Nullable;
 

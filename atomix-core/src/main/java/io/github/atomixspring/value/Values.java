@@ -17,9 +17,9 @@
 package io.github.atomixspring.value;
 
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
-import io.github.atomixspring.proxy.Participant;
-import io.github.atomixspring.proxy.TransactionalCells;
-import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.internal.proxy.Participant;
+import io.github.atomixspring.internal.proxy.TransactionalCells;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 
 /**
  * Makes values and numbers.

@@ -31,11 +31,11 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.session.SessionClient;
+import io.github.atomixspring.internal.session.Sessions;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.Locks;
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.session.Sessions;
 import io.github.atomixspring.testing.TestCluster;
 import io.github.atomixspring.transaction.TransactionResult.Status;
 import io.github.atomixspring.transaction.TransactionService;

@@ -27,6 +27,7 @@ import io.github.atomixspring.internal.protocol.TaskControlMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.session.Sessions;
 import io.github.atomixspring.internal.task.CallerContext;
 import io.github.atomixspring.internal.task.TaskDelivery;
 import io.github.atomixspring.internal.task.TaskHeaders;
@@ -34,7 +35,6 @@ import io.github.atomixspring.internal.task.TaskTransfer;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.session.Sessions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 

@@ -22,7 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.runtime.Interval;
-import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -25,9 +25,9 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.Futures;
+import io.github.atomixspring.internal.session.PrimitiveSession;
+import io.github.atomixspring.internal.session.Sessions;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.session.PrimitiveSession;
-import io.github.atomixspring.session.Sessions;
 import org.jspecify.annotations.Nullable;
 
 /**

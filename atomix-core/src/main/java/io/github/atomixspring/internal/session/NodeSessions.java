@@ -24,9 +24,7 @@ import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.runtime.DaemonThreads;
 import io.github.atomixspring.internal.runtime.Futures;
-import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.Session;
-import io.github.atomixspring.session.Sessions;
 import org.jspecify.annotations.Nullable;
 
 /**

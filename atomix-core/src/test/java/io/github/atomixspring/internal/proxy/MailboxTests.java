@@ -22,9 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 

@@ -34,12 +34,12 @@ import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfigur
 import io.github.atomixspring.boot.autoconfigure.tasks.AtomixTasksAutoConfiguration;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.runtime.Futures;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.LimitExceededException;
-import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.annotation.TaskListener;

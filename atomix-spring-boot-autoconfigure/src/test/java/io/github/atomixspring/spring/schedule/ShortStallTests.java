@@ -25,11 +25,11 @@ import java.util.concurrent.Executors;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
+import io.github.atomixspring.internal.session.PrimitiveSession;
 import io.github.atomixspring.internal.task.TaskDelivery;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.spring.testing.PersistentNode;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;

@@ -14,11 +14,22 @@
  * limitations under the License.
  */
 
-/**
- * Two types that signatures of an earlier release name. Applications have no use for
- * them.
- */
-@NullMarked
-package io.github.atomixspring.proxy;
+package io.github.atomixspring.internal.proxy;
 
-import org.jspecify.annotations.NullMarked;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.session.PrimitiveSession;
+
+/**
+ * A primitive of this node that takes part in transactions.
+ *
+ * @param id the id on the cluster
+ * @param session the session of the node
+ * @param ready completes when the primitive may be used: its configuration is accepted
+ * and it is not closed
+ */
+public record Participant(PrimitiveId id, PrimitiveSession session, Supplier<CompletableFuture<Void>> ready) {
+
+}

@@ -14,15 +14,10 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.session;
-
-import io.github.atomixspring.internal.session.Placement;
+package io.github.atomixspring.internal.session;
 
 /**
- * The sessions of a node, one with each partition of its cluster. Internal.
- *
- * @since 0.1.0
- * @hidden
+ * The sessions of a node, one with each partition of its cluster.
  */
 public interface Sessions {
 

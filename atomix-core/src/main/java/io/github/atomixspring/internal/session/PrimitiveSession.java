@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.session;
+package io.github.atomixspring.internal.session;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -28,16 +28,14 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
-import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.session.Session;
+import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the implementations of the primitives need of the session of their node. Internal.
- *
- * @since 0.1.0
- * @hidden
+ * What the implementations of the primitives need of the session of their node.
  */
 public interface PrimitiveSession extends Session, SchedulerProvider {
 
@@ -54,7 +52,7 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 
 	/**
 	 * Submits a command. Commands take effect in the order of the calls, each exactly
-	 * once. {@code internal.session.SessionClient} implements this.
+	 * once. {@link SessionClient} implements this.
 	 * @return the result, never a {@link Result.Failure}. Fails with
 	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the response
 	 * was lost, and with another {@link io.github.atomixspring.primitive.AtomixException}
@@ -76,8 +74,8 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 
 	/**
 	 * Submits a command whose caller blocks, also if it is interrupted, until the future
-	 * completes. Queries of other threads do not wait for it.
-	 * {@code internal.session.SessionClient} implements this.
+	 * completes. Queries of other threads do not wait for it. {@link SessionClient}
+	 * implements this.
 	 * @param migrated as for {@link #submit(Command, Command)}
 	 * @return the result
 	 */

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.proxy;
+package io.github.atomixspring.internal.proxy;
 
 import java.util.List;
 import java.util.function.Function;
@@ -22,7 +22,6 @@ import java.util.function.Function;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Query;
-import io.github.atomixspring.internal.proxy.Encoding;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +35,6 @@ import org.jspecify.annotations.Nullable;
  * @param read makes the query for the cells of several keys, which answers those that
  * exist as entries
  * @param write makes the command that writes a cell without a condition
- * @since 0.1.0
- * @hidden
  */
 public record TransactionalCells<K, V>(Participant participant, Encoding<K> keys, Encoding<V> values,
 		Function<List<KeyForm>, Query> read, Writer write) {
