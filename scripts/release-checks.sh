@@ -20,6 +20,8 @@ results=$directory/results
 suite=verification/atomix-faults/target/atomix-faults.jar
 # The fault suite has this exit code too.
 skipped=3
+# The last release, which is the only one from which a cluster upgrades while it runs.
+release=be10f07d
 
 fail() {
 	echo "$1" >&2
@@ -34,19 +36,13 @@ current_commit() {
 }
 
 list_checks() {
-	local release
 	# The steps 'seeds' and 'upgrades' run the two classes that are left out.
 	git grep -l -F '@Tag("long")' -- '*Tests.java' | sed -E 's,.*/(.*)\.java,long/\1,' \
 		| grep -v -x -e long/SimulationTests -e long/JobsUpgradeIntegrationTests || return
 	echo mutants seeds mysql
 	java -jar "$suite" --list | sed 's,^,faults/,' || return
 	echo faults/red-gate
-	for release in atomix-core/src/test/resources/released/*; do
-		release=${release##*/}
-		echo "upgrades/$release/members"
-		# The first release has neither a registry nor jobs.
-		[ "$release" = a19dabf ] || echo "upgrades/$release/registry upgrades/$release/jobs"
-	done
+	echo upgrades/members upgrades/registry upgrades/jobs
 }
 
 # Usage: without_skips MODULE CLASS COMMAND...
@@ -67,25 +63,24 @@ long_test() {
 		-Dsample.jar="$root/atomix-spring-sample/target/atomix-spring-sample.jar" "${@:2}" test
 }
 
-# Usage: build_release COMMIT DIRECTORY_FOR_ITS_JARS
-build_release() (
+# Usage: build_sample COMMIT JAR
+build_sample() (
 	work=$(mktemp -d) || exit
 	trap 'rm -rf "$work"' EXIT
 	git archive "$1" | tar -x -C "$work" && cd "$work" \
-		&& mvn -B -q -DskipChecks -Dmaven.test.skip -pl atomix-spring-sample -am package && mkdir jars \
-		&& rm -f atomix-core/target/*-{sources,tests}.jar && cp atomix-core/target/*.jar jars \
-		&& cp atomix-spring-sample/target/atomix-spring-sample.jar jars && mv jars "$2"
+		&& mvn -B -q -DskipChecks -Dmaven.test.skip -pl atomix-spring-sample -am package \
+		&& mv atomix-spring-sample/target/atomix-spring-sample.jar "$2"
 )
 
-# Usage: upgrade RELEASE SCENARIO
+# Usage: upgrade SCENARIO
 upgrade() {
-	local jars=$directory/releases/$1
-	[ -d "$jars" ] || build_release "$1" "$jars" || return 1
-	local roll=(without_skips atomix-core RollingUpgradeTests scripts/rolling-upgrade.sh "$jars"/atomix-core-*.jar)
-	case $2 in
+	local sample=$directory/releases/$release.jar
+	[ -f "$sample" ] || build_sample "$release" "$sample" || return 1
+	local roll=(without_skips atomix-core RollingUpgradeTests scripts/rolling-upgrade.sh "$sample")
+	case $1 in
 		members) "${roll[@]}" '-Dtest=RollingUpgradeTests#members*' ;;
 		registry) "${roll[@]}" '-Dtest=RollingUpgradeTests#instances*' ;;
-		jobs) long_test JobsUpgradeIntegrationTests -Dupgrade.sample="$jars/atomix-spring-sample.jar" ;;
+		jobs) long_test JobsUpgradeIntegrationTests -Dupgrade.sample="$sample" ;;
 	esac
 }
 
@@ -100,7 +95,7 @@ run() {
 		mysql) scripts/mysql-tests.sh ;;
 		faults/red-gate) java -jar "$suite" --red-gate ;;
 		faults/*) java -jar "$suite" --faults "$name" --report "${2%.log}.html" ;;
-		upgrades/*) upgrade "${name%/*}" "${name#*/}" ;;
+		upgrades/*) upgrade "$name" ;;
 	esac > "$2" 2>&1 < /dev/null
 }
 

@@ -45,7 +45,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          # The upgrades build the earlier releases.
+          # The upgrades build the last release.
           fetch-depth: 0
       - uses: actions/setup-java@v4
         with:

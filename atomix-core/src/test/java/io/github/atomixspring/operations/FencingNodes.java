@@ -16,41 +16,25 @@
 
 package io.github.atomixspring.operations;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.StaleWriteException;
 import io.github.atomixspring.value.DistributedLong;
-import org.awaitility.Awaitility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What an {@link OperatedNode} does to test the fencing of shared data. It is apart from
- * that node because earlier releases cannot load it.
+ * What an {@link OperatedNode} does to test the fencing of shared data.
  */
 final class FencingNodes {
 
 	private static final int STALE_WRITES = 20;
 
 	private FencingNodes() {
-	}
-
-	/**
-	 * Waits until the session has learned that the cluster checks guards, which it does
-	 * from the answer to a keep-alive.
-	 */
-	static String awaitLevel(Atomix node) {
-		Awaitility.await()
-			.atMost(Duration.ofMinutes(1))
-			.until(() -> ((SchedulerProvider) node.session()).featureLevel() >= FeatureLevel.FENCED_WRITES);
-		return "done";
 	}
 
 	/**

@@ -50,14 +50,7 @@ final class KnownLevel {
 			urls[i] = Path.of(entries[i]).toUri().toURL();
 		}
 		try (URLClassLoader release = new URLClassLoader(urls, null)) {
-			// Up to commit 3027a7a, the class was not below the package internal.
-			String former = "io.github.atomixspring.protocol.FeatureLevel";
-			boolean moved = release.getResource(former.replace('.', '/') + ".class") == null;
-			return release.loadClass((moved) ? FeatureLevel.class.getName() : former).getField("LATEST").getInt(null);
-		}
-		catch (ClassNotFoundException ex) {
-			// The first releases had no levels.
-			return 1;
+			return release.loadClass(FeatureLevel.class.getName()).getField("LATEST").getInt(null);
 		}
 		catch (ReflectiveOperationException ex) {
 			throw new IOException(ex);

@@ -16,12 +16,16 @@
 
 package io.github.atomixspring.operations;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * What the load has done, as far as it was told. Safe for use by several threads.
@@ -42,13 +46,11 @@ final class Ledger {
 
 	private final Map<String, Integer> steps = new HashMap<>();
 
-	private final Set<String> failures = new TreeSet<>();
+	private final List<String> failures = new ArrayList<>();
 
 	private final CounterLedger counter = new CounterLedger();
 
 	private int unknown;
-
-	private int failed;
 
 	private String problem = "";
 
@@ -67,11 +69,11 @@ final class Ledger {
 			case "visited" -> this.counter.noteAcknowledged(node, Long.parseLong(text));
 			case "visit-unknown" -> this.counter.noteUnknown();
 			case "visit-failed" -> this.counter.noteFailure(node, text);
-			case "unknown" -> this.unknown++;
-			case "failed" -> {
-				this.failed++;
-				this.failures.add(text);
+			case "unknown" -> {
+				this.unknown++;
+				this.failures.add(node + ": " + text);
 			}
+			case "failed" -> this.failures.add(node + ": " + text);
 			default -> this.problem = "Node '" + node + "' said: " + what + " " + text;
 		}
 	}
@@ -107,6 +109,11 @@ final class Ledger {
 
 	CounterLedger counter() {
 		return this.counter;
+	}
+
+	synchronized void checkNoCallFailed() {
+		assertThat(this.failures).as("calls that failed or have an unknown outcome").isEmpty();
+		this.counter.checkNoCallFailed();
 	}
 
 	synchronized boolean haveAllTasksRun() {
@@ -164,7 +171,8 @@ final class Ledger {
 	public synchronized String toString() {
 		return this.counted.size() + " increments, " + this.kept.size() + " entries of the map, " + this.claimed.size()
 				+ " claims, " + this.taken.size() + " elements of the queue, " + this.submitted.size() + " tasks, "
-				+ this.unknown + " unknown, " + this.failed + " failed " + this.failures + "; " + this.counter;
+				+ this.unknown + " unknown, " + this.failures.size() + " failed " + new TreeSet<>(this.failures) + "; "
+				+ this.counter;
 	}
 
 }

@@ -26,7 +26,7 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
 
 /**
  * The counter of the tutorials, which reads and writes a map under a lock. It reports the
- * outcomes as lines for the {@link CounterLedger}, and uses only what all releases have.
+ * outcomes as lines for the {@link CounterLedger}, and uses only what both releases have.
  */
 final class LockedCounter {
 

@@ -29,12 +29,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process of a member or a client with the library of one release. It fences its
- * shared data if that release can.
+ * One process of a member or a client with the library of one release.
  */
 final class MemberProcess {
 
@@ -80,7 +78,6 @@ final class MemberProcess {
 				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
 						"-XX:TieredStopAtLevel=1"));
 		command.addAll(List.of(options));
-		command.add("-D" + OperatedNode.FENCED + "=" + (KnownLevel.ofRelease(classpath) >= FeatureLevel.FENCED_WRITES));
 		command.addAll(List.of("-cp", classpath, OperatedNode.class.getName(), id, directory.toString(), members));
 		Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
 			.start();

@@ -55,9 +55,14 @@ public final class OperatedNode {
 	static final String CLIENT = "operated.client";
 
 	/**
-	 * The system property that turns on the fencing of shared data.
+	 * The system property with the shared secret, which turns TLS on.
 	 */
-	static final String FENCED = "operated.fenced";
+	static final String SECRET = "operated.secret";
+
+	/**
+	 * The system property with the feature level at which a member holds its cluster.
+	 */
+	static final String MAX_LEVEL = "operated.max-level";
 
 	private static final String CLUSTER = "upgrade";
 
@@ -113,10 +118,13 @@ public final class OperatedNode {
 	private static Atomix replica(String id, Path directory, String cluster) {
 		AtomixReplica.Builder builder = (cluster.startsWith("jdbc:")) ? RegistryNodes.replica(cluster)
 				: AtomixReplica.builder().members(members(cluster));
-		if (Boolean.getBoolean(FENCED)) {
-			builder.fenceSharedData(true);
+		Integer maxLevel = Integer.getInteger(MAX_LEVEL);
+		if (maxLevel != null) {
+			builder.maxFeatureLevel(maxLevel);
 		}
 		return builder.clusterName(CLUSTER)
+			.secret(System.getProperty(SECRET))
+			.fenceSharedData(true)
 			.nodeId(id)
 			.storageDirectory(directory)
 			.sessionTimeout(Duration.ofSeconds(5))
@@ -127,11 +135,13 @@ public final class OperatedNode {
 	private static Atomix client(String id, String cluster) {
 		AtomixClient.Builder builder = (cluster.startsWith("jdbc:")) ? RegistryNodes.client(cluster)
 				: AtomixClient.builder().members(members(cluster));
-		if (Boolean.getBoolean(FENCED)) {
-			builder.fenceSharedData(true);
-		}
 		// Its lock must outlast the pauses that a loaded machine adds.
-		return builder.clusterName(CLUSTER).nodeId(id).sessionTimeout(TIMEOUT).build();
+		return builder.clusterName(CLUSTER)
+			.secret(System.getProperty(SECRET))
+			.fenceSharedData(true)
+			.nodeId(id)
+			.sessionTimeout(TIMEOUT)
+			.build();
 	}
 
 	private static List<Member> members(String text) {
@@ -149,13 +159,10 @@ public final class OperatedNode {
 		for (String line = in.readLine(); line != null; line = in.readLine()) {
 			String[] words = line.split(" ", 2);
 			if (words[0].equals("stop")) {
-				// No call of the counter may fail, so it ends first, as a request does
-				// in a graceful shutdown.
-				this.counting.setEnabled(false);
-				this.counting.awaitStep();
-				this.load.setEnabled(false);
+				// No call may fail, so the loads end first, as requests do in a graceful
+				// shutdown.
+				setLoad(false);
 				this.node.close();
-				this.load.awaitStep();
 				return;
 			}
 			try {
@@ -170,15 +177,11 @@ public final class OperatedNode {
 	private String perform(String command, String argument) throws Exception {
 		return switch (command) {
 			case "load" -> {
-				for (Loop loop : List.of(this.load, this.counting)) {
-					loop.setEnabled(argument.equals("on"));
-					loop.awaitStep();
-				}
+				setLoad(argument.equals("on"));
 				yield "done";
 			}
 			case "count" -> this.workload.totals();
 			case "visits" -> Long.toString(this.counter.read());
-			case "await-fencing" -> FencingNodes.awaitLevel(this.node);
 			case "write-stale" -> FencingNodes.writeStale(this.node);
 			case "claim" -> Boolean.toString(this.workload.claim(argument));
 			case "read" -> Long.toString(this.node.atomicLong("n").get());
@@ -189,7 +192,7 @@ public final class OperatedNode {
 			case "token" -> token();
 			case "history" -> RegistryNodes.history(asReplica());
 			case "voters" -> RegistryNodes.voters(asReplica());
-			case "persistence" -> ArchiveNodes.state(asReplica());
+			case "persistence" -> asReplica().persistenceStatus().orElseThrow().state().name();
 			case "submit-tasks" -> new TaskNodes(this.node).submit();
 			case "list-tasks" -> new TaskNodes(this.node).list();
 			case "run-tasks" -> new TaskNodes(this.node).run();
@@ -200,16 +203,17 @@ public final class OperatedNode {
 			}
 			case "receive-task" -> receiveTask();
 			case "verify" -> verify();
-			case "threads" -> Long.toString(Thread.getAllStackTraces()
-				.keySet()
-				.stream()
-				.filter((thread) -> thread.getName().matches(argument))
-				.count());
 			case "transfer" -> await(asReplica().transferLeadership(argument, TIMEOUT));
-			case "backup" -> await(asReplica().backup(Path.of(argument)));
-			case "restore" -> await(asReplica().restore(Path.of(argument)));
+			case "snapshot" -> await(asReplica().takeSnapshot());
 			default -> throw new IllegalArgumentException("Unknown command '" + command + "'");
 		};
+	}
+
+	private void setLoad(boolean enabled) {
+		for (Loop loop : List.of(this.load, this.counting)) {
+			loop.setEnabled(enabled);
+			loop.awaitStep();
+		}
 	}
 
 	private static String await(CompletableFuture<?> future) throws Exception {

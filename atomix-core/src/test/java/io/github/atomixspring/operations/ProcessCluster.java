@@ -22,6 +22,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -53,6 +56,8 @@ final class ProcessCluster implements AutoCloseable {
 
 	private final String members;
 
+	private final List<String> commonOptions;
+
 	private final Ledger ledger = new Ledger();
 
 	private final Map<String, MemberProcess> processes = new LinkedHashMap<>();
@@ -61,15 +66,17 @@ final class ProcessCluster implements AutoCloseable {
 	 * Creates a cluster without processes.
 	 * @param directory for the directories and logs of the nodes
 	 * @param members the fixed members, or the JDBC URL of the registry
+	 * @param commonOptions options for the JVMs of all nodes
 	 */
-	ProcessCluster(Path directory, String members) {
+	ProcessCluster(Path directory, String members, String... commonOptions) {
 		this.directory = directory;
 		this.members = members;
+		this.commonOptions = List.of(commonOptions);
 	}
 
 	MemberProcess start(String node, String classpath, String... options) throws IOException {
 		MemberProcess process = MemberProcess.start(node, classpath, this.directory.resolve(node), this.members,
-				this.ledger, options);
+				this.ledger, Stream.concat(this.commonOptions.stream(), Stream.of(options)).toArray(String[]::new));
 		this.processes.put(node, process);
 		return process;
 	}
@@ -151,7 +158,8 @@ final class ProcessCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Runs a change of the cluster, during which the loads must not pause for long.
+	 * Runs a change of the cluster, during which no call may fail, and the loads must not
+	 * pause for long.
 	 * @param outcome what the change achieves, for the output
 	 * @throws IOException if a process does not answer
 	 */
@@ -162,6 +170,7 @@ final class ProcessCluster implements AutoCloseable {
 		long gap = this.ledger.takeGap();
 		say(outcome + "; the longest pause of all loads was " + gap + " ms");
 		assertThat(gap).as("the pause of all loads").isLessThanOrEqualTo(MAX_GAP_MILLIS);
+		checkNoCallFailed();
 	}
 
 	/**
@@ -185,8 +194,8 @@ final class ProcessCluster implements AutoCloseable {
 		say("Nothing is lost or done twice: " + this.ledger);
 	}
 
-	void checkNoLockedCallFailed() {
-		this.ledger.counter().checkNoCallFailed();
+	void checkNoCallFailed() {
+		this.ledger.checkNoCallFailed();
 	}
 
 	/**
@@ -195,10 +204,19 @@ final class ProcessCluster implements AutoCloseable {
 	 */
 	void checkStaleWritesAreRefused(Collection<String> nodes) throws IOException {
 		for (String node : nodes) {
-			assertThat(process(node).ask("await-fencing")).isEqualTo("done");
 			assertThat(process(node).ask("write-stale")).as("applied stale writes of '%s'", node).isEqualTo("0");
 		}
 		say("The cluster refuses all stale writes of " + nodes);
+	}
+
+	/**
+	 * Has some members write a snapshot, from which their successors then start.
+	 * @throws IOException if a process does not answer
+	 */
+	void takeSnapshots(Collection<String> nodes) throws IOException {
+		for (String node : nodes) {
+			assertThat(process(node).ask("snapshot")).as("the snapshot of '%s'", node).startsWith("done");
+		}
 	}
 
 	void checkSameStates() throws IOException {
@@ -250,7 +268,7 @@ final class ProcessCluster implements AutoCloseable {
 	}
 
 	static void say(String line) {
-		System.out.println(line);
+		System.out.println(LocalTime.now().truncatedTo(ChronoUnit.SECONDS) + " " + line);
 	}
 
 	@Override

@@ -21,13 +21,14 @@ import javax.sql.DataSource;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.registry.JdbcClusterArchive;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
+import io.github.atomixspring.registry.PersistenceOptions;
 import io.github.atomixspring.registry.RegistryOptions;
 import io.github.atomixspring.registry.RegistryStatus;
 
 /**
- * What an {@link OperatedNode} does with a registry. It is a class of its own because the
- * first release has no registries.
+ * What an {@link OperatedNode} does with a registry.
  */
 final class RegistryNodes {
 
@@ -44,7 +45,8 @@ final class RegistryNodes {
 		AtomixReplica.Builder builder = AtomixReplica.builder()
 			.registry(new JdbcClusterRegistry(database(url)), RegistryOptions.defaults().withHost("127.0.0.1"));
 		if (System.getProperty(PERSISTENCE) != null) {
-			ArchiveNodes.addArchive(builder, database(url), Boolean.getBoolean(PERSISTENCE));
+			builder.archive(new JdbcClusterArchive(database(url)),
+					PersistenceOptions.defaults().withEnabled(Boolean.getBoolean(PERSISTENCE)));
 		}
 		return builder;
 	}

@@ -27,15 +27,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Updates a cluster with a registry from one release to another under load, as a
- * Deployment does: a new instance starts, and once it is ready an old one stops. A client
- * of the old release works and holds a lock all along. A second update turns persistence
- * on, and then all instances are killed.
+ * Deployment does: a new instance starts, and once it is ready an old one stops. The
+ * first update holds the feature level, the second takes all instances back, and the
+ * third upgrades them for good, with persistence. A client of the old release works and
+ * holds a lock all along. In the end, all instances are killed.
  */
 final class RegistryRollout {
-
-	private static final String WITH_ARCHIVE = "-D" + RegistryNodes.PERSISTENCE + "=false";
-
-	private static final String PERSISTENCE_ENABLED = "-D" + RegistryNodes.PERSISTENCE + "=true";
 
 	private final ProcessCluster cluster;
 
@@ -56,49 +53,50 @@ final class RegistryRollout {
 	 * @param oldClasspath the class path of the old release
 	 * @param newClasspath the class path of the new one; both with this class
 	 * @param replicas the number of instances, at most three
+	 * @param persistent whether the cluster is persistent before the last update
 	 * @param directory for everything else
 	 * @throws IOException if a process does not do what it is told
 	 * @throws SQLException if the database of the registry cannot be started
 	 */
-	static void run(String oldClasspath, String newClasspath, int replicas, Path directory)
+	static void run(String oldClasspath, String newClasspath, int replicas, boolean persistent, Path directory)
 			throws IOException, SQLException {
 		try (RolloutDatabase database = new RolloutDatabase();
 				ProcessCluster cluster = new ProcessCluster(directory, database.url())) {
 			database.runScript("schema-");
 			database.runScript("schema-archive-");
 			RegistryRollout rollout = new RegistryRollout(cluster, oldClasspath, newClasspath);
-			WaitingTasks tasks = rollout.upgrade(replicas);
-			rollout.turnPersistenceOn();
+			WaitingTasks tasks = rollout.upgrade(replicas, persistent);
 			rollout.killAll();
 			tasks.checkAndRun();
 		}
 	}
 
-	private WaitingTasks upgrade(int replicas) throws IOException {
+	private static String persistence(boolean enabled) {
+		return "-D" + RegistryNodes.PERSISTENCE + "=" + enabled;
+	}
+
+	private WaitingTasks upgrade(int replicas, boolean persistent) throws IOException {
 		for (int i = 1; i <= replicas; i++) {
 			this.instances.add("old" + i);
-			this.cluster.join("old" + i, this.oldClasspath);
+			this.cluster.join("old" + i, this.oldClasspath, persistence(persistent));
 		}
 		OldClient client = new OldClient(this.cluster, this.oldClasspath);
 		this.cluster.awaitProgress();
-		WaitingTasks tasks = new WaitingTasks(this.cluster, this.oldClasspath);
+		WaitingTasks tasks = new WaitingTasks(this.cluster);
 		String history = this.cluster.leader().ask("history");
 		ProcessCluster.say("The old release runs with a registry: " + this.instances);
-		replace("old1", "new1", this.newClasspath, WITH_ARCHIVE);
-		this.cluster.makeLeader("new1");
-		// An old instance must also get in under a new leader: after a crash or a
-		// rollback.
-		String outgoing = (replicas > 1) ? "old2" : "new1";
-		replace(outgoing, "old-again", this.oldClasspath);
+		String hold = "-D" + OperatedNode.MAX_LEVEL + "=" + KnownLevel.ofRelease(this.oldClasspath);
+		replaceAll("held", this.newClasspath, persistence(persistent), hold);
 		client.checkStillHoldsItsLock();
-		int next = 2;
-		for (String old : this.instances.stream().filter((node) -> node.startsWith("old")).toList()) {
-			this.cluster.makeLeader(old);
-			replace(old, "new" + next++, this.newClasspath, WITH_ARCHIVE);
-			client.checkStillHoldsItsLock();
-		}
+		this.cluster.takeSnapshots(this.instances);
+		replaceAll("back", this.oldClasspath, persistence(persistent));
+		client.checkStillHoldsItsLock();
+		assertThat(persistenceStates()).as("persistence after the way back").containsOnly((persistent) ? "ON" : "OFF");
+		replaceAll("new", this.newClasspath, persistence(true));
+		this.cluster.await("persistence is on", () -> persistenceStates().equals(Set.of("ON")));
 		this.cluster.underLoad("A client of the old release that starts afterward works",
 				() -> this.cluster.startClient("late-client", this.oldClasspath).ask("load on"));
+		this.cluster.stop("late-client");
 		awaitNewLevel();
 		this.cluster.checkStaleWritesAreRefused(this.instances);
 		this.cluster.checkResult();
@@ -116,24 +114,6 @@ final class RegistryRollout {
 		}
 	}
 
-	private void turnPersistenceOn() throws IOException {
-		assertThat(persistenceStates()).as("persistence after the upgrade alone").containsOnly("OFF");
-		// Clients of a release without archives refuse the record of a persistent
-		// cluster.
-		this.cluster.stop(OldClient.NAME);
-		this.cluster.stop("late-client");
-		this.cluster.startClient("new-client", this.newClasspath).ask("load on");
-		for (String node : this.instances) {
-			this.cluster.load(node);
-		}
-		String history = this.cluster.leader().ask("history");
-		for (String node : List.copyOf(this.instances)) {
-			replace(node, "persistent-" + node, this.newClasspath, PERSISTENCE_ENABLED);
-		}
-		this.cluster.await("persistence is on", () -> persistenceStates().equals(Set.of("ON")));
-		assertThat(this.cluster.leader().ask("history")).as("the history, which a loss would end").isEqualTo(history);
-	}
-
 	private Set<String> persistenceStates() throws IOException {
 		Set<String> states = new TreeSet<>();
 		for (String node : this.instances) {
@@ -144,22 +124,38 @@ final class RegistryRollout {
 
 	private void killAll() throws IOException {
 		String history = this.cluster.leader().ask("history");
+		for (String node : this.instances) {
+			this.cluster.load(node);
+		}
+		this.cluster.process(OldClient.NAME).ask("load on");
 		this.cluster.awaitProgress();
-		this.cluster.checkNoLockedCallFailed();
+		this.cluster.checkNoCallFailed();
 		this.cluster.kill(this.instances);
-		// They have directories of their own, and leave the option out.
+		// They have directories of their own.
 		List<String> successors = this.instances.stream().map((node) -> "after-" + node).toList();
 		for (String node : successors) {
-			this.cluster.start(node, this.newClasspath, WITH_ARCHIVE);
+			this.cluster.start(node, this.newClasspath, persistence(true));
 		}
 		for (String node : successors) {
 			this.cluster.load(node);
 		}
 		this.cluster.awaitProgress();
 		assertThat(this.cluster.leader().ask("history")).as("the history, which a restore ends").isNotEqualTo(history);
-		ProcessCluster.say("Persistence was turned on, all instances were killed, and new ones work: " + successors);
+		ProcessCluster.say("All instances were killed, and new ones work: " + successors);
 		this.cluster.checkStaleWritesAreRefused(successors);
 		this.cluster.checkResult();
+	}
+
+	/**
+	 * Replaces all instances. The first newcomer leads while the second joins, and the
+	 * last one replaces a leader, so each release leads the other.
+	 */
+	private void replaceAll(String prefix, String classpath, String... options) throws IOException {
+		List<String> outgoing = List.copyOf(this.instances);
+		for (int i = 0; i < outgoing.size(); i++) {
+			this.cluster.makeLeader((i == 1) ? prefix + 1 : outgoing.get(i));
+			replace(outgoing.get(i), prefix + (i + 1), classpath, options);
+		}
 	}
 
 	private void replace(String outgoing, String incoming, String classpath, String... options) throws IOException {

@@ -18,28 +18,22 @@ package io.github.atomixspring.operations;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import io.github.atomixspring.testing.FreePorts;
-import org.awaitility.Awaitility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Upgrades a cluster of three processes from one release to another under load, one
- * member at a time, and tries to take it back. A client of the old release works and
- * holds a lock all along.
+ * Upgrades three fixed members with TLS from one release to another under load, one at a
+ * time. It first holds the feature level and takes all of them back, and then upgrades
+ * for good. A client of the old release works and holds a lock all along.
  */
 final class RollingUpgrade {
 
-	/**
-	 * Longer than the interval at which the leader tries to raise the feature level.
-	 */
-	private static final Duration RAISE_INTERVAL = Duration.ofSeconds(75);
+	private static final String TLS = "-D" + OperatedNode.SECRET + "=Zq3v8KxT1mWb7RfYc0LhN5sDg9JaUe2PoXi4VtBn6Ck";
 
 	private static final List<String> NODES = List.of("a", "b", "c");
 
@@ -79,7 +73,7 @@ final class RollingUpgrade {
 	 * @throws IOException if a process does not do what it is told
 	 */
 	static void run(String oldClasspath, String newClasspath, Path directory) throws IOException {
-		try (ProcessCluster cluster = new ProcessCluster(directory, members())) {
+		try (ProcessCluster cluster = new ProcessCluster(directory, members(), TLS)) {
 			new RollingUpgrade(cluster, oldClasspath, newClasspath, directory).run();
 		}
 	}
@@ -93,37 +87,23 @@ final class RollingUpgrade {
 		}
 		OldClient client = new OldClient(this.cluster, this.oldClasspath);
 		this.cluster.awaitProgress();
-		WaitingTasks tasks = new WaitingTasks(this.cluster, this.oldClasspath);
+		WaitingTasks tasks = new WaitingTasks(this.cluster);
 		say("Three members and a client of the old release, which knows the feature level " + this.oldLevel
 				+ ", are under load; the new one knows " + this.newLevel);
-		for (String node : List.of("a", "b")) {
-			restart(node, this.newClasspath, "has the new release");
-			checkMixed(node);
-			client.checkStillHoldsItsLock();
-		}
-		restart("c", this.newClasspath, "has the new release");
-		restart("c", this.oldClasspath, "was taken back before the feature level was raised");
-		this.cluster.checkSameStates();
-		restart("c", this.newClasspath, "has the new release again");
-		requireRestoreLevel();
-		if (holdsLevelBack()) {
-			checkHeldBack();
-		}
-		else {
-			awaitNewLevel();
-			TaskControls.checkWorking(this.cluster.process("a"));
-			TaskControls.checkPlainTasks(this.cluster.process("a"), this.cluster.process(OldClient.NAME));
-			this.cluster.awaitProgress();
-		}
+		upgradeAndHoldTheLevel();
+		client.checkStillHoldsItsLock();
+		this.cluster.takeSnapshots(NODES);
+		restartAll(this.oldClasspath, "was taken back");
+		client.checkStillHoldsItsLock();
+		restartAll(this.newClasspath, "has the new release for good");
+		awaitNewLevel();
+		TaskControls.checkPlainTasks(this.cluster.process("a"), this.cluster.process(OldClient.NAME));
+		this.cluster.awaitProgress();
 		this.cluster.checkResult();
-		this.cluster.checkNoLockedCallFailed();
+		this.cluster.checkNoCallFailed();
 		client.checkStillHoldsItsLock();
 		this.cluster.stop(OldClient.NAME);
 		say("The old client has held its lock all along, and has stopped");
-		if (holdsLevelBack()) {
-			awaitNewLevel();
-			TaskControls.checkWorking(this.cluster.process("a"));
-		}
 		checkLateClient();
 		if (this.newLevel > this.oldLevel) {
 			checkOldReleaseRefusesDirectory();
@@ -133,11 +113,30 @@ final class RollingUpgrade {
 		say("All as documented");
 	}
 
-	private void restart(String node, String classpath, String outcome) throws IOException {
+	private void upgradeAndHoldTheLevel() throws IOException {
+		String hold = "-D" + OperatedNode.MAX_LEVEL + "=" + this.oldLevel;
+		for (String node : List.of("a", "b")) {
+			restart(node, this.newClasspath, "has the new release", hold);
+			checkMixed(node);
+		}
+		this.cluster.makeLeader("c");
+		TaskControls.checkWorking(this.cluster.process("a"));
+		restart("c", this.newClasspath, "has the new release", hold);
+		assertThat(level()).as("the feature level").isEqualTo(this.oldLevel);
+	}
+
+	private void restartAll(String classpath, String outcome) throws IOException {
+		for (String node : NODES) {
+			restart(node, classpath, outcome);
+		}
+	}
+
+	private void restart(String node, String classpath, String outcome, String... options) throws IOException {
 		this.cluster.underLoad("Node '" + node + "' " + outcome, () -> {
 			this.cluster.stop(node);
-			this.cluster.join(node, classpath);
+			this.cluster.join(node, classpath, options);
 		});
+		this.cluster.checkSameStates();
 	}
 
 	/**
@@ -148,75 +147,18 @@ final class RollingUpgrade {
 	private void checkMixed(String upgraded) throws IOException {
 		for (String next : List.of("c", upgraded)) {
 			this.cluster.makeLeader(next);
-			if (this.oldLevel < FeatureLevel.TASK_CONTROL) {
-				TaskControls.checkRefused(this.cluster.process(upgraded));
-			}
 			TaskControls.checkPlainTasks(this.cluster.process(upgraded), this.cluster.process("c"));
+			this.cluster.checkStaleWritesAreRefused(List.of(upgraded, "c"));
 			this.cluster.awaitProgress();
 			this.cluster.checkSameStates();
 			say("Under the leader '" + next + "' all states are the same");
 		}
-		if (this.oldLevel < FeatureLevel.FENCED_WRITES) {
-			checkStaleWritesPassTheInstance(upgraded);
-		}
-		checkTransports(upgraded);
-		MemberProcess leader = this.cluster.process(upgraded);
-		Path backup = this.directory.resolve("backup-" + upgraded);
-		assertThat(leader.ask("backup " + backup)).startsWith("done");
-		String restored = leader.ask("restore " + backup);
-		assertThat(restored).as("a restoration over existing primitives").startsWith("failed");
-		assertThat(level()).as("the feature level").isLessThanOrEqualTo(this.oldLevel);
-		say("What old members do not know is not used: the feature level is " + level() + "; " + restored);
-	}
-
-	// This shows that it is the cluster that refuses the same writes later.
-	private void checkStaleWritesPassTheInstance(String upgraded) throws IOException {
-		String applied = this.cluster.process(upgraded).ask("write-stale");
-		assertThat(applied).as("applied stale writes in a mixed cluster").containsOnlyDigits().isNotEqualTo("0");
-		say("While only the instance checks them, " + applied + " stale writes of '" + upgraded + "' are applied");
-	}
-
-	private void checkTransports(String leader) throws IOException {
-		for (String follower : NODES.stream().filter((node) -> !node.equals(leader)).toList()) {
-			boolean wire = this.oldLevel >= FeatureLevel.WIRE || NODES.indexOf(follower) < NODES.indexOf(leader);
-			// The threads of gRPC have numbers at the end.
-			assertThat(this.cluster.process(leader).ask("threads atomix-log-" + leader + "-to-" + follower))
-				.as("connections of the wire to '%s'", follower)
-				.isEqualTo((wire) ? "2" : "0");
-			say("Leader '" + leader + "' reaches '" + follower + "' over " + ((wire) ? "the wire" : "gRPC"));
-		}
-	}
-
-	// A restoration raises the level that it needs at once. Further ones come after a
-	// while.
-	private void requireRestoreLevel() throws IOException {
-		Path backup = this.directory.resolve("backup");
-		MemberProcess leader = this.cluster.leader();
-		assertThat(leader.ask("backup " + backup)).startsWith("done");
-		assertThat(leader.ask("restore " + backup)).contains("primitives, which the backup would replace");
-	}
-
-	private boolean holdsLevelBack() {
-		return this.oldLevel < FeatureLevel.KEY_MIGRATION;
-	}
-
-	private void checkHeldBack() {
-		int level = FeatureLevel.KEY_MIGRATION - 1;
-		say(this.cluster.awaitLog("stays at the feature level " + level + ": the client '" + OldClient.NAME + "'"));
-		Awaitility.await("the feature level stays")
-			.pollInterval(Duration.ofSeconds(1))
-			.during(RAISE_INTERVAL)
-			.atMost(RAISE_INTERVAL.multipliedBy(2))
-			.until(() -> level() == level);
-		this.cluster.awaitProgress();
 	}
 
 	private void awaitNewLevel() throws IOException {
 		for (int level = this.oldLevel + 1; level <= this.newLevel; level++) {
 			say(this.cluster.awaitLog("raises the feature level of cluster 'upgrade' to " + level));
 		}
-		// Between releases of one level, a cluster that began below it may still lag.
-		this.cluster.await("the feature level is " + this.newLevel, () -> level() >= this.newLevel);
 		// This entry follows that of the raise in the log.
 		this.cluster.checkSameStates();
 		assertThat(level()).as("the feature level").isEqualTo(this.newLevel);
@@ -232,14 +174,8 @@ final class RollingUpgrade {
 		MemberProcess late = this.cluster.startClient("late-client", this.oldClasspath);
 		assertThat(late.ask("lock")).as("the fencing token of a late client").containsOnlyDigits();
 		assertThat(late.ask("read")).as("the counter").isEqualTo(member.ask("read"));
-		String claimed = late.ask("claim late");
-		if (holdsLevelBack()) {
-			assertThat(claimed).startsWith("failed").contains("upgrade this client");
-		}
-		else {
-			assertThat(claimed).isEqualTo("false");
-		}
-		say("A late client of the old release locks and reads; its putIfAbsent of a present key: " + claimed);
+		assertThat(late.ask("claim late")).as("the putIfAbsent of a present key").isEqualTo("false");
+		say("A late client of the old release locks, reads and finds a key");
 		this.cluster.stop("late-client");
 	}
 

@@ -21,27 +21,23 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.testing.ClassPaths;
+import io.github.atomixspring.testing.EarlierRelease;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Upgrades a cluster from another release, whose library is named by the system property
- * {@code upgrade.from}. Run by {@code scripts/rolling-upgrade.sh}.
+ * Upgrades clusters from the {@link EarlierRelease}. Run by
+ * {@code scripts/rolling-upgrade.sh}.
  */
-@EnabledIfSystemProperty(named = "upgrade.from", matches = ".+")
+@EnabledIfSystemProperty(named = EarlierRelease.SAMPLE, matches = ".+")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class RollingUpgradeTests {
-
-	private final String oldClasspath = ClassPaths.withLibrary(System.getProperty("upgrade.from"));
 
 	// The logs of the processes are in it.
 	@TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -49,14 +45,18 @@ class RollingUpgradeTests {
 
 	@Test
 	void membersAreUpgradedOneByOneAndTakenBackOnlyBeforeTheLevelIsRaised() throws IOException {
-		RollingUpgrade.run(this.oldClasspath, ClassPaths.present(), this.directory);
+		RollingUpgrade.run(oldClasspath(), ClassPaths.present(), this.directory);
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 3 })
-	void instancesWithARegistryAreReplacedOneByOneAndBecomePersistent(int replicas) throws IOException, SQLException {
-		assumeTrue(KnownLevel.ofRelease(this.oldClasspath) >= FeatureLevel.HISTORIES, "The release has no registries");
-		RegistryRollout.run(this.oldClasspath, ClassPaths.present(), replicas, this.directory);
+	@CsvSource({ "3, true", "1, false" })
+	void instancesWithARegistryAreReplacedOneByOneAndTakenBack(int replicas, boolean persistent)
+			throws IOException, SQLException {
+		RegistryRollout.run(oldClasspath(), ClassPaths.present(), replicas, persistent, this.directory);
+	}
+
+	private String oldClasspath() throws IOException {
+		return ClassPaths.withLibrary(EarlierRelease.unpack(this.directory));
 	}
 
 }

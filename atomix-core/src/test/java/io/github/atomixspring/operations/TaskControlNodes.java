@@ -38,8 +38,7 @@ import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What an {@link OperatedNode} does for {@link TaskControls}. It is apart from that node
- * because earlier releases cannot load it.
+ * What an {@link OperatedNode} does for {@link TaskControls}.
  */
 final class TaskControlNodes {
 
@@ -63,8 +62,7 @@ final class TaskControlNodes {
 	}
 
 	/**
-	 * Uses the option on a queue of its own, and checks the effect. That also fails if a
-	 * refused call has left a task or a consumer there.
+	 * Uses the option on a queue of its own, and checks the effect.
 	 */
 	String use() {
 		switch (this.option) {
@@ -132,7 +130,7 @@ final class TaskControlNodes {
 	}
 
 	/**
-	 * What old members could not honor.
+	 * What a task queue can do beyond plain tasks.
 	 */
 	enum Option {
 

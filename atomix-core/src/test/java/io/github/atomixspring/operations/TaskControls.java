@@ -18,34 +18,23 @@ package io.github.atomixspring.operations;
 
 import java.io.IOException;
 
-import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.operations.TaskControlNodes.Option;
-import io.github.atomixspring.primitive.CommandRejectedException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks that the options of {@link FeatureLevel#TASK_CONTROL} wait for that level, and
- * that plain tasks do not.
+ * Checks that tasks and their options work in a cluster of two releases.
  */
 final class TaskControls {
 
 	private TaskControls() {
 	}
 
-	static void checkRefused(MemberProcess upgraded) throws IOException {
-		for (Option option : Option.values()) {
-			assertThat(upgraded.ask("use-task-option " + option)).contains(CommandRejectedException.class.getName(),
-					"'" + option + "'", "feature level " + FeatureLevel.TASK_CONTROL, "Upgrade");
-		}
-		ProcessCluster.say("Each new option of tasks is refused on '" + upgraded.id() + "'");
-	}
-
 	static void checkWorking(MemberProcess upgraded) throws IOException {
 		for (Option option : Option.values()) {
 			assertThat(upgraded.ask("use-task-option " + option)).as(option.name()).isEqualTo("done");
 		}
-		ProcessCluster.say("Each new option of tasks works on '" + upgraded.id() + "'");
+		ProcessCluster.say("Each option of tasks works on '" + upgraded.id() + "'");
 	}
 
 	static void checkPlainTasks(MemberProcess upgraded, MemberProcess old) throws IOException {

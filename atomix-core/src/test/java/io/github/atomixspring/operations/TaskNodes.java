@@ -35,8 +35,7 @@ import io.github.atomixspring.primitive.Registration;
 import org.awaitility.Awaitility;
 
 /**
- * What an {@link OperatedNode} does for {@link WaitingTasks}. It is apart from that node
- * because only releases with delayed tasks can load it.
+ * What an {@link OperatedNode} does for {@link WaitingTasks}.
  */
 final class TaskNodes {
 

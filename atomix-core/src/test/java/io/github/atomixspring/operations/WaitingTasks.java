@@ -21,13 +21,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.protocol.FeatureLevel;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Pending, delayed, keyed and dead tasks that an old release has submitted, and that wait
- * throughout an upgrade. There are none if that release has no delayed tasks.
+ * throughout an upgrade.
  */
 final class WaitingTasks {
 
@@ -37,12 +35,8 @@ final class WaitingTasks {
 
 	private final List<String> submitted;
 
-	WaitingTasks(ProcessCluster cluster, String oldClasspath) throws IOException {
+	WaitingTasks(ProcessCluster cluster) throws IOException {
 		this.cluster = cluster;
-		if (KnownLevel.ofRelease(oldClasspath) < FeatureLevel.DELAYED_TASKS) {
-			this.submitted = List.of();
-			return;
-		}
 		this.submitted = ask("submit-tasks");
 		assertThat(this.submitted).as("the waiting tasks").hasSize(6 * TaskNodes.OF_EACH_KIND);
 	}
@@ -52,9 +46,6 @@ final class WaitingTasks {
 	 * @throws IOException if the leader does not answer
 	 */
 	void checkAndRun() throws IOException {
-		if (this.submitted.isEmpty()) {
-			return;
-		}
 		assertThat(ask("list-tasks")).as("the waiting tasks").isEqualTo(this.submitted);
 		assertThat(ask("run-tasks")).as("the tasks that ran")
 			.containsExactlyInAnyOrderElementsOf(RUNNING.stream().flatMap(WaitingTasks::ofKind).toList());

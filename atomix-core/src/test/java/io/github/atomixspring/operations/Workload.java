@@ -28,7 +28,7 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
 
 /**
  * What each process does while its cluster is operated on. It reports the outcomes as
- * lines for the {@link Ledger}, and uses only what all releases have.
+ * lines for the {@link Ledger}, and uses only what both releases have.
  */
 public final class Workload {
 
@@ -71,7 +71,7 @@ public final class Workload {
 			this.out.accept("counted " + value);
 			map().put("k" + value, "v");
 			this.out.accept("kept " + value);
-			useKeysWhoseBytesHaveChanged("i" + value / RIVALS);
+			useStructuredKeys("i" + value / RIVALS);
 			useOthers("e" + value);
 			useTasks("t" + value);
 		}
@@ -86,7 +86,7 @@ public final class Workload {
 		}
 	}
 
-	private void useKeysWhoseBytesHaveChanged(String sku) {
+	private void useStructuredKeys(String sku) {
 		if (claim(sku)) {
 			this.out.accept("claimed " + sku);
 		}
@@ -132,7 +132,7 @@ public final class Workload {
 	}
 
 	/**
-	 * A key with a computed getter, which the first release wrote as a field.
+	 * A key with a computed getter, which no release may write as a field.
 	 *
 	 * @param sku the name
 	 */
@@ -145,7 +145,7 @@ public final class Workload {
 	}
 
 	/**
-	 * An enum with a label, which the first release wrote in place of its name.
+	 * An enum with a label, which no release may write in place of its name.
 	 */
 	public enum State {
 

@@ -18,17 +18,13 @@ package io.github.atomixspring.spring.schedule;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.spring.testing.ChildJvm;
+import io.github.atomixspring.testing.EarlierRelease;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,13 +36,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Upgrades three processes with jobs, one at a time. The system property
- * {@code upgrade.sample} is the path of the sample application's jar of the earlier
- * release, which contains the libraries of that release.
+ * Upgrades three processes with jobs from the {@link EarlierRelease}, one at a time.
  */
 @Tag("long")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
-@EnabledIfSystemProperty(named = "upgrade.sample", matches = ".+")
+@EnabledIfSystemProperty(named = EarlierRelease.SAMPLE, matches = ".+")
 class JobsUpgradeIntegrationTests extends AbstractJobProcessesTests {
 
 	private static final int INSTANCES = 3;
@@ -84,16 +78,7 @@ class JobsUpgradeIntegrationTests extends AbstractJobProcessesTests {
 	}
 
 	private String earlierClassPath() throws IOException {
-		List<String> entries = new ArrayList<>();
-		try (FileSystem sample = FileSystems.newFileSystem(Path.of(System.getProperty("upgrade.sample")));
-				Stream<Path> libraries = Files.list(sample.getPath("BOOT-INF/lib"))) {
-			for (Path library : libraries.toList()) {
-				String name = library.getFileName().toString();
-				if (name.startsWith("atomix-") || name.startsWith("jackson-dataformat-cbor")) {
-					entries.add(Files.copy(library, this.directory.resolve(name)).toString());
-				}
-			}
-		}
+		List<String> entries = new ArrayList<>(List.of(EarlierRelease.unpack(this.directory)));
 		ChildJvm.classPathWithoutAtomix().forEach(entries::add);
 		return String.join(File.pathSeparator, entries);
 	}
