@@ -122,8 +122,8 @@ class DocumentationTests {
 		try (Stream<Path> docs = Files.walk(root.resolve("docs"))) {
 			return Stream
 				.concat(Stream
-					.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "UPGRADING.md", "SECURITY.md",
-							"atomix-spring-sample/README.md", "verification/atomix-faults/README.md")
+					.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "atomix-spring-sample/README.md",
+							"verification/atomix-faults/README.md")
 					.map(root::resolve), docs.filter((file) -> file.toString().endsWith(".md")).sorted())
 				.toList();
 		}
