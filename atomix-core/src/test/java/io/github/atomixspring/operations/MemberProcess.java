@@ -160,6 +160,10 @@ final class MemberProcess {
 		this.process.toHandle().destroyForcibly();
 	}
 
+	boolean isAlive() {
+		return this.process.isAlive();
+	}
+
 	String id() {
 		return this.id;
 	}

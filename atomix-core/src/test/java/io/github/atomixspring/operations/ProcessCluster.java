@@ -94,7 +94,10 @@ final class ProcessCluster implements AutoCloseable {
 	}
 
 	void load(String member) throws IOException {
-		await("node '" + member + "' takes part", () -> process(member).takesPart());
+		await("node '" + member + "' takes part", () -> process(member).takesPart() || !process(member).isAlive());
+		assertThat(process(member).isAlive())
+			.as("whether '%s' runs, with the refusal %s and the log %s", member, process(member).refusal(), log(member))
+			.isTrue();
 		process(member).ask("load on");
 	}
 

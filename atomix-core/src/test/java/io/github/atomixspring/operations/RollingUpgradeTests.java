@@ -56,7 +56,7 @@ class RollingUpgradeTests {
 	}
 
 	private String oldClasspath() throws IOException {
-		return ClassPaths.withLibrary(EarlierRelease.unpack(this.directory));
+		return ClassPaths.withLibrary(EarlierRelease.unpack("atomix-core", this.directory));
 	}
 
 }

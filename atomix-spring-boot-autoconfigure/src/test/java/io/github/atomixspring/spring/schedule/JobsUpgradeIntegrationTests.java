@@ -78,7 +78,7 @@ class JobsUpgradeIntegrationTests extends AbstractJobProcessesTests {
 	}
 
 	private String earlierClassPath() throws IOException {
-		List<String> entries = new ArrayList<>(List.of(EarlierRelease.unpack(this.directory)));
+		List<String> entries = new ArrayList<>(List.of(EarlierRelease.unpack("atomix-", this.directory)));
 		ChildJvm.classPathWithoutAtomix().forEach(entries::add);
 		return String.join(File.pathSeparator, entries);
 	}

@@ -42,17 +42,18 @@ public final class EarlierRelease {
 	/**
 	 * Copies the libraries of Atomix and Ratis out of the sample. The release may need
 	 * modules of Ratis that this build lacks.
+	 * @param modules what the names of the wanted modules of Atomix begin with
 	 * @param directory where the copies go
 	 * @return their class path
 	 * @throws IOException if they cannot be copied
 	 */
-	public static String unpack(Path directory) throws IOException {
+	public static String unpack(String modules, Path directory) throws IOException {
 		List<String> entries = new ArrayList<>();
 		try (FileSystem sample = FileSystems.newFileSystem(Path.of(System.getProperty(SAMPLE)));
 				Stream<Path> libraries = Files.list(sample.getPath("BOOT-INF/lib"))) {
 			for (Path library : libraries.toList()) {
 				String name = library.getFileName().toString();
-				if (name.startsWith("atomix-") || name.startsWith("ratis-")) {
+				if (name.startsWith(modules) || name.startsWith("ratis-")) {
 					entries.add(Files.copy(library, directory.resolve(name)).toString());
 				}
 			}
